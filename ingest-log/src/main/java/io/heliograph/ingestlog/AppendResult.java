@@ -40,6 +40,8 @@ public sealed interface AppendResult {
     /** The log could not make the frame durable, or has not been able to for a while. */
     FAILING,
     /** The log is closed. */
-    CLOSED
+    CLOSED,
+    /** The frame is one that only the holder of the lease may write, and this server is not. */
+    NO_LEASE
   }
 }

@@ -15,7 +15,11 @@ public enum FrameKind {
   /** A document is put or deleted. */
   DOCUMENT(6),
   /** To how many lanes the frames behind it are dealt. Every consumer is held to it. */
-  LANES(7);
+  LANES(7),
+  /** A server of several tells how it is, and claims, renews or gives up the lease. */
+  HEARTBEAT(8),
+  /** Another frame, which counts only if its writer still has the lease at this offset. */
+  FENCED(9);
 
   private final int code;
 
@@ -56,7 +60,9 @@ public enum FrameKind {
       case 5 -> DELETION;
       case 6 -> DOCUMENT;
       case 7 -> LANES;
-      default -> throw new IllegalArgumentException("frame kind: " + code + " (expected: 1 to 7)");
+      case 8 -> HEARTBEAT;
+      case 9 -> FENCED;
+      default -> throw new IllegalArgumentException("frame kind: " + code + " (expected: 1 to 9)");
     };
   }
 }

@@ -1,5 +1,7 @@
 package io.heliograph.ingestlog;
 
+import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -65,8 +67,22 @@ public interface IngestLog extends AutoCloseable {
   /** Offset at or before the first frame that the partition still holds. */
   long startOffset(int partition);
 
-  /** All durable frames of the partition have offsets below this one, and later frames have not. */
+  /**
+   * All durable frames of the partition that this process knows of have offsets below this one, and
+   * later frames have not. Does not wait.
+   */
   long endOffset(int partition);
+
+  /**
+   * An offset above every frame that was acknowledged before the call, by whichever server. A log
+   * that several servers write has to ask for it.
+   *
+   * @return empty if the log has not said so within {@code patience}
+   */
+  default OptionalLong acknowledgedOffset(int partition, Duration patience)
+      throws InterruptedException {
+    return OptionalLong.of(endOffset(partition));
+  }
 
   /**
    * Allows the log to drop frames below {@code offset}. It drops what it can drop cheaply, which

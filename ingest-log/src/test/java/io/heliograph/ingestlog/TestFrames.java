@@ -9,8 +9,14 @@ import org.jspecify.annotations.Nullable;
 /** Frames that can be told apart, and checked, by a number. */
 public final class TestFrames {
 
-  /** From this number on frames are of all kinds, and every other one has a request ID. */
-  public static final long ALL_KINDS = 1_000_000;
+  /**
+   * From this number on frames are of the kinds that a single server writes, and every other one
+   * has a request ID.
+   */
+  public static final long SINGLE_SERVER_KINDS = 1_000_000;
+
+  /** From this number on they are of all kinds. */
+  public static final long ALL_KINDS = 2_000_000;
 
   private static final int SIZES = 5;
 
@@ -38,12 +44,18 @@ public final class TestFrames {
   }
 
   private static FrameKind kindOf(long id) {
-    int kinds = id < ALL_KINDS ? Signal.values().length : FrameKind.values().length;
-    return FrameKind.ofCode(1 + (int) (id % kinds));
+    return FrameKind.ofCode(1 + (int) (id % kindsAt(id)));
+  }
+
+  private static int kindsAt(long id) {
+    if (id < SINGLE_SERVER_KINDS) {
+      return Signal.values().length;
+    }
+    return id < ALL_KINDS ? FrameKind.LANES.code() : FrameKind.values().length;
   }
 
   private static @Nullable UUID requestIdOf(long id) {
-    return id < ALL_KINDS || id % 2 == 0 ? null : new UUID(id, ~id);
+    return id < SINGLE_SERVER_KINDS || id % 2 == 0 ? null : new UUID(id, ~id);
   }
 
   private static int sizeOf(long id) {

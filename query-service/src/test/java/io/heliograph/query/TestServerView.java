@@ -88,6 +88,11 @@ public final class TestServerView implements Watermark, IngestFeed {
   }
 
   @Override
+  public boolean awaitApplied(LogEnds ends, Duration patience) {
+    return isCaughtUp;
+  }
+
+  @Override
   public boolean flush(Duration patience) {
     return isCaughtUp;
   }

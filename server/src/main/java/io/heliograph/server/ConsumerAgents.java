@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -113,7 +115,26 @@ final class ConsumerAgents implements Watermark, AutoCloseable {
 
   @Override
   public boolean awaitApplied(Duration patience) throws InterruptedException {
-    LogEnds targets = acknowledged();
+    long deadline = nanoTime.getAsLong() + patience.toNanos();
+    Optional<LogEnds> targets = acknowledgedByAny(deadline);
+    return targets.isPresent() && awaitApplied(targets.get(), left(deadline));
+  }
+
+  /** The frames that any server has acknowledged; empty if the log does not tell in time. */
+  private Optional<LogEnds> acknowledgedByAny(long deadlineNanos) throws InterruptedException {
+    List<LogPosition> ends = new ArrayList<>();
+    for (int partition = 0; partition < log.partitions(); partition++) {
+      OptionalLong end = log.acknowledgedOffset(partition, left(deadlineNanos));
+      if (end.isEmpty()) {
+        return Optional.empty();
+      }
+      ends.add(new LogPosition(partition, end.getAsLong()));
+    }
+    return Optional.of(new LogEnds(ends));
+  }
+
+  @Override
+  public boolean awaitApplied(LogEnds targets, Duration patience) throws InterruptedException {
     long deadline = nanoTime.getAsLong() + patience.toNanos();
     for (ConsumerAgent agent : agents) {
       if (!agent.awaitApplied(targets.end(agent.partition()), left(deadline))) {
@@ -146,9 +167,9 @@ final class ConsumerAgents implements Watermark, AutoCloseable {
 
   @Override
   public boolean flush(Duration patience) throws InterruptedException {
-    LogEnds targets = acknowledged();
     long deadline = nanoTime.getAsLong() + patience.toNanos();
-    if (!awaitApplied(patience)) {
+    LogEnds targets = acknowledgedByAny(deadline).orElse(null);
+    if (targets == null || !awaitApplied(targets, left(deadline))) {
       return false;
     }
     while (true) {

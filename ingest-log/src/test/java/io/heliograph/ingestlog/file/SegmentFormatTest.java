@@ -22,7 +22,7 @@ class SegmentFormatTest {
   /** Frames 0 to 3, all of them exports. */
   private static final String VERSION_1 = "/format/v1/ingest-log-segment.bin";
 
-  /** A frame of each kind, every other one with a request ID. */
+  /** A frame of each kind that a single server writes, every other one with a request ID. */
   private static final String VERSION_2 = "/format/v2/ingest-log-segment.bin";
 
   private final Path directory = FaultFileSystem.create().path("/log");
@@ -36,8 +36,8 @@ class SegmentFormatTest {
   @Test
   void framesWritten_areTheGoldenFile() throws IOException {
     try (FileIngestLog log = TestLogs.open(directory, 7)) {
-      for (int i = 0; i < FrameKind.values().length; i++) {
-        log.append(TestFrames.frame(TestFrames.ALL_KINDS + i, 20 * i)).join();
+      for (int i = 0; i < FrameKind.LANES.code(); i++) {
+        log.append(TestFrames.frame(TestFrames.SINGLE_SERVER_KINDS + i, 20 * i)).join();
       }
     }
     assertThat(Files.readAllBytes(TestLogs.segments(directory).getFirst()))
@@ -51,7 +51,7 @@ class SegmentFormatTest {
 
   @Test
   void goldenFile_ofVersion2_isRead() throws IOException {
-    checkRead(golden(VERSION_2), TestFrames.ALL_KINDS, FrameKind.values().length);
+    checkRead(golden(VERSION_2), TestFrames.SINGLE_SERVER_KINDS, FrameKind.LANES.code());
   }
 
   private void checkRead(byte[] golden, long firstId, int frames) throws IOException {

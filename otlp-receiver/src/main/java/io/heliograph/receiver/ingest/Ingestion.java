@@ -158,6 +158,7 @@ public final class Ingestion {
           case NO_SPACE -> "the ingest log's disk budget is used up";
           case FAILING -> "the ingest log cannot be written";
           case CLOSED -> "the server is stopping";
+          case NO_LEASE -> "the server does not hold the lease";
         };
     Duration retryAfter = refused.retryAfter();
     return new IngestOutcome.Refused(reason, retryAfter);

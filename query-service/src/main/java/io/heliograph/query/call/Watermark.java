@@ -36,6 +36,14 @@ public interface Watermark {
   boolean awaitApplied(Duration patience) throws InterruptedException;
 
   /**
+   * Waits until every store shows to searches the frames below {@code ends}, which another server
+   * on the same log may have reached before this one.
+   *
+   * @return false when {@code patience} ran out first
+   */
+  boolean awaitApplied(LogEnds ends, Duration patience) throws InterruptedException;
+
+  /**
    * Makes every store durable up to what was acknowledged when the call began.
    *
    * @return false when {@code patience} ran out first
