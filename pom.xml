@@ -17,6 +17,9 @@
     <module>testkit</module>
     <module>storage-core</module>
     <module>ingest-log</module>
+    <module>kafka-brokers</module>
+    <module>kafka-log</module>
+    <module>cluster</module>
     <module>otlp-receiver</module>
     <module>trace-store</module>
     <module>log-index</module>
@@ -49,6 +52,7 @@
     <grpc.version>1.85.1</grpc.version>
     <jackson.version>2.23.0</jackson.version>
     <junit.version>6.1.3</junit.version>
+    <kafka.version>4.3.1</kafka.version>
     <lucene.version>10.5.1</lucene.version>
     <netty.version>4.2.18.Final</netty.version>
     <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
@@ -91,6 +95,10 @@
       <dependency><groupId>io.opentelemetry.instrumentation</groupId><artifactId>opentelemetry-logback-appender-1.0</artifactId><version>${opentelemetry-instrumentation.version}</version></dependency>
       <dependency><groupId>io.opentelemetry.instrumentation</groupId><artifactId>opentelemetry-runtime-telemetry</artifactId><version>${opentelemetry-instrumentation.version}</version></dependency>
       <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId><version>${opentelemetry-proto.version}</version></dependency>
+      <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
+      <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka.version}</version></dependency>
+      <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.version}</version></dependency>
+      <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>${lucene.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>

@@ -1,7 +1,6 @@
 package io.heliograph.server;
 
-import io.heliograph.alerting.evaluation.Watermark;
-import io.heliograph.alerting.query.Language;
+import io.heliograph.cluster.Lease;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.gateway.Gateway;
 import io.heliograph.ingestlog.IngestLog;
@@ -14,21 +13,12 @@ import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
-import io.heliograph.server.detection.AlertTelling;
-import io.heliograph.server.detection.DetectionAnswers;
-import io.heliograph.server.detection.ServerDetection;
-import io.heliograph.server.detection.SpanSteps;
-import io.heliograph.server.detection.Telling;
 import io.heliograph.server.document.DashboardFiles;
 import io.heliograph.server.document.LoggedDocuments;
 import io.heliograph.server.document.Secrets;
 import io.heliograph.server.http.QueryPort;
-import io.heliograph.server.incident.Incidents;
-import io.heliograph.server.incident.RuleIncidents;
-import io.heliograph.server.rules.ServerRules;
 import io.heliograph.server.spanmetrics.SpanHistory;
 import io.heliograph.server.telemetry.SelfTelemetry;
-import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.file.UnknownVersionException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -164,9 +154,7 @@ public final class HeliographServer implements AutoCloseable {
                 },
                 CLOCK,
                 drainPatience));
-    QueryService.Stores stores =
-        new QueryService.Stores(
-            storage.traces(), storage.logs(), storage.metrics(), storage.documents());
+    QueryService.Stores stores = storage.stores();
     StatusReport status =
         new StatusReport(settings, unixNanos(startTime), ingestLog, stores, agents, receiver);
     LoggedDocuments documents =
@@ -180,37 +168,14 @@ public final class HeliographServer implements AutoCloseable {
             storage.root().resolve(settings.text(ConfigKey.SECRETS_KEY_FILE)), storage.documents());
     LoggedChanges deletions = new LoggedChanges(ingestLog, storage, CLOCK);
     BooleanSupplier areDocumentsReady = () -> !agents.behind().containsKey(DocumentStore.NAME);
-    Incidents incidents = new Incidents(storage.documents(), documents);
-    ServerRules.Surroundings ruled =
-        new ServerRules.Surroundings(
-            ingestLog,
-            stores,
-            watermark(agents, stores),
-            areDocumentsReady,
-            secrets::expand,
-            open.add(RuleIncidents.start(incidents, areDocumentsReady, CLOCK)),
-            CLOCK);
-    ServerRules rules = open.add(ServerRules.open(settings, ruled));
-    rules.register(telemetry.api().getMeter("io.heliograph.server"));
-    Telling telling = new AlertTelling(rules, CLOCK);
-    Optional<ServerDetection> detection =
-        settings.enabled(ConfigKey.DETECTION_ENABLED)
-            ? Optional.of(
-                open.add(
-                    ServerDetection.start(
-                        storage.root().resolve(DataDirectory.DETECTION),
-                        new ServerDetection.Surroundings(
-                            storage.metrics(),
-                            SpanSteps.of(storage.metrics()),
-                            storage.documents(),
-                            documents,
-                            areDocumentsReady,
-                            incidents,
-                            telling,
-                            CLOCK))))
-            : Optional.empty();
-    detection.ifPresent(
-        running -> running.register(telemetry.api().getMeter("io.heliograph.server")));
+    Lease lease = Lease.ofSingleServer(ingestLog);
+    Alerting alerting =
+        Alerting.open(
+            settings,
+            new Alerting.Surroundings(
+                storage, agents, documents, areDocumentsReady, secrets, lease, CLOCK),
+            telemetry.api().getMeter("io.heliograph.server"),
+            open);
     QueryService queries =
         open.add(
             QueryService.open(
@@ -223,8 +188,8 @@ public final class HeliographServer implements AutoCloseable {
                     documents,
                     secrets,
                     deletions,
-                    ServerRules.trials(settings, ruled),
-                    new DetectionAnswers(incidents, telling, CLOCK, () -> detection)),
+                    alerting.trials(),
+                    alerting.answers()),
                 System::nanoTime));
     QueryMetrics.register(telemetry.api().getMeter("io.heliograph.server"), queries::load);
     Gateway gateway = new Gateway(queries.channel(), CLOCK);
@@ -233,7 +198,7 @@ public final class HeliographServer implements AutoCloseable {
             QueryPort.open(
                 settings.address(ConfigKey.QUERY_ADDRESS),
                 builder -> {
-                  rules.install(builder);
+                  alerting.rules().install(builder);
                   queries.install(builder, gateway.grpcServices());
                   gateway.install(builder);
                   receiver.mount(builder);
@@ -267,28 +232,6 @@ public final class HeliographServer implements AutoCloseable {
         .plus(settings.duration(ConfigKey.QUERY_MAX_WAIT))
         .plus(settings.duration(ConfigKey.QUERY_TIMEOUT))
         .plusSeconds(5);
-  }
-
-  /** A rule looks at one store: how far the others are doesn't matter to it. */
-  private static Watermark watermark(ConsumerAgents agents, QueryService.Stores stores) {
-    return new Watermark() {
-      @Override
-      public Mark mark() {
-        return mark(Language.PROMQL);
-      }
-
-      @Override
-      public Mark mark(Language language) {
-        LogConsumer store =
-            switch (language) {
-              case PROMQL -> stores.metrics().consumer();
-              case LOGQL -> stores.logs().consumer();
-              case TRACEQL -> stores.traces().consumer();
-            };
-        LogEnds received = agents.acknowledged();
-        return patience -> agents.awaitApplied(store.name(), received, patience);
-      }
-    };
   }
 
   private static long unixNanos(Instant instant) {

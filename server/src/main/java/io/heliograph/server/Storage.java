@@ -9,6 +9,7 @@ import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogIndexConfig;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.MetricStoreConfig;
+import io.heliograph.query.QueryService;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.PageStoreEnvironment;
 import io.heliograph.tracestore.TraceStore;
@@ -161,6 +162,11 @@ final class Storage implements AutoCloseable {
 
   DocumentStore documents() {
     return documents;
+  }
+
+  /** The stores as queries know them. */
+  QueryService.Stores stores() {
+    return new QueryService.Stores(traces, logs, metrics, documents);
   }
 
   /** The stores as the log knows them. */

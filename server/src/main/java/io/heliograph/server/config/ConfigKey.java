@@ -46,6 +46,46 @@ public enum ConfigKey {
       "true",
       "whether the log is compressed: less disk for more CPU"),
 
+  KAFKA_BROKERS(
+      "ingest-log.kafka.brokers",
+      Kind.LIST,
+      "",
+      "HOST:PORT of Apache Kafka's brokers; with them the log is a topic that servers share"),
+  KAFKA_TOPIC("ingest-log.kafka.topic", Kind.TEXT, "heliograph", "made if it is not there"),
+  KAFKA_REPLICAS(
+      "ingest-log.kafka.replicas", Kind.COUNT, "3", "of the topic, if a server makes it"),
+  KAFKA_RETENTION(
+      "ingest-log.kafka.retention",
+      Kind.DURATION,
+      "24h",
+      "of the topic, if a server makes it: how long a server may be away"),
+  KAFKA_PROPERTIES_FILE(
+      "ingest-log.kafka.properties-file",
+      Kind.TEXT,
+      "",
+      "properties of Kafka's clients, such as those of TLS and SASL"),
+
+  CLUSTER_NAME(
+      "cluster.server-name",
+      Kind.TEXT,
+      "",
+      "by which people know this server among several; if empty, HOST:PORT of cluster.address"),
+  CLUSTER_ADDRESS(
+      "cluster.address",
+      Kind.TEXT,
+      "",
+      "where other servers reach the query port, as http://HOST:PORT; if empty, query-address"),
+  CLUSTER_MAX_LAG(
+      "cluster.max-lag",
+      Kind.DURATION,
+      "30s",
+      "how far a server may be behind the shared log before /readyz/queries leaves it out"),
+  CLUSTER_FETCH(
+      "cluster.fetch",
+      Kind.SWITCH,
+      "true",
+      "whether an empty server copies another's data; if not, it has only what the topic has"),
+
   TRACES_RETENTION("traces.retention", Kind.DURATION, "7d", "how long traces are kept"),
   TRACES_MAX_SIZE(
       "traces.max-size", Kind.SIZE, "100GiB", "disk of traces; the oldest go when it is passed"),

@@ -1,0 +1,43 @@
+package io.heliograph.cluster;
+
+import io.heliograph.ingestlog.IngestLog;
+
+/**
+ * The right to do what must happen once among the servers on a log. It can be lost between any two
+ * statements, so whatever its holder changes goes through {@link #log}. Thread-safe.
+ */
+public interface Lease {
+
+  /**
+   * The epoch in which this server holds the lease; 0 while it does not. Each new holding has a
+   * greater one. When a holding begins, this server's stores show all that earlier holders wrote.
+   */
+  long epoch();
+
+  /** Whether this server holds the lease now. */
+  default boolean isHeld() {
+    return epoch() != 0;
+  }
+
+  /**
+   * The log for what the holder writes. An append is refused with {@code NO_LEASE} while the lease
+   * is not held. A frame that gets into the log after another server has taken the lease is given
+   * to no consumer, though it was appended.
+   */
+  IngestLog log();
+
+  /** The lease of a server that has its log to itself: held for good. */
+  static Lease ofSingleServer(IngestLog log) {
+    return new Lease() {
+      @Override
+      public long epoch() {
+        return 1;
+      }
+
+      @Override
+      public IngestLog log() {
+        return log;
+      }
+    };
+  }
+}

@@ -1,0 +1,120 @@
+package io.heliograph.server;
+
+import io.heliograph.alerting.evaluation.Watermark;
+import io.heliograph.alerting.query.Language;
+import io.heliograph.cluster.Lease;
+import io.heliograph.ingestlog.LogConsumer;
+import io.heliograph.query.QueryService;
+import io.heliograph.query.alert.AlertTrials;
+import io.heliograph.server.config.ConfigKey;
+import io.heliograph.server.config.Settings;
+import io.heliograph.server.detection.AlertTelling;
+import io.heliograph.server.detection.DetectionAnswers;
+import io.heliograph.server.detection.ServerDetection;
+import io.heliograph.server.detection.SpanSteps;
+import io.heliograph.server.detection.Telling;
+import io.heliograph.server.document.LoggedDocuments;
+import io.heliograph.server.document.Secrets;
+import io.heliograph.server.incident.Incidents;
+import io.heliograph.server.incident.RuleIncidents;
+import io.heliograph.server.rules.ServerRules;
+import io.heliograph.storage.LogEnds;
+import io.opentelemetry.api.metrics.Meter;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Rules, the detection and their incidents, wired to each other and to the stores. Thread-safe.
+ *
+ * @param trials tries rules and receivers out
+ * @param answers tells of incidents and of what is usual
+ */
+record Alerting(ServerRules rules, AlertTrials trials, DetectionAnswers answers) {
+
+  /**
+   * What they read and write. All of it stays open until they are closed.
+   *
+   * @param documents changes documents for people, on whichever server they ask
+   * @param areDocumentsReady whether their store has all changes that were made before the start
+   * @param lease whose holder writes results and tells people
+   */
+  record Surroundings(
+      Storage storage,
+      ConsumerAgents agents,
+      LoggedDocuments documents,
+      BooleanSupplier areDocumentsReady,
+      Secrets secrets,
+      Lease lease,
+      InstantSource clock) {}
+
+  /**
+   * Starts all of them.
+   *
+   * @param open is given what has to be closed
+   */
+  static Alerting open(Settings settings, Surroundings around, Meter meter, Closeables open) {
+    Storage storage = around.storage();
+    InstantSource clock = around.clock();
+    Incidents incidents = new Incidents(storage.documents(), around.documents());
+    ServerRules.Surroundings ruled =
+        new ServerRules.Surroundings(
+            around.lease().log(),
+            storage.stores(),
+            watermark(around.agents(), storage.stores()),
+            around.areDocumentsReady(),
+            around.secrets()::expand,
+            open.add(RuleIncidents.start(incidents, around.areDocumentsReady(), clock)),
+            clock);
+    ServerRules rules = open.add(ServerRules.open(settings, ruled));
+    rules.register(meter);
+    Telling telling = new AlertTelling(rules, clock);
+    Optional<ServerDetection> detection =
+        settings.enabled(ConfigKey.DETECTION_ENABLED)
+            ? Optional.of(open.add(detection(around, incidents, telling)))
+            : Optional.empty();
+    detection.ifPresent(running -> running.register(meter));
+    return new Alerting(
+        rules,
+        ServerRules.trials(settings, ruled),
+        new DetectionAnswers(incidents, telling, clock, () -> detection));
+  }
+
+  private static ServerDetection detection(
+      Surroundings around, Incidents incidents, Telling telling) {
+    Storage storage = around.storage();
+    return ServerDetection.start(
+        storage.root().resolve(DataDirectory.DETECTION),
+        new ServerDetection.Surroundings(
+            storage.metrics(),
+            SpanSteps.of(storage.metrics()),
+            storage.documents(),
+            around.documents(),
+            around.areDocumentsReady(),
+            incidents,
+            telling,
+            around.clock()));
+  }
+
+  /** A rule looks at one store: how far the others are doesn't matter to it. */
+  private static Watermark watermark(ConsumerAgents agents, QueryService.Stores stores) {
+    return new Watermark() {
+      @Override
+      public Mark mark() {
+        return mark(Language.PROMQL);
+      }
+
+      @Override
+      public Mark mark(Language language) {
+        LogConsumer store =
+            switch (language) {
+              case PROMQL -> stores.metrics().consumer();
+              case LOGQL -> stores.logs().consumer();
+              case TRACEQL -> stores.traces().consumer();
+            };
+        LogEnds received = agents.acknowledged();
+        return patience -> agents.awaitApplied(store.name(), received, patience);
+      }
+    };
+  }
+}
