@@ -6,6 +6,9 @@ import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Outcomes;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.file.FileLinks;
+import io.heliograph.storage.file.StoreSnapshot;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +172,20 @@ final class DocumentConsumer implements LogConsumer {
       timeFrames = 0;
     }
     committedNanos = nanoTime.getAsLong();
+  }
+
+  @Override
+  public StoreSnapshot snapshot(FileLinks links) {
+    return new StoreSnapshot() {
+      @Override
+      public void capture() throws IOException {
+        // Only the consumer's thread writes, and a file never changes.
+        links.discard(directory);
+        for (Path file : DocumentFiles.list(directory, DocumentFile.SUFFIX)) {
+          links.link(file);
+        }
+      }
+    };
   }
 
   @Override

@@ -1,12 +1,20 @@
 package io.heliograph.ingestlog;
 
+import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.storage.file.CapacityExceededException;
+import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.storage.file.StoreSnapshot;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +29,12 @@ import org.slf4j.LoggerFactory;
 public final class ConsumerAgent implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConsumerAgent.class);
+
+  /** How often a snapshot is begun whose files are replaced while they are linked. */
+  private static final int SNAPSHOT_ATTEMPTS = 40;
+
+  /** Between two of them: ingest goes on, and a partition that is being renamed gets its name. */
+  private static final Duration SNAPSHOT_PAUSE = Duration.ofMillis(50);
 
   /**
    * How an agent paces itself.
@@ -126,6 +140,61 @@ public final class ConsumerAgent implements AutoCloseable {
   /** Has the consumer begin to make durable what it has applied. */
   public void wantCheckpoint() {
     delivery.wantCheckpoint();
+  }
+
+  /**
+   * Links the consumer's files as of a checkpoint. Frames wait only during {@link
+   * StoreSnapshot#capture}.
+   *
+   * @param patience how long to wait for the frame that is being applied
+   * @throws IOException if the disk refuses, or the consumer does not get between two frames
+   * @throws StorageException if the consumer knows its files to be damaged
+   */
+  public void snapshot(FileLinks links, Duration patience)
+      throws IOException, InterruptedException {
+    StoreSnapshot snapshot = consumer.snapshot(links);
+    for (int attempt = 1; ; attempt++) {
+      try {
+        snapshot.prepare();
+        capture(snapshot, patience);
+        snapshot.finish();
+        return;
+      } catch (TimeoutException e) {
+        throw new IOException(
+            name() + ": busy for " + patience + " (expected: a moment between two frames)", e);
+      } catch (IOException e) {
+        if (attempt == SNAPSHOT_ATTEMPTS
+            || closing.await(SNAPSHOT_PAUSE.toNanos(), TimeUnit.NANOSECONDS)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private void capture(StoreSnapshot snapshot, Duration patience)
+      throws IOException, InterruptedException, TimeoutException {
+    FutureTask<Boolean> task =
+        new FutureTask<>(() -> {
+          snapshot.capture();
+          return true;
+        });
+    delivery.submit(task);
+    try {
+      try {
+        task.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (TimeoutException | InterruptedException e) {
+        if (!delivery.withdraw(task)) {
+          // It has begun: the caller must not delete what it still adds to.
+          Uninterruptibles.getUninterruptibly(task);
+        }
+        throw e;
+      }
+    } catch (ExecutionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      Throwables.throwIfInstanceOf(cause, IOException.class);
+      Throwables.throwIfUnchecked(cause);
+      throw new IllegalStateException("snapshot of " + name() + " failed", e);
+    }
   }
 
   private void run() {

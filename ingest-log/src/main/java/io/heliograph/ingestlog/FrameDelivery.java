@@ -3,7 +3,9 @@ package io.heliograph.ingestlog;
 import com.google.common.collect.Sets;
 import io.heliograph.storage.LogPosition;
 import java.time.Duration;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,9 @@ public final class FrameDelivery implements AutoCloseable {
 
   /** Whether somebody waits for what was applied to be durable. */
   private volatile boolean checkpointWanted;
+
+  /** What others want done on the consumer's thread, between two frames. */
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
   /**
    * Where the frames come from.
@@ -131,6 +136,10 @@ public final class FrameDelivery implements AutoCloseable {
     if (checkpointWanted) {
       consumer.checkpoint(partition, applied.offset());
       checkpointWanted = false;
+    }
+    Runnable task = tasks.poll();
+    if (task != null) {
+      task.run();
     }
     if (nanoTime.getAsLong() - nextTickNanos >= 0) {
       tick();
@@ -235,6 +244,17 @@ public final class FrameDelivery implements AutoCloseable {
   void wantCheckpoint() {
     checkpointWanted = true;
     wakeUp();
+  }
+
+  /** Has a step run a task that throws nothing, while the consumer is sound. Any thread. */
+  void submit(Runnable task) {
+    tasks.add(task);
+    wakeUp();
+  }
+
+  /** Takes a task back; false if it has begun. Any thread. */
+  boolean withdraw(Runnable task) {
+    return tasks.remove(task);
   }
 
   /** Ends the patience of the step that is under way, or else of the next one. Any thread. */

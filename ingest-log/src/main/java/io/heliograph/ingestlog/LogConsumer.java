@@ -1,6 +1,8 @@
 package io.heliograph.ingestlog;
 
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.file.FileLinks;
+import io.heliograph.storage.file.StoreSnapshot;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -124,4 +126,14 @@ public interface LogConsumer {
    * @param appliedOffset every frame below it has been applied or is of another signal
    */
   default void checkpoint(int partition, long appliedOffset) {}
+
+  /**
+   * Begins a snapshot of the consumer's files as of a checkpoint, for another server to go on from.
+   * Called from any thread.
+   *
+   * @throws UnsupportedOperationException by a consumer whose files can't be copied while it runs
+   */
+  default StoreSnapshot snapshot(FileLinks links) {
+    throw new UnsupportedOperationException(name() + ": has no snapshots (expected: a store)");
+  }
 }

@@ -24,8 +24,10 @@ import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.encoding.DamagedBytesException;
 import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.storage.file.StoreSnapshot;
 import io.heliograph.wire.WireWriter;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -89,6 +91,11 @@ final class PointIngest implements LogConsumer {
     heads = new HeadWriter(config, catalog, background);
     log = new AppliedLog(catalog.log(), config.maxTenants(), config.retention());
     nextCheckpoint = clock.instant().plus(config.checkpointInterval());
+  }
+
+  @Override
+  public StoreSnapshot snapshot(FileLinks links) {
+    return catalog.snapshot(links);
   }
 
   @Override
@@ -180,7 +187,7 @@ final class PointIngest implements LogConsumer {
         case TRACES -> countSpans(frame, position);
         case DELETION -> delete(frame, position);
         case TIME -> log.spans().endHistory();
-        case LOGS, DOCUMENT, LANES -> {}
+        case LOGS, DOCUMENT, LANES, HEARTBEAT, FENCED -> {}
       }
       log.end(frame, position);
       if (frame.kind() == FrameKind.DELETION && heads.isWaitedFor()) {

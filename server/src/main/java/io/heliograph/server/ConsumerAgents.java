@@ -1,5 +1,8 @@
 package io.heliograph.server;
 
+import static com.google.common.base.Preconditions.checkState;
+
+import com.google.common.collect.Maps;
 import io.heliograph.ingestlog.AgentState;
 import io.heliograph.ingestlog.Checkpoints;
 import io.heliograph.ingestlog.ConsumerAgent;
@@ -9,6 +12,8 @@ import io.heliograph.ingestlog.aside.SetAsideDirectory;
 import io.heliograph.query.call.Watermark;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.file.FileLinks;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,6 +33,12 @@ final class ConsumerAgents implements Watermark, AutoCloseable {
 
   /** How often a waiting flush looks. */
   private static final Duration FLUSH_POLL = Duration.ofMillis(50);
+
+  /** How long a snapshot waits for checkpoints. */
+  private static final Duration SNAPSHOT_CHECKPOINT_PATIENCE = Duration.ofSeconds(10);
+
+  /** How long it waits for a store to end the frame that it is at. */
+  private static final Duration SNAPSHOT_FRAME_PATIENCE = Duration.ofSeconds(30);
 
   private final IngestLog log;
   private final SetAsideDirectory setAside;
@@ -51,10 +62,31 @@ final class ConsumerAgents implements Watermark, AutoCloseable {
       List<? extends LogConsumer> consumers,
       SetAsideDirectory setAside,
       LongSupplier nanoTime) {
+    return start(log, consumers, setAside, nanoTime, () -> setAside.giveBack(log, consumers));
+  }
+
+  /**
+   * Starts the agents and leaves frames that were set aside where they are: on a log that servers
+   * share, each of them would append the same frame again.
+   */
+  static ConsumerAgents startWithoutGivingBack(
+      IngestLog log,
+      List<? extends LogConsumer> consumers,
+      SetAsideDirectory setAside,
+      LongSupplier nanoTime) {
+    return start(log, consumers, setAside, nanoTime, () -> {});
+  }
+
+  private static ConsumerAgents start(
+      IngestLog log,
+      List<? extends LogConsumer> consumers,
+      SetAsideDirectory setAside,
+      LongSupplier nanoTime,
+      Runnable beforeFirstFrame) {
     ConsumerAgents started = new ConsumerAgents(log, setAside, nanoTime);
     Checkpoints checkpoints = new Checkpoints(log, setAside);
     consumers.forEach(checkpoints::register);
-    setAside.giveBack(log, consumers);
+    beforeFirstFrame.run();
     boolean all = false;
     try {
       for (LogConsumer consumer : consumers) {
@@ -172,10 +204,15 @@ final class ConsumerAgents implements Watermark, AutoCloseable {
     if (targets == null || !awaitApplied(targets, left(deadline))) {
       return false;
     }
+    return checkpoint(agent -> targets.end(agent.partition()), deadline);
+  }
+
+  private boolean checkpoint(ToLongFunction<ConsumerAgent> target, long deadline)
+      throws InterruptedException {
     while (true) {
       List<ConsumerAgent> waited =
           agents.stream()
-              .filter(agent -> agent.checkpointedOffset() < targets.end(agent.partition()))
+              .filter(agent -> agent.checkpointedOffset() < target.applyAsLong(agent))
               .toList();
       if (waited.isEmpty()) {
         return true;
@@ -186,6 +223,37 @@ final class ConsumerAgents implements Watermark, AutoCloseable {
       // Again each time: one that was under way may have begun too early.
       waited.forEach(ConsumerAgent::wantCheckpoint);
       Thread.sleep(FLUSH_POLL);
+    }
+  }
+
+  /**
+   * Links the files of all stores, each as of a checkpoint of its own. They are asked for one
+   * first, so that a copy has little to replay; a store that is slow with it is taken as it is.
+   *
+   * @return by store, an offset below which its snapshot needs no frame
+   * @throws IOException if a store has failed or is stalled, or the disk refuses
+   * @throws io.heliograph.storage.file.StorageException if a store knows of damage
+   */
+  Map<String, Long> snapshot(FileLinks links) throws IOException, InterruptedException {
+    checkState(log.partitions() == 1, "log partitions: %s (expected: 1)", log.partitions());
+    requireRunning();
+    Map<ConsumerAgent, Long> applied = Maps.toMap(agents, ConsumerAgent::appliedOffset);
+    checkpoint(
+        agent -> applied.getOrDefault(agent, 0L),
+        nanoTime.getAsLong() + SNAPSHOT_CHECKPOINT_PATIENCE.toNanos());
+    Map<String, Long> offsets = new LinkedHashMap<>();
+    for (ConsumerAgent agent : agents) {
+      requireRunning();
+      offsets.put(agent.name(), agent.checkpointedOffset());
+      agent.snapshot(links, SNAPSHOT_FRAME_PATIENCE);
+    }
+    return offsets;
+  }
+
+  private void requireRunning() throws IOException {
+    Map<String, String> troubles = troubles();
+    if (!troubles.isEmpty()) {
+      throw new IOException("stores: " + troubles + " (expected: all running)");
     }
   }
 

@@ -80,4 +80,24 @@ public final class Verify implements Callable<Integer> {
     }
     return damaged[0];
   }
+
+  /**
+   * Reads everything of a snapshot that was fetched. A frame that was set aside is no damage of the
+   * copy: it has broken the stores of all servers.
+   *
+   * @param damage takes a line for each damage
+   */
+  static void verifySnapshot(Path root, Consumer<String> damage) throws IOException {
+    SetAsideDirectory.verify(
+        root.resolve(DataDirectory.SET_ASIDE),
+        line -> {
+          if (!line.startsWith("set aside: ")) {
+            damage.accept(line);
+          }
+        });
+    StoreVerifier.verify(root.resolve(DataSnapshots.TRACES), damage);
+    StoreVerifier.verify(root.resolve(DataSnapshots.LOGS), damage);
+    BlockVerifier.verify(root.resolve(DataSnapshots.METRICS), damage);
+    DocumentVerifier.verify(root.resolve(DataSnapshots.DOCUMENTS), damage);
+  }
 }

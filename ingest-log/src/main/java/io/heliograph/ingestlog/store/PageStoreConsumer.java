@@ -18,7 +18,9 @@ import io.heliograph.storage.engine.PageStoreEnvironment;
 import io.heliograph.storage.engine.Shard;
 import io.heliograph.storage.engine.ShardRows;
 import io.heliograph.storage.file.CapacityExceededException;
+import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StorageException;
+import io.heliograph.storage.file.StoreSnapshot;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.partition.PageEdit;
 import io.heliograph.storage.search.TimeRange;
@@ -141,6 +143,11 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
   /** How many frames readers see, for those who wait for more. Any thread. */
   public Watermark visibleFrames() {
     return visibleFrames;
+  }
+
+  @Override
+  public StoreSnapshot snapshot(FileLinks links) {
+    return store.snapshotFiles(links);
   }
 
   @Override

@@ -30,6 +30,11 @@ public final class ManifestFile {
     path = directory.resolve(NAME);
   }
 
+  /** Where it is, or would be. */
+  public Path path() {
+    return path;
+  }
+
   /**
    * The published manifest; the empty one if none was ever published.
    *

@@ -8,7 +8,9 @@ import io.heliograph.metricstore.manifest.ManifestFile;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.DurableFiles;
+import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.storage.file.StoreSnapshot;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -286,6 +288,11 @@ public final class BlockCatalog implements AutoCloseable {
         block.get().reader().release();
       }
     }
+  }
+
+  /** Begins to link what is published. */
+  public StoreSnapshot snapshot(FileLinks links) {
+    return new BlockSnapshot(directory, links);
   }
 
   /** Closes all files. */

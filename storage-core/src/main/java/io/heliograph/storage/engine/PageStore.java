@@ -7,7 +7,9 @@ import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.LogTime;
 import io.heliograph.storage.TenantName;
 import io.heliograph.storage.file.CapacityExceededException;
+import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.storage.file.StoreSnapshot;
 import io.heliograph.storage.partition.PageEdit;
 import io.heliograph.storage.search.Holdings;
 import io.heliograph.storage.search.SearchSnapshot;
@@ -330,6 +332,16 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
   public void checkpoint() {
     shards.values().forEach(Shard::checkpoint);
     commitPosition();
+  }
+
+  /** Begins to link the store's files as of its last checkpoint. Any thread. */
+  public StoreSnapshot snapshotFiles(FileLinks links) {
+    return new PageStoreSnapshot(this, setup.directory(), links);
+  }
+
+  /** Whether a {@link #rollBack} has begun and not ended. Consumer thread. */
+  boolean isRollingBack() {
+    return !abandoned.isEmpty();
   }
 
   /** The frames that the log may forget, as far as this store is concerned. Any thread. */

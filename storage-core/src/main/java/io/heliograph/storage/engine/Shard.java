@@ -366,6 +366,22 @@ public final class Shard<R extends ShardRows> {
     return List.copyOf(sealed);
   }
 
+  /** Where its partitions are: the sealed ones, those that are being sealed, the live one. */
+  List<Path> partitionDirectories() {
+    List<Path> directories = new ArrayList<>();
+    sealed.forEach(partition -> directories.add(partition.reader().directory()));
+    sealing.forEach(task -> directories.add(task.reader().directory()));
+    if (live != null) {
+      directories.add(live.directory());
+    }
+    return directories;
+  }
+
+  /** Its {@link ShardFloor}, which need not be there. */
+  Path floorFile() {
+    return ShardFloor.file(directory, logPartition);
+  }
+
   /** Gives a sealed partition up; it is deleted when nobody reads it any more. */
   void drop(SealedPartition partition) {
     long end = partition.manifest().state().endOffset();

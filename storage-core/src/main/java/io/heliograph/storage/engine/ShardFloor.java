@@ -65,7 +65,7 @@ final class ShardFloor {
         : -1;
   }
 
-  private static Path file(Path tenantDirectory, int logPartition) {
+  static Path file(Path tenantDirectory, int logPartition) {
     return tenantDirectory.resolve(PREFIX + logPartition);
   }
 

@@ -43,6 +43,11 @@ record StoreManifest(LogEnds ends, byte[] notes) {
   private static final int HEADER_LENGTH = 8;
   private static final int CHECKSUM_LENGTH = 4;
 
+  /** The file of the store in {@code directory}; it need not be there. */
+  static Path file(Path directory) {
+    return directory.resolve(NAME);
+  }
+
   /** Replaces the file of the store in {@code directory}. */
   void write(Path directory) {
     ByteOutput out = new ByteOutput(64 + notes.length);

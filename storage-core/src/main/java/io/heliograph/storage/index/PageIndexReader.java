@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.lucene.index.DirectoryReader;
@@ -75,6 +76,13 @@ public final class PageIndexReader implements Closeable {
     }
     try (IndexDirectory directory = IndexDirectory.open(path)) {
       return SegmentInfos.readLatestCommit(directory).getUserData();
+    }
+  }
+
+  /** Names of the files that the last commit consists of. */
+  public static Set<String> filesOfLastCommit(Path path) throws IOException {
+    try (IndexDirectory directory = IndexDirectory.open(path)) {
+      return Set.copyOf(SegmentInfos.readLatestCommit(directory).files(true));
     }
   }
 

@@ -1,0 +1,88 @@
+package io.heliograph.cluster.snapshot;
+
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.heliograph.storage.file.DurableFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The files of one snapshot on their way to the disk. Confined to the thread that fetches. */
+final class Download {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Download.class);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
+
+  /** A force of much more could keep the fetcher silent until the snapshot has expired. */
+  private static final long UNFORCED_BYTES_MAX = 256L << 20;
+
+  private final Peer peer;
+  private final SnapshotList list;
+  private final int chunkBytes;
+  private final LongSupplier nanoTime;
+  private final long startNanos;
+  private long toldNanos;
+  private long doneBytes;
+
+  Download(Peer peer, SnapshotList list, int chunkBytes, LongSupplier nanoTime) {
+    this.peer = peer;
+    this.list = list;
+    this.chunkBytes = chunkBytes;
+    this.nanoTime = nanoTime;
+    this.startNanos = nanoTime.getAsLong();
+    this.toldNanos = startNanos;
+  }
+
+  /** Writes and forces all files in an empty directory. */
+  void into(Path directory) throws IOException, InterruptedException {
+    for (String name : list.directories()) {
+      Files.createDirectory(directory.resolve(name));
+    }
+    for (int file = 0; file < list.files().size(); file++) {
+      Path path = directory.resolve(list.files().get(file).name());
+      try (FileChannel channel = FileChannel.open(path, CREATE_NEW, WRITE)) {
+        copy(file, channel);
+        channel.force(true);
+      }
+    }
+  }
+
+  private void copy(int file, FileChannel channel) throws IOException, InterruptedException {
+    long lengthBytes = list.files().get(file).lengthBytes();
+    long forced = 0;
+    for (long offset = 0; offset < lengthBytes; offset += chunkBytes) {
+      int length = (int) Math.min(chunkBytes, lengthBytes - offset);
+      DurableFiles.writeFully(channel, ByteBuffer.wrap(peer.read(list, file, offset, length)));
+      if (offset - forced >= UNFORCED_BYTES_MAX) {
+        channel.force(false);
+        forced = offset;
+      }
+      doneBytes += length;
+      tellProgress(file);
+    }
+  }
+
+  private void tellProgress(int file) {
+    long now = nanoTime.getAsLong();
+    if (now - toldNanos >= PROGRESS_INTERVAL.toNanos()) {
+      toldNanos = now;
+      long totalBytes = list.lengthBytes();
+      double bytesPerSecond = doneBytes * 1e9 / (now - startNanos);
+      LOG.info(
+          "fetching snapshot: file {} of {}, {} of {} MiB, {} MiB/s, about {} s left",
+          file + 1,
+          list.files().size(),
+          doneBytes >> 20,
+          totalBytes >> 20,
+          Math.round(bytesPerSecond / (1 << 20)),
+          Math.round((totalBytes - doneBytes) / bytesPerSecond));
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package io.heliograph.cluster.snapshot;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Another server, as far as it has snapshots. Confined to the thread that fetches. */
+final class Peer {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Peer.class);
+  private static final int MESSAGE_CHARACTERS_MAX = 500;
+  private static final int OK = 200;
+  private static final int NOT_FOUND = 404;
+
+  private final HttpClient client;
+  private final URI base;
+  private final SnapshotFetcher.Options options;
+
+  Peer(HttpClient client, URI base, SnapshotFetcher.Options options) {
+    this.client = client;
+    this.base = base;
+    this.options = options;
+  }
+
+  /** Has it take a snapshot. */
+  SnapshotList take() throws IOException, InterruptedException {
+    HttpRequest.Builder request = request("").POST(HttpRequest.BodyPublishers.noBody());
+    return SnapshotList.decode(
+        body(send(request, SnapshotList.BYTES_MAX, options.takingPatience())));
+  }
+
+  /** A chunk that has its length and fits its checksum; asks again if it doesn't get that. */
+  byte[] read(SnapshotList list, int file, long offset, int length)
+      throws IOException, InterruptedException {
+    String path = "/%s/files/%s?offset=%s&length=%s".formatted(list.id(), file, offset, length);
+    String chunk = list.files().get(file).name() + " at offset " + offset;
+    for (int attempt = 1; ; attempt++) {
+      boolean isGone = false;
+      try {
+        HttpResponse<byte[]> answer =
+            send(request(path), SnapshotProtocol.CHUNK_BYTES_MAX, options.chunkPatience());
+        isGone = answer.statusCode() == NOT_FOUND;
+        return checked(answer, length);
+      } catch (IOException e) {
+        if (isGone || attempt == options.attempts()) {
+          throw new IOException(chunk + ": " + e.getMessage(), e);
+        }
+        LOG.warn("chunk is asked for again: peer={} {}: {}", base, chunk, e.getMessage());
+        Thread.sleep(options.retryInterval().multipliedBy(attempt));
+      }
+    }
+  }
+
+  private static byte[] checked(HttpResponse<byte[]> answer, int length) throws IOException {
+    byte[] chunk = body(answer);
+    if (chunk.length != length) {
+      throw new IOException("bytes: " + chunk.length + " (expected: " + length + ")");
+    }
+    String told = answer.headers().firstValue(SnapshotProtocol.CHECKSUM_HEADER).orElse("none");
+    String found = SnapshotProtocol.checksum(chunk);
+    if (!found.equals(told)) {
+      throw new IOException("checksum: " + found + " (expected: " + printable(told) + ")");
+    }
+    return chunk;
+  }
+
+  /** Lets it delete a snapshot; if it doesn't hear that, the snapshot expires. */
+  void release(UUID id) throws InterruptedException {
+    try {
+      send(request("/" + id).DELETE(), SnapshotProtocol.CHUNK_BYTES_MAX, options.chunkPatience());
+    } catch (IOException e) {
+      LOG.info("snapshot is left to expire: peer={} id={}: {}", base, id, e.getMessage());
+    }
+  }
+
+  private HttpRequest.Builder request(String path) throws IOException {
+    String prefix = CharMatcher.is('/').trimTrailingFrom(base.toString());
+    try {
+      return HttpRequest.newBuilder(URI.create(prefix + SnapshotProtocol.PATH + path));
+    } catch (IllegalArgumentException e) {
+      throw new IOException("address: " + base + " (expected: http://host:port)", e);
+    }
+  }
+
+  /** The time is that of the whole answer: a request's own time-out ends with the headers. */
+  private HttpResponse<byte[]> send(HttpRequest.Builder request, int bytesMax, Duration patience)
+      throws IOException, InterruptedException {
+    CompletableFuture<HttpResponse<byte[]>> answer =
+        client.sendAsync(
+            request.build(), BodyHandlers.limiting(BodyHandlers.ofByteArray(), bytesMax));
+    try {
+      return answer.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      throw new IOException("no whole answer within " + patience.toMillis() + " ms", e);
+    } catch (ExecutionException e) {
+      throw new IOException(
+          "no answer: " + printable(Objects.requireNonNullElse(e.getCause(), e).toString()), e);
+    } finally {
+      answer.cancel(true);
+    }
+  }
+
+  private static byte[] body(HttpResponse<byte[]> answer) throws IOException {
+    if (answer.statusCode() != OK) {
+      throw new IOException(
+          "HTTP " + answer.statusCode() + ": " + printable(new String(answer.body(), UTF_8)));
+    }
+    return answer.body();
+  }
+
+  /** What another server has said, fit for a line of the log. */
+  static String printable(String text) {
+    String begin = Ascii.truncate(text.strip(), MESSAGE_CHARACTERS_MAX, "...");
+    return CharMatcher.inRange(' ', '~').negate().replaceFrom(begin, '?');
+  }
+}

@@ -1,0 +1,223 @@
+package io.heliograph.cluster.snapshot;
+
+import io.heliograph.storage.file.StorageException;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fills a data directory with a snapshot of the first peer that has a sound one. Confined to the
+ * thread that has locked the directory.
+ */
+public final class SnapshotFetcher {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
+  private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(5);
+
+  /** What a file or directory may take on the disk beyond its length. */
+  private static final long BLOCK_BYTES = 4096;
+
+  /**
+   * How a fetch paces itself.
+   *
+   * @param chunkBytes what one request asks for
+   * @param takingPatience for a peer to take a snapshot and send its list
+   * @param chunkPatience for a whole chunk
+   * @param attempts of one chunk, before the next peer is tried
+   * @param retryInterval pause after the first of them; twice that after the second, and so on
+   */
+  public record Options(
+      int chunkBytes,
+      Duration takingPatience,
+      Duration chunkPatience,
+      int attempts,
+      Duration retryInterval) {
+
+    /** Hours of transfer outlast some 45 seconds without a connection. */
+    public static final Options DEFAULT =
+        new Options(
+            SnapshotProtocol.CHUNK_BYTES_MAX,
+            Duration.ofMinutes(3),
+            Duration.ofSeconds(30),
+            10,
+            Duration.ofSeconds(1));
+
+    public Options {
+      if (chunkBytes < 1 || chunkBytes > SnapshotProtocol.CHUNK_BYTES_MAX || attempts < 1) {
+        throw new IllegalArgumentException(
+            "chunk bytes, attempts: %d, %d (expected: 1 to %d, at least 1)"
+                .formatted(chunkBytes, attempts, SnapshotProtocol.CHUNK_BYTES_MAX));
+      }
+    }
+  }
+
+  /**
+   * What a snapshot may bring into a data directory.
+   *
+   * @param directories each takes the place of the one that is there; empty if the peer has none
+   * @param files beside them
+   * @param verifier of what is in them
+   */
+  public record Content(Set<String> directories, Set<String> files, Verifier verifier) {
+
+    public Content {
+      directories = Set.copyOf(directories);
+      files = Set.copyOf(files);
+    }
+  }
+
+  /** Reads every byte of a snapshot. */
+  public interface Verifier {
+
+    /** Tells {@code damage} of each damage in the directory. */
+    void verify(Path directory, Consumer<String> damage) throws IOException;
+  }
+
+  private final Path root;
+  private final Staging staging;
+  private final Content content;
+  private final Options options;
+  private final LongSupplier nanoTime;
+
+  /**
+   * Fetches nothing yet.
+   *
+   * @param root a data directory without data
+   */
+  public SnapshotFetcher(Path root, Content content, Options options, LongSupplier nanoTime) {
+    this.root = root;
+    this.staging = new Staging(root);
+    this.content = content;
+    this.options = options;
+    this.nanoTime = nanoTime;
+  }
+
+  /**
+   * Tries the peers in turn.
+   *
+   * @param peers their query ports, such as {@code http://host:port}
+   * @return the list of the snapshot that is in place now
+   * @throws FetchException if none of them gave one
+   * @throws IOException if it can't be put in place; {@link Staging#recover} tidies up
+   */
+  public SnapshotList fetch(List<URI> peers) throws IOException, InterruptedException {
+    requirePlainDirectories();
+    HttpClient client =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .connectTimeout(CONNECT_PATIENCE)
+            .build();
+    try {
+      SnapshotList list = stageFirst(client, peers);
+      staging.commit();
+      LOG.info("snapshot is in place: offsets={}", list.offsets());
+      return list;
+    } finally {
+      client.shutdownNow();
+    }
+  }
+
+  /** One that was put on another disk would silently come back to this one, or not at all. */
+  private void requirePlainDirectories() throws IOException {
+    String disk = Files.getFileStore(root).name();
+    for (String name : content.directories()) {
+      Path place = root.resolve(name);
+      if (Files.isSymbolicLink(place)
+          || (Files.exists(place) && !Files.getFileStore(place).name().equals(disk))) {
+        throw new IOException(
+            place + ": a link or a mount point (expected: a plain directory, for a snapshot)");
+      }
+    }
+  }
+
+  private SnapshotList stageFirst(HttpClient client, List<URI> peers)
+      throws IOException, InterruptedException {
+    List<String> answers = new ArrayList<>();
+    for (URI address : peers) {
+      Path directory = staging.begin();
+      try {
+        SnapshotList list = download(new Peer(client, address, options), address, directory);
+        verify(directory);
+        return list;
+      } catch (IOException | StorageException e) {
+        // The message of a file system's error may be no more than a path.
+        String answer = e instanceof FileSystemException ? e.toString() : e.getMessage();
+        LOG.warn("peer passed over: {}: {}", address, answer);
+        answers.add(address + ": " + answer);
+        staging.discard();
+      }
+    }
+    throw new FetchException(answers);
+  }
+
+  private SnapshotList download(Peer peer, URI address, Path directory)
+      throws IOException, InterruptedException {
+    SnapshotList list = peer.take();
+    try {
+      requireKnownNames(list);
+      requireSpace(list);
+      LOG.info(
+          "fetching snapshot: peer={} files={} bytes={} offsets={}",
+          address,
+          list.files().size(),
+          list.lengthBytes(),
+          list.offsets());
+      new Download(peer, list, options.chunkBytes(), nanoTime).into(directory);
+    } finally {
+      peer.release(list.id());
+    }
+    for (String name : content.directories()) {
+      Files.createDirectories(directory.resolve(name));
+    }
+    return list;
+  }
+
+  /** What has a slash is in a directory of the list. */
+  private void requireKnownNames(SnapshotList list) throws IOException {
+    List<String> unknown =
+        Stream.concat(
+                list.directories().stream().filter(name -> !content.directories().contains(name)),
+                list.files().stream()
+                    .map(SnapshotList.Entry::name)
+                    .filter(name -> !content.files().contains(name)))
+            .filter(name -> name.indexOf('/') < 0)
+            .toList();
+    if (!unknown.isEmpty()) {
+      throw new IOException(
+          "name: '" + unknown.getFirst() + "' (expected: a part of a server's data)");
+    }
+  }
+
+  private void requireSpace(SnapshotList list) throws IOException {
+    long needed =
+        list.lengthBytes() + BLOCK_BYTES * (list.files().size() + list.directories().size());
+    long free = Files.getFileStore(root).getUsableSpace();
+    if (free < needed) {
+      throw new IOException(
+          "free space in " + root + ": " + free + " bytes (expected: >= " + needed + ")");
+    }
+  }
+
+  private void verify(Path directory) throws IOException {
+    LOG.info("snapshot fetched, reading all of it to check it: {}", directory);
+    List<String> damage = new ArrayList<>();
+    content.verifier().verify(directory, damage::add);
+    if (!damage.isEmpty()) {
+      throw new IOException(
+          "its data is damaged in " + damage.size() + " places, first: " + damage.getFirst());
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package io.heliograph.cluster.snapshot;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableMap;
+import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.encoding.Checksum;
+import io.heliograph.storage.encoding.DamagedBytesException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * What a snapshot consists of. No name in it leads out of a directory. Immutable.
+ *
+ * @param offsets by store, an offset of the log below which it needs no frame
+ * @param directories each after the one that it is in
+ * @param files which are asked for by their place in this list
+ */
+public record SnapshotList(
+    UUID id, Map<String, Long> offsets, List<String> directories, List<Entry> files) {
+
+  /** Most bytes of an encoded list: some three million files. */
+  static final int BYTES_MAX = 256 << 20;
+
+  /** "HGSL". */
+  private static final int MAGIC = 0x4c534748;
+
+  private static final int VERSION = 1;
+  private static final int HEADER_BYTES = 8;
+  private static final int CHECKSUM_BYTES = 4;
+  private static final int NAME_BYTES_MAX = 1024;
+
+  /** So that no sum of lengths overflows. */
+  private static final long TOTAL_BYTES_MAX = 1L << 60;
+
+  /** Printable ASCII without a space, and without what some system takes for a separator. */
+  private static final Pattern NAME_PART = Pattern.compile("[!-~&&[^/\\\\:]]{1,255}");
+
+  /**
+   * A file.
+   *
+   * @param name from the data directory on, with slashes
+   */
+  public record Entry(String name, long lengthBytes) {}
+
+  /**
+   * Checks and copies.
+   *
+   * @throws IllegalArgumentException if a name or a length can't be one of a snapshot
+   */
+  public SnapshotList {
+    offsets = ImmutableMap.copyOf(offsets);
+    directories = List.copyOf(directories);
+    files = List.copyOf(files);
+    offsets.keySet().forEach(SnapshotList::checkName);
+    Set<String> names = new HashSet<>();
+    Set<String> parents = new HashSet<>();
+    for (String directory : directories) {
+      checkPlace(directory, parents, names);
+      parents.add(directory);
+    }
+    long total = 0;
+    for (Entry file : files) {
+      checkPlace(file.name(), parents, names);
+      if (file.lengthBytes() < 0 || file.lengthBytes() > TOTAL_BYTES_MAX - total) {
+        throw new IllegalArgumentException(
+            "length of %s: %d (expected: 0 to 2^60 for all files)"
+                .formatted(file.name(), file.lengthBytes()));
+      }
+      total += file.lengthBytes();
+    }
+  }
+
+  private static void checkPlace(String name, Set<String> parents, Set<String> names) {
+    checkName(name);
+    int slash = name.lastIndexOf('/');
+    if (!names.add(name) || (slash >= 0 && !parents.contains(name.substring(0, slash)))) {
+      throw new IllegalArgumentException(
+          "name: '" + name + "' (expected: once, and in a directory of the list)");
+    }
+  }
+
+  private static void checkName(String name) {
+    boolean isSound =
+        name.length() <= NAME_BYTES_MAX
+            && Splitter.on('/')
+                .splitToStream(name)
+                .allMatch(part ->
+                    NAME_PART.matcher(part).matches() && !part.equals(".") && !part.equals(".."));
+    if (!isSound) {
+      throw new IllegalArgumentException(
+          "name: '" + Peer.printable(name) + "' (expected: a path inside the data directory)");
+    }
+  }
+
+  /** Of all files. */
+  public long lengthBytes() {
+    return files.stream().mapToLong(Entry::lengthBytes).sum();
+  }
+
+  /** The list as it is sent. */
+  public byte[] encode() {
+    ByteOutput out = new ByteOutput(256 + 64 * files.size());
+    out.u32(MAGIC);
+    out.u32(VERSION);
+    out.u64(id.getMostSignificantBits());
+    out.u64(id.getLeastSignificantBits());
+    out.varint(offsets.size());
+    offsets.forEach((store, offset) -> {
+      out.byteString(store.getBytes(US_ASCII));
+      out.u64(offset);
+    });
+    out.varint(directories.size());
+    directories.forEach(directory -> out.byteString(directory.getBytes(US_ASCII)));
+    out.varint(files.size());
+    for (Entry file : files) {
+      out.byteString(file.name().getBytes(US_ASCII));
+      out.u64(file.lengthBytes());
+    }
+    out.u32(Checksum.of(out.array(), 0, out.length()));
+    return out.toByteArray();
+  }
+
+  /**
+   * Reads what another server has sent.
+   *
+   * @throws IOException if it is no list, of an unknown version, damaged or against the rules
+   */
+  public static SnapshotList decode(byte[] bytes) throws IOException {
+    int end = bytes.length - CHECKSUM_BYTES;
+    if (end < HEADER_BYTES || new ByteInput(bytes).u32() != MAGIC) {
+      throw new IOException("answer: " + bytes.length + " bytes (expected: a snapshot's list)");
+    }
+    int version = new ByteInput(bytes, Integer.BYTES).u32();
+    if (version != VERSION) {
+      throw new IOException(
+          "version of the snapshot's list: " + version + " (expected: " + VERSION + ")");
+    }
+    if (new ByteInput(bytes, end).u32() != Checksum.of(bytes, 0, end)) {
+      throw new IOException("snapshot's list: damaged (expected: bytes that fit their checksum)");
+    }
+    try {
+      return decode(new ByteInput(bytes, HEADER_BYTES, end - HEADER_BYTES));
+    } catch (DamagedBytesException | IllegalArgumentException e) {
+      throw new IOException("snapshot's list: " + e.getMessage(), e);
+    }
+  }
+
+  private static SnapshotList decode(ByteInput in) {
+    UUID id = new UUID(in.u64(), in.u64());
+    Map<String, Long> offsets = new LinkedHashMap<>();
+    for (int left = in.count(); left > 0; left--) {
+      offsets.put(name(in), in.u64());
+    }
+    List<String> directories = new ArrayList<>();
+    for (int left = in.count(); left > 0; left--) {
+      directories.add(name(in));
+    }
+    List<Entry> files = new ArrayList<>();
+    for (int left = in.count(); left > 0; left--) {
+      files.add(new Entry(name(in), in.u64()));
+    }
+    if (in.remaining() > 0) {
+      throw new DamagedBytesException("bytes behind it: " + in.remaining() + " (expected: 0)");
+    }
+    return new SnapshotList(id, offsets, directories, files);
+  }
+
+  private static String name(ByteInput in) {
+    String name = new String(in.byteString(), US_ASCII);
+    checkName(name);
+    return name;
+  }
+}

@@ -1,0 +1,263 @@
+package io.heliograph.cluster.snapshot;
+
+import io.heliograph.storage.file.FileLinks;
+import io.heliograph.storage.file.StorageException;
+import io.heliograph.storage.file.StorageUnavailableException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The snapshots that other servers are fetching from this one. Each is a directory of hard links,
+ * which keeps files on the disk that the stores have given up since; so there are few, and one that
+ * nobody reads is deleted. Thread-safe; the methods block.
+ */
+public final class Snapshots implements AutoCloseable {
+
+  /** Their place in the data directory. */
+  public static final String DIRECTORY = "snapshots";
+
+  /** Two other servers, and one snapshot that each has left behind in a crash. */
+  public static final int COUNT_MAX = 4;
+
+  /** After so long without a request a snapshot is deleted. */
+  public static final Duration SILENCE_MAX = Duration.ofMinutes(5);
+
+  private static final Duration EXPIRY_INTERVAL = Duration.ofSeconds(15);
+  private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
+
+  /** What a snapshot is taken of. */
+  public interface Source {
+
+    /**
+     * Links all files.
+     *
+     * @return by store, an offset of the log below which it needs no frame
+     * @throws IOException or a {@link StorageException} if no snapshot can be had
+     */
+    Map<String, Long> link(FileLinks links) throws IOException, InterruptedException;
+  }
+
+  private record Held(SnapshotList list, AtomicLong usedNanos) {}
+
+  private final Path root;
+  private final Source source;
+  private final LongSupplier nanoTime;
+  private final Map<UUID, Held> held = new ConcurrentHashMap<>();
+  private final ScheduledExecutorService expiry =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("snapshot-expiry").daemon().factory());
+
+  /** Held while a snapshot is taken. */
+  private final ReentrantLock taking = new ReentrantLock();
+
+  private Snapshots(Path root, Source source, LongSupplier nanoTime) {
+    this.root = root;
+    this.source = source;
+    this.nanoTime = nanoTime;
+  }
+
+  /**
+   * Deletes what an earlier process has left.
+   *
+   * @param root the data directory, which the caller has locked
+   * @throws StorageUnavailableException if the disk refuses
+   */
+  // The task throws nothing and ends with the executor.
+  @SuppressWarnings("FutureReturnValueIgnored")
+  public static Snapshots open(Path root, Source source, LongSupplier nanoTime) {
+    deleteLeftovers(root);
+    Snapshots snapshots = new Snapshots(root, source, nanoTime);
+    long interval = EXPIRY_INTERVAL.toNanos();
+    snapshots.expiry.scheduleWithFixedDelay(
+        snapshots::expire, interval, interval, TimeUnit.NANOSECONDS);
+    return snapshots;
+  }
+
+  /**
+   * Deletes all snapshots in a data directory in which none are open.
+   *
+   * @throws StorageUnavailableException if the disk refuses
+   */
+  public static void deleteLeftovers(Path root) {
+    try {
+      FileLinks.deleteTree(root.resolve(DIRECTORY));
+    } catch (IOException e) {
+      throw new StorageUnavailableException("cannot delete: " + root.resolve(DIRECTORY), e);
+    }
+  }
+
+  /**
+   * Takes a snapshot, after the one that is being taken.
+   *
+   * @throws IOException if none can be had now; the message is for the server that asks
+   */
+  public SnapshotList take() throws IOException, InterruptedException {
+    if (taking.getQueueLength() >= COUNT_MAX) {
+      throw new IOException("servers that wait for a snapshot: " + COUNT_MAX + " (expected: less)");
+    }
+    taking.lockInterruptibly();
+    try {
+      if (expiry.isShutdown()) {
+        throw new IOException("server is stopping");
+      }
+      expire();
+      if (held.size() >= COUNT_MAX) {
+        throw new IOException(
+            "snapshots being fetched: " + held.size() + " (expected: < " + COUNT_MAX + ")");
+      }
+      return take(UUID.randomUUID());
+    } finally {
+      taking.unlock();
+    }
+  }
+
+  private SnapshotList take(UUID id) throws IOException, InterruptedException {
+    try {
+      Path directory = Files.createDirectories(directory(id));
+      FileLinks links = new FileLinks(root, directory);
+      Map<String, Long> offsets = source.link(links);
+      links.deleteDiscarded();
+      List<String> directories = new ArrayList<>();
+      List<SnapshotList.Entry> files = new ArrayList<>();
+      list(directory, "", links, directories, files);
+      SnapshotList list = new SnapshotList(id, offsets, directories, files);
+      held.put(id, new Held(list, new AtomicLong(nanoTime.getAsLong())));
+      LOG.info(
+          "snapshot taken: id={} files={} bytes={} offsets={}",
+          id,
+          files.size(),
+          list.lengthBytes(),
+          offsets);
+      return list;
+    } catch (StorageException | IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
+    } finally {
+      if (!held.containsKey(id)) {
+        delete(id);
+      }
+    }
+  }
+
+  private static void list(
+      Path directory,
+      String prefix,
+      FileLinks links,
+      List<String> directories,
+      List<SnapshotList.Entry> files)
+      throws IOException {
+    for (Path child : FileLinks.children(directory)) {
+      String name = prefix + child.getFileName();
+      if (Files.isDirectory(child)) {
+        directories.add(name);
+        list(child, name + "/", links, directories, files);
+      } else {
+        files.add(new SnapshotList.Entry(name, links.lengthBytes(child)));
+      }
+    }
+  }
+
+  /**
+   * Reads a chunk of a file.
+   *
+   * @param file its place in the snapshot's list
+   * @return empty if there is no such snapshot, or none any more
+   * @throws IllegalArgumentException if the list has no such file or bytes, or they are too many
+   */
+  public Optional<byte[]> read(UUID id, int file, long offset, int length) throws IOException {
+    Held snapshot = held.get(id);
+    if (snapshot == null) {
+      return Optional.empty();
+    }
+    snapshot.usedNanos().set(nanoTime.getAsLong());
+    Path path = directory(id).resolve(entry(snapshot.list(), file, offset, length).name());
+    ByteBuffer chunk = ByteBuffer.allocate(length);
+    try (FileChannel channel = FileChannel.open(path)) {
+      while (chunk.hasRemaining()) {
+        if (channel.read(chunk, offset + chunk.position()) < 0) {
+          throw new EOFException("file ends: " + path + " (expected: the length in the list)");
+        }
+      }
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+    return Optional.of(chunk.array());
+  }
+
+  private static SnapshotList.Entry entry(SnapshotList list, int file, long offset, int length) {
+    if (file < 0 || file >= list.files().size()) {
+      throw new IllegalArgumentException(
+          "file: " + file + " (expected: 0 to " + (list.files().size() - 1) + ")");
+    }
+    SnapshotList.Entry entry = list.files().get(file);
+    if (offset < 0
+        || length < 0
+        || length > SnapshotProtocol.CHUNK_BYTES_MAX
+        || offset > entry.lengthBytes() - length) {
+      throw new IllegalArgumentException(
+          "bytes: %d from %d on (expected: at most %d of the file's %d)"
+              .formatted(length, offset, SnapshotProtocol.CHUNK_BYTES_MAX, entry.lengthBytes()));
+    }
+    return entry;
+  }
+
+  /** Deletes a snapshot, if it is there. */
+  public void release(UUID id) {
+    if (held.remove(id) != null) {
+      delete(id);
+    }
+  }
+
+  /** Deletes those whose fetcher has gone silent; is called regularly. */
+  void expire() {
+    held.forEach((id, snapshot) -> {
+      if (nanoTime.getAsLong() - snapshot.usedNanos().get() > SILENCE_MAX.toNanos()) {
+        LOG.warn("snapshot expired, nobody has read it for {}: id={}", SILENCE_MAX, id);
+        release(id);
+      }
+    });
+  }
+
+  private void delete(UUID id) {
+    try {
+      FileLinks.deleteTree(directory(id));
+    } catch (IOException e) {
+      LOG.warn("snapshot takes space until the next start: {}", directory(id), e);
+    }
+  }
+
+  private Path directory(UUID id) {
+    return root.resolve(DIRECTORY).resolve(id.toString());
+  }
+
+  /** Deletes all, after the one that is being taken. Before the stores stop. Idempotent. */
+  @Override
+  public void close() {
+    expiry.close();
+    taking.lock();
+    try {
+      held.keySet().forEach(this::release);
+    } finally {
+      taking.unlock();
+    }
+  }
+}

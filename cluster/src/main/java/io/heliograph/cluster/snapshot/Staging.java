@@ -1,0 +1,81 @@
+package io.heliograph.cluster.snapshot;
+
+import io.heliograph.storage.file.DurableFiles;
+import io.heliograph.storage.file.FileLinks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/**
+ * Where a snapshot is put together in a data directory, and how it gets into place. One renaming
+ * decides: before it a start discards what there is, after it a start moves the rest. Confined to
+ * the thread that has locked the directory.
+ */
+public final class Staging {
+
+  private static final String INCOMPLETE = "fetching";
+  private static final String COMPLETE = "fetched";
+
+  private final Path root;
+
+  /** That of the data directory {@code root}. */
+  public Staging(Path root) {
+    this.root = root;
+  }
+
+  /** Finishes a fetch that was complete when the process ended, and discards any other. */
+  public void recover() throws IOException {
+    discard();
+    if (isComplete()) {
+      // A killed process may not have got the name durable.
+      DurableFiles.forceDirectory(root);
+      moveIntoPlace();
+    }
+  }
+
+  /** Whether there is a whole snapshot that is not yet in place. */
+  public boolean isComplete() {
+    return Files.isDirectory(root.resolve(COMPLETE));
+  }
+
+  /** Makes an empty directory to fetch into. */
+  Path begin() throws IOException {
+    discard();
+    return Files.createDirectory(root.resolve(INCOMPLETE));
+  }
+
+  void discard() throws IOException {
+    FileLinks.deleteTree(root.resolve(INCOMPLETE));
+  }
+
+  /** Puts what was fetched, whose files have been forced, in the place of what has its names. */
+  void commit() throws IOException {
+    forceDirectories(root.resolve(INCOMPLETE));
+    Files.move(root.resolve(INCOMPLETE), root.resolve(COMPLETE), StandardCopyOption.ATOMIC_MOVE);
+    DurableFiles.forceDirectory(root);
+    moveIntoPlace();
+  }
+
+  private static void forceDirectories(Path directory) throws IOException {
+    for (Path child : FileLinks.children(directory)) {
+      if (Files.isDirectory(child)) {
+        forceDirectories(child);
+      }
+    }
+    DurableFiles.forceDirectory(directory);
+  }
+
+  private void moveIntoPlace() throws IOException {
+    Path complete = root.resolve(COMPLETE);
+    for (Path part : FileLinks.children(complete)) {
+      Path place = root.resolve(part.getFileName().toString());
+      FileLinks.deleteTree(place);
+      Files.move(part, place, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.forceDirectory(root);
+      DurableFiles.forceDirectory(complete);
+    }
+    Files.delete(complete);
+    DurableFiles.forceDirectory(root);
+  }
+}

@@ -1,0 +1,68 @@
+package io.heliograph.metricstore.state;
+
+import io.heliograph.metricstore.manifest.BlockEntry;
+import io.heliograph.metricstore.manifest.ManifestFile;
+import io.heliograph.storage.TenantDirectory;
+import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.storage.file.FileLinks;
+import io.heliograph.storage.file.StoreSnapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * A snapshot of a metric store: a manifest and the blocks that it names. Blocks never change and no
+ * two get the same name, so nothing is held still. If compaction deletes one before it is linked,
+ * the next attempt takes the manifest of then, and links only what is new in it.
+ */
+final class BlockSnapshot implements StoreSnapshot {
+
+  private final Path directory;
+  private final FileLinks links;
+  private final Set<Path> linked = new HashSet<>();
+  private final Set<Path> named = new HashSet<>();
+
+  BlockSnapshot(Path directory, FileLinks links) {
+    this.directory = directory;
+    this.links = links;
+  }
+
+  @Override
+  public void prepare() throws IOException {
+    named.clear();
+    links.linkIfPresent(new ManifestFile(directory).path());
+    for (BlockEntry entry : new ManifestFile(links.linkOf(directory)).read().blocks()) {
+      Path block = TenantDirectory.of(directory, entry.tenant()).resolve(entry.fileName());
+      if (entry.isDamaged()) {
+        throw new CorruptFileException(block, 0, "block set aside as damaged");
+      }
+      named.add(block);
+      if (!linked.contains(block) && links.linkIfPresent(block)) {
+        linked.add(block);
+      }
+    }
+    for (Path block : named) {
+      if (!linked.contains(block)) {
+        throw new NoSuchFileException(block.toString());
+      }
+    }
+  }
+
+  @Override
+  public void finish() throws IOException {
+    for (Path block : linked) {
+      if (!named.contains(block)) {
+        links.discard(block);
+      }
+    }
+    // A tenant that the manifest knows has a directory, with blocks or without.
+    for (Path tenant : FileLinks.children(directory)) {
+      if (Files.isDirectory(tenant)) {
+        Files.createDirectories(links.linkOf(tenant));
+      }
+    }
+  }
+}

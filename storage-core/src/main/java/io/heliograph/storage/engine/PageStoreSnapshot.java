@@ -1,0 +1,111 @@
+package io.heliograph.storage.engine;
+
+import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.storage.file.FileLinks;
+import io.heliograph.storage.file.StoreSnapshot;
+import io.heliograph.storage.partition.PartitionId;
+import io.heliograph.storage.partition.PartitionLinks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A snapshot of a page store. Sealed partitions, which are nearly all of its files, are linked
+ * beforehand; the consumer thread only looks whether they are still the same, and links the others.
+ * It does not wait for a partition that is being sealed or rewritten.
+ */
+final class PageStoreSnapshot implements StoreSnapshot {
+
+  private final PageStore<?> store;
+  private final Path directory;
+  private final FileLinks links;
+
+  /** Partitions that may have links. */
+  private final Set<Path> linked = new HashSet<>();
+
+  /** Those that the store had at the moment of the snapshot. */
+  private final Set<Path> captured = new HashSet<>();
+
+  private final List<Path> unsealed = new ArrayList<>();
+
+  PageStoreSnapshot(PageStore<?> store, Path directory, FileLinks links) {
+    this.store = store;
+    this.directory = directory;
+    this.links = links;
+  }
+
+  @Override
+  public void prepare() throws IOException {
+    for (Path tenant : FileLinks.children(directory)) {
+      if (Files.isDirectory(tenant)) {
+        for (Path child : FileLinks.children(tenant)) {
+          if (PartitionId.ofDirectoryName(child.getFileName().toString()).isPresent()) {
+            prepare(child);
+          }
+        }
+      }
+    }
+  }
+
+  private void prepare(Path partition) throws IOException {
+    linked.add(partition);
+    try {
+      PartitionLinks.linkSealed(partition, links);
+    } catch (NoSuchFileException e) {
+      // Dropped or replaced just now: what takes its place is linked with the rest.
+    }
+  }
+
+  @Override
+  public void capture() throws IOException {
+    requireSound();
+    captured.clear();
+    unsealed.clear();
+    links.linkIfPresent(StoreManifest.file(directory));
+    for (Shard<?> shard : store.shards()) {
+      if (Files.exists(shard.floorFile())) {
+        links.link(shard.floorFile());
+      }
+      for (Path partition : shard.partitionDirectories()) {
+        linked.add(partition);
+        captured.add(partition);
+        if (!PartitionLinks.linkSealed(partition, links)) {
+          PartitionLinks.linkUnsealed(partition, links);
+          unsealed.add(partition);
+        }
+      }
+    }
+  }
+
+  /** A copy would lack the same rows, and would not know of it. */
+  private void requireSound() throws IOException {
+    if (store.isRollingBack()) {
+      throw new IOException("store is returning to its last checkpoint: " + directory);
+    }
+    if (!store.damaged().isEmpty()) {
+      throw new CorruptFileException(
+          store.damaged().getFirst().directory(), 0, "partition set aside as damaged");
+    }
+    List<String> damage = StoreManifest.damage(directory);
+    if (!damage.isEmpty()) {
+      throw new CorruptFileException(StoreManifest.file(directory), 0, damage.getFirst());
+    }
+  }
+
+  @Override
+  public void finish() throws IOException {
+    for (Path partition : unsealed) {
+      PartitionLinks.keepLastCommit(partition, links);
+    }
+    for (Path partition : linked) {
+      if (!captured.contains(partition)) {
+        links.discard(partition);
+      }
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package io.heliograph.storage.file;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Hard links to files of a directory, under the same names in another one. A link keeps the bytes
+ * of a file that is deleted or replaced; of a file that grows, the length that counts is noted.
+ * Methods take the paths of the originals. Used by one thread at a time.
+ */
+public final class FileLinks {
+
+  private static final String DISCARDED = ".discarded";
+
+  /** A link fails if its file is replaced at that moment. */
+  private static final int ATTEMPTS = 8;
+
+  private final Path source;
+  private final Path target;
+  private final Map<Path, Long> lengths = new HashMap<>();
+  private int discarded;
+
+  /**
+   * Links nothing yet.
+   *
+   * @param target on the file system of {@code source}
+   */
+  public FileLinks(Path source, Path target) {
+    this.source = source.toAbsolutePath();
+    this.target = target.toAbsolutePath();
+  }
+
+  /** Where the link to a file is, or the links to those of a directory are. */
+  public Path linkOf(Path original) {
+    Path absolute = original.toAbsolutePath();
+    if (!absolute.startsWith(source)) {
+      throw new IllegalArgumentException("file: " + original + " (expected: in " + source + ")");
+    }
+    return target.resolve(source.relativize(absolute));
+  }
+
+  /**
+   * Links a file, in the place of an earlier link.
+   *
+   * @throws NoSuchFileException if it isn't there
+   */
+  public void link(Path file) throws IOException {
+    if (!linkIfPresent(file)) {
+      throw new NoSuchFileException(file.toString());
+    }
+  }
+
+  /** Links a file, in the place of an earlier link; false if it isn't there. */
+  public boolean linkIfPresent(Path file) throws IOException {
+    Path link = linkOf(file);
+    Path parent = requireNonNull(link.getParent(), "parent");
+    if (!Files.isDirectory(parent)) {
+      Files.createDirectories(parent);
+    }
+    Files.deleteIfExists(link);
+    for (int attempt = 1; ; attempt++) {
+      try {
+        Files.createLink(link, file);
+        return true;
+      } catch (NoSuchFileException e) {
+        if (!Files.exists(file)) {
+          return false;
+        }
+        if (attempt == ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Links a file, or all of a directory, of those that are only ever replaced as a whole. */
+  public void linkPublished(Path original) throws IOException {
+    if (Files.isDirectory(original)) {
+      Files.createDirectories(linkOf(original));
+      for (Path child : children(original)) {
+        linkPublished(child);
+      }
+    } else if (!original.toString().endsWith(DurableFiles.TEMPORARY_SUFFIX)) {
+      linkIfPresent(original);
+    }
+  }
+
+  /** Whether a file is linked, and was neither replaced nor deleted since. */
+  public boolean isCurrent(Path file) throws IOException {
+    try {
+      return Files.isSameFile(file, linkOf(file));
+    } catch (NoSuchFileException e) {
+      return false;
+    }
+  }
+
+  /** Notes how much of a growing file belongs to the snapshot; those bytes never change. */
+  public void limit(Path file, long lengthBytes) {
+    lengths.put(linkOf(file), lengthBytes);
+  }
+
+  /** The bytes that belong to the snapshot, by the path of a link. */
+  public long lengthBytes(Path link) throws IOException {
+    Long limit = lengths.get(link.toAbsolutePath());
+    return limit == null ? Files.size(link) : limit;
+  }
+
+  /**
+   * Takes the links to a file or directory out, if there are any. They are only moved, for {@link
+   * #deleteDiscarded}: to delete the last link to a large file takes long.
+   */
+  public void discard(Path original) throws IOException {
+    Path link = linkOf(original);
+    if (Files.exists(link)) {
+      Path bin = Files.createDirectories(target.resolve(DISCARDED));
+      Files.move(link, bin.resolve(Integer.toString(discarded++)), StandardCopyOption.ATOMIC_MOVE);
+      lengths.keySet().removeIf(limited -> limited.startsWith(link));
+    }
+  }
+
+  /** Leaves nothing in the target but what belongs to the snapshot. */
+  public void deleteDiscarded() throws IOException {
+    deleteTree(target.resolve(DISCARDED));
+  }
+
+  /** What is in a directory, by name. */
+  public static List<Path> children(Path directory) throws IOException {
+    try (Stream<Path> children = Files.list(directory)) {
+      return children.sorted().toList();
+    }
+  }
+
+  /** Deletes a file, or a directory with all in it, if it is there. Follows no symbolic link. */
+  public static void deleteTree(Path path) throws IOException {
+    if (Files.isDirectory(path, NOFOLLOW_LINKS)) {
+      for (Path child : children(path)) {
+        deleteTree(child);
+      }
+    }
+    Files.deleteIfExists(path);
+  }
+}
