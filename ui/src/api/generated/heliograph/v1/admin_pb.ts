@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file heliograph/v1/admin.proto.
  */
 export const file_heliograph_v1_admin: GenFile = /*@__PURE__*/
-  fileDesc("ChloZWxpb2dyYXBoL3YxL2FkbWluLnByb3RvEg1oZWxpb2dyYXBoLnYxIhIKEEdldFN0YXR1c1JlcXVlc3QitAIKEUdldFN0YXR1c1Jlc3BvbnNlEg8KB3ZlcnNpb24YASABKAkSFwoPc3RhcnRfdW5peF9uYW5vGAIgASgGEhYKDmRhdGFfZGlyZWN0b3J5GAMgASgJEhkKEW90bHBfZ3JwY19hZGRyZXNzGAQgASgJEhkKEW90bHBfaHR0cF9hZGRyZXNzGAUgASgJEhUKDXF1ZXJ5X2FkZHJlc3MYBiABKAkSKgoGc3RvcmVzGAcgAygLMhouaGVsaW9ncmFwaC52MS5TdG9yZVN0YXR1cxIyCgppbmdlc3RfbG9nGAggASgLMh4uaGVsaW9ncmFwaC52MS5Jbmdlc3RMb2dTdGF0dXMSMAoJZG9jdW1lbnRzGAkgASgLMh0uaGVsaW9ncmFwaC52MS5Eb2N1bWVudFN0YXR1cyJ2Cg5Eb2N1bWVudFN0YXR1cxIWCg5kb2N1bWVudF9jb3VudBgBIAEoDRIVCg12ZXJzaW9uX2NvdW50GAIgASgNEhIKCnNpemVfYnl0ZXMYAyABKAQSDwoHZmFpbHVyZRgEIAEoCRIQCgh3YXJuaW5ncxgFIAMoCSKNAgoLU3RvcmVTdGF0dXMSDgoGc2lnbmFsGAEgASgJEhIKCml0ZW1fY291bnQYAiABKAQSEgoKc2l6ZV9ieXRlcxgDIAEoBBIXCg9wYXJ0aXRpb25fY291bnQYBCABKA0SGAoQbmV3ZXN0X3VuaXhfbmFubxgFIAEoBhIYChBvbGRlc3RfdW5peF9uYW5vGAYgASgGEhcKD3JldGVudGlvbl9uYW5vcxgHIAEoBhIPCgdmYWlsdXJlGAggASgJEjUKD2xpbWl0ZWRfbWV0cmljcxgJIAMoCzIcLmhlbGlvZ3JhcGgudjEuTGltaXRlZE1ldHJpYxIYChBzZXRfYXNpZGVfZnJhbWVzGAogAygJImYKD0luZ2VzdExvZ1N0YXR1cxISCgpzaXplX2J5dGVzGAEgASgEEhQKDGJ1ZGdldF9ieXRlcxgCIAEoBBIRCglhY2NlcHRpbmcYAyABKAgSFgoOc3luY19wOTlfbmFub3MYBCABKAQiFQoTR2V0V2F0ZXJtYXJrUmVxdWVzdCJ3ChRHZXRXYXRlcm1hcmtSZXNwb25zZRIwCgxhY2tub3dsZWRnZWQYASADKAsyGi5oZWxpb2dyYXBoLnYxLkxvZ1Bvc2l0aW9uEi0KBnN0b3JlcxgCIAMoCzIdLmhlbGlvZ3JhcGgudjEuU3RvcmVXYXRlcm1hcmsiMAoLTG9nUG9zaXRpb24SEQoJcGFydGl0aW9uGAEgASgNEg4KBm9mZnNldBgCIAEoBCJ/Cg5TdG9yZVdhdGVybWFyaxIOCgZzaWduYWwYASABKAkSKwoHYXBwbGllZBgCIAMoCzIaLmhlbGlvZ3JhcGgudjEuTG9nUG9zaXRpb24SMAoMY2hlY2twb2ludGVkGAMgAygLMhouaGVsaW9ncmFwaC52MS5Mb2dQb3NpdGlvbiIkChJXYXRjaEluZ2VzdFJlcXVlc3QSDgoGcmVjZW50GAEgASgNIssBCgtJbmdlc3RFdmVudBIaChJyZWNlaXZlZF91bml4X25hbm8YASABKAYSDAoEcGVlchgCIAEoCRIQCghwcm90b2NvbBgDIAEoCRIOCgZzaWduYWwYBCABKAkSEAoIYWNjZXB0ZWQYBSABKAQSEAoIcmVqZWN0ZWQYBiABKAQSDwoHb3V0Y29tZRgHIAEoCRIOCgZyZWFzb24YCCABKAkSEgoKc2l6ZV9ieXRlcxgJIAEoBBIXCg9zYW1wbGVfdHJhY2VfaWQYCiABKAkiDgoMRmx1c2hSZXF1ZXN0Ig8KDUZsdXNoUmVzcG9uc2UiZAoSRGVsZXRlU3BhbnNSZXF1ZXN0EiUKBmZpbHRlchgBIAEoCzIVLmhlbGlvZ3JhcGgudjEuRmlsdGVyEicKBXJhbmdlGAIgASgLMhguaGVsaW9ncmFwaC52MS5UaW1lUmFuZ2UiPgoTRGVsZXRlU3BhbnNSZXNwb25zZRIVCg1kZWxldGVkX2NvdW50GAEgASgEEhAKCHdhcm5pbmdzGAIgAygJIngKF0RlbGV0ZUxvZ1JlY29yZHNSZXF1ZXN0EiUKBmZpbHRlchgBIAEoCzIVLmhlbGlvZ3JhcGgudjEuRmlsdGVyEg0KBXF1ZXJ5GAIgASgJEicKBXJhbmdlGAMgASgLMhguaGVsaW9ncmFwaC52MS5UaW1lUmFuZ2UiQwoYRGVsZXRlTG9nUmVjb3Jkc1Jlc3BvbnNlEhUKDWRlbGV0ZWRfY291bnQYASABKAQSEAoId2FybmluZ3MYAiADKAkiaQoXRGVsZXRlRGF0YVBvaW50c1JlcXVlc3QSJQoGZmlsdGVyGAEgASgLMhUuaGVsaW9ncmFwaC52MS5GaWx0ZXISJwoFcmFuZ2UYAiABKAsyGC5oZWxpb2dyYXBoLnYxLlRpbWVSYW5nZSJCChhEZWxldGVEYXRhUG9pbnRzUmVzcG9uc2USFAoMc2VyaWVzX2NvdW50GAEgASgEEhAKCHdhcm5pbmdzGAIgAygJIn0KE0dldFF1ZXJ5UGxhblJlcXVlc3QSLgoIbGFuZ3VhZ2UYASABKA4yHC5oZWxpb2dyYXBoLnYxLlF1ZXJ5TGFuZ3VhZ2USDQoFcXVlcnkYAiABKAkSJwoFcmFuZ2UYAyABKAsyGC5oZWxpb2dyYXBoLnYxLlRpbWVSYW5nZSJNChRHZXRRdWVyeVBsYW5SZXNwb25zZRINCgVxdWVyeRgBIAEoCRImCgVzdGVwcxgCIAMoCzIXLmhlbGlvZ3JhcGgudjEuUGxhblN0ZXAiZAoIUGxhblN0ZXASDQoFZGVwdGgYASABKA0SEQoJb3BlcmF0aW9uGAIgASgJEg4KBmRldGFpbBgDIAEoCRINCgV1bml0cxgEIAEoBBIXCg91bml0c19jYW5kaWRhdGUYBSABKAQiJwoWTGlzdFNsb3dRdWVyaWVzUmVxdWVzdBINCgVsaW1pdBgBIAEoDSJEChdMaXN0U2xvd1F1ZXJpZXNSZXNwb25zZRIpCgdxdWVyaWVzGAEgAygLMhguaGVsaW9ncmFwaC52MS5TbG93UXVlcnki3gEKCVNsb3dRdWVyeRIXCg9zdGFydF91bml4X25hbm8YASABKAYSDgoGbWV0aG9kGAIgASgJEg8KB3JlcXVlc3QYAyABKAkSFQoNZWxhcHNlZF9uYW5vcxgEIAEoBBIUCgx3YWl0ZWRfbmFub3MYBSABKAQSDwoHb3V0Y29tZRgGIAEoCRIyCgpzdGF0aXN0aWNzGAcgASgLMh4uaGVsaW9ncmFwaC52MS5RdWVyeVN0YXRpc3RpY3MSJQoEcGxhbhgIIAMoCzIXLmhlbGlvZ3JhcGgudjEuUGxhblN0ZXAqmwEKDVF1ZXJ5TGFuZ3VhZ2USHgoaUVVFUllfTEFOR1VBR0VfVU5TUEVDSUZJRUQQABIZChVRVUVSWV9MQU5HVUFHRV9TRUFSQ0gQARIaChZRVUVSWV9MQU5HVUFHRV9UUkFDRVFMEAISGAoUUVVFUllfTEFOR1VBR0VfTE9HUUwQAxIZChVRVUVSWV9MQU5HVUFHRV9QUk9NUUwQBDKmBgoMQWRtaW5TZXJ2aWNlEk4KCUdldFN0YXR1cxIfLmhlbGlvZ3JhcGgudjEuR2V0U3RhdHVzUmVxdWVzdBogLmhlbGlvZ3JhcGgudjEuR2V0U3RhdHVzUmVzcG9uc2USVwoMR2V0V2F0ZXJtYXJrEiIuaGVsaW9ncmFwaC52MS5HZXRXYXRlcm1hcmtSZXF1ZXN0GiMuaGVsaW9ncmFwaC52MS5HZXRXYXRlcm1hcmtSZXNwb25zZRJOCgtXYXRjaEluZ2VzdBIhLmhlbGlvZ3JhcGgudjEuV2F0Y2hJbmdlc3RSZXF1ZXN0GhouaGVsaW9ncmFwaC52MS5Jbmdlc3RFdmVudDABEkIKBUZsdXNoEhsuaGVsaW9ncmFwaC52MS5GbHVzaFJlcXVlc3QaHC5oZWxpb2dyYXBoLnYxLkZsdXNoUmVzcG9uc2USVwoMR2V0UXVlcnlQbGFuEiIuaGVsaW9ncmFwaC52MS5HZXRRdWVyeVBsYW5SZXF1ZXN0GiMuaGVsaW9ncmFwaC52MS5HZXRRdWVyeVBsYW5SZXNwb25zZRJgCg9MaXN0U2xvd1F1ZXJpZXMSJS5oZWxpb2dyYXBoLnYxLkxpc3RTbG93UXVlcmllc1JlcXVlc3QaJi5oZWxpb2dyYXBoLnYxLkxpc3RTbG93UXVlcmllc1Jlc3BvbnNlElQKC0RlbGV0ZVNwYW5zEiEuaGVsaW9ncmFwaC52MS5EZWxldGVTcGFuc1JlcXVlc3QaIi5oZWxpb2dyYXBoLnYxLkRlbGV0ZVNwYW5zUmVzcG9uc2USYwoQRGVsZXRlTG9nUmVjb3JkcxImLmhlbGlvZ3JhcGgudjEuRGVsZXRlTG9nUmVjb3Jkc1JlcXVlc3QaJy5oZWxpb2dyYXBoLnYxLkRlbGV0ZUxvZ1JlY29yZHNSZXNwb25zZRJjChBEZWxldGVEYXRhUG9pbnRzEiYuaGVsaW9ncmFwaC52MS5EZWxldGVEYXRhUG9pbnRzUmVxdWVzdBonLmhlbGlvZ3JhcGgudjEuRGVsZXRlRGF0YVBvaW50c1Jlc3BvbnNlQjsKFGlvLmhlbGlvZ3JhcGguYXBpLnYxUAFaIWhlbGlvZ3JhcGguaW8vYXBpL3YxO2hlbGlvZ3JhcGh2MWIGcHJvdG8z", [file_heliograph_v1_common, file_heliograph_v1_metric]);
+  fileDesc("ChloZWxpb2dyYXBoL3YxL2FkbWluLnByb3RvEg1oZWxpb2dyYXBoLnYxIhIKEEdldFN0YXR1c1JlcXVlc3Qi4wIKEUdldFN0YXR1c1Jlc3BvbnNlEg8KB3ZlcnNpb24YASABKAkSFwoPc3RhcnRfdW5peF9uYW5vGAIgASgGEhYKDmRhdGFfZGlyZWN0b3J5GAMgASgJEhkKEW90bHBfZ3JwY19hZGRyZXNzGAQgASgJEhkKEW90bHBfaHR0cF9hZGRyZXNzGAUgASgJEhUKDXF1ZXJ5X2FkZHJlc3MYBiABKAkSKgoGc3RvcmVzGAcgAygLMhouaGVsaW9ncmFwaC52MS5TdG9yZVN0YXR1cxIyCgppbmdlc3RfbG9nGAggASgLMh4uaGVsaW9ncmFwaC52MS5Jbmdlc3RMb2dTdGF0dXMSMAoJZG9jdW1lbnRzGAkgASgLMh0uaGVsaW9ncmFwaC52MS5Eb2N1bWVudFN0YXR1cxItCgdjbHVzdGVyGAogASgLMhwuaGVsaW9ncmFwaC52MS5DbHVzdGVyU3RhdHVzIq0BCg1DbHVzdGVyU3RhdHVzEi0KB3NlcnZlcnMYASADKAsyHC5oZWxpb2dyYXBoLnYxLkNsdXN0ZXJTZXJ2ZXISFAoMbGVhc2VfaG9sZGVyGAIgASgJEhMKC2xlYXNlX2Vwb2NoGAMgASgEEhcKD2xlYXNlX3VuaXhfbmFubxgEIAEoBhIpCgVrYWZrYRgFIAEoCzIaLmhlbGlvZ3JhcGgudjEuS2Fma2FTdGF0dXMi7gIKDUNsdXN0ZXJTZXJ2ZXISDAoEbmFtZRgBIAEoCRIPCgdhZGRyZXNzGAIgASgJEg8KB3ZlcnNpb24YAyABKAkSFwoPc3RhcnRfdW5peF9uYW5vGAQgASgGEhcKD2hlYXJkX3VuaXhfbmFubxgFIAEoBhIxCgVzdGF0ZRgGIAEoDjIiLmhlbGlvZ3JhcGgudjEuQ2x1c3RlclNlcnZlci5TdGF0ZRIPCgdpc19zZWxmGAcgASgIEhEKCWxhZ19uYW5vcxgIIAEoBBIPCgd0cm91YmxlGAkgASgJEisKBnN0b3JlcxgKIAMoCzIbLmhlbGlvZ3JhcGgudjEuQ2x1c3RlclN0b3JlImYKBVN0YXRlEhUKEVNUQVRFX1VOU1BFQ0lGSUVEEAASDwoLU1RBVEVfUkVBRFkQARIQCgxTVEFURV9CRUhJTkQQAhIRCg1TVEFURV9TVE9QUEVEEAMSEAoMU1RBVEVfU0lMRU5UEAQieQoMQ2x1c3RlclN0b3JlEgwKBG5hbWUYASABKAkSFgoOYXBwbGllZF9vZmZzZXQYAiABKAQSGwoTY2hlY2twb2ludGVkX29mZnNldBgDIAEoBBISCgpsYWdfZnJhbWVzGAQgASgEEhIKCnNpemVfYnl0ZXMYBSABKAQikwEKC0thZmthU3RhdHVzEg0KBXRvcGljGAEgASgJEhQKDHN0YXJ0X29mZnNldBgCIAEoBBISCgplbmRfb2Zmc2V0GAMgASgEEi0KCHJlcGxpY2FzGAQgAygLMhsuaGVsaW9ncmFwaC52MS5LYWZrYVJlcGxpY2ESHAoUbWluX2luX3N5bmNfcmVwbGljYXMYBSABKA0iZwoMS2Fma2FSZXBsaWNhEhEKCWJyb2tlcl9pZBgBIAEoBRIPCgdhZGRyZXNzGAIgASgJEgwKBHJhY2sYAyABKAkSEQoJaXNfbGVhZGVyGAQgASgIEhIKCmlzX2luX3N5bmMYBSABKAgidgoORG9jdW1lbnRTdGF0dXMSFgoOZG9jdW1lbnRfY291bnQYASABKA0SFQoNdmVyc2lvbl9jb3VudBgCIAEoDRISCgpzaXplX2J5dGVzGAMgASgEEg8KB2ZhaWx1cmUYBCABKAkSEAoId2FybmluZ3MYBSADKAkijQIKC1N0b3JlU3RhdHVzEg4KBnNpZ25hbBgBIAEoCRISCgppdGVtX2NvdW50GAIgASgEEhIKCnNpemVfYnl0ZXMYAyABKAQSFwoPcGFydGl0aW9uX2NvdW50GAQgASgNEhgKEG5ld2VzdF91bml4X25hbm8YBSABKAYSGAoQb2xkZXN0X3VuaXhfbmFubxgGIAEoBhIXCg9yZXRlbnRpb25fbmFub3MYByABKAYSDwoHZmFpbHVyZRgIIAEoCRI1Cg9saW1pdGVkX21ldHJpY3MYCSADKAsyHC5oZWxpb2dyYXBoLnYxLkxpbWl0ZWRNZXRyaWMSGAoQc2V0X2FzaWRlX2ZyYW1lcxgKIAMoCSJmCg9Jbmdlc3RMb2dTdGF0dXMSEgoKc2l6ZV9ieXRlcxgBIAEoBBIUCgxidWRnZXRfYnl0ZXMYAiABKAQSEQoJYWNjZXB0aW5nGAMgASgIEhYKDnN5bmNfcDk5X25hbm9zGAQgASgEIhUKE0dldFdhdGVybWFya1JlcXVlc3QidwoUR2V0V2F0ZXJtYXJrUmVzcG9uc2USMAoMYWNrbm93bGVkZ2VkGAEgAygLMhouaGVsaW9ncmFwaC52MS5Mb2dQb3NpdGlvbhItCgZzdG9yZXMYAiADKAsyHS5oZWxpb2dyYXBoLnYxLlN0b3JlV2F0ZXJtYXJrIjAKC0xvZ1Bvc2l0aW9uEhEKCXBhcnRpdGlvbhgBIAEoDRIOCgZvZmZzZXQYAiABKAQifwoOU3RvcmVXYXRlcm1hcmsSDgoGc2lnbmFsGAEgASgJEisKB2FwcGxpZWQYAiADKAsyGi5oZWxpb2dyYXBoLnYxLkxvZ1Bvc2l0aW9uEjAKDGNoZWNrcG9pbnRlZBgDIAMoCzIaLmhlbGlvZ3JhcGgudjEuTG9nUG9zaXRpb24iJAoSV2F0Y2hJbmdlc3RSZXF1ZXN0Eg4KBnJlY2VudBgBIAEoDSLLAQoLSW5nZXN0RXZlbnQSGgoScmVjZWl2ZWRfdW5peF9uYW5vGAEgASgGEgwKBHBlZXIYAiABKAkSEAoIcHJvdG9jb2wYAyABKAkSDgoGc2lnbmFsGAQgASgJEhAKCGFjY2VwdGVkGAUgASgEEhAKCHJlamVjdGVkGAYgASgEEg8KB291dGNvbWUYByABKAkSDgoGcmVhc29uGAggASgJEhIKCnNpemVfYnl0ZXMYCSABKAQSFwoPc2FtcGxlX3RyYWNlX2lkGAogASgJIg4KDEZsdXNoUmVxdWVzdCIPCg1GbHVzaFJlc3BvbnNlImQKEkRlbGV0ZVNwYW5zUmVxdWVzdBIlCgZmaWx0ZXIYASABKAsyFS5oZWxpb2dyYXBoLnYxLkZpbHRlchInCgVyYW5nZRgCIAEoCzIYLmhlbGlvZ3JhcGgudjEuVGltZVJhbmdlIj4KE0RlbGV0ZVNwYW5zUmVzcG9uc2USFQoNZGVsZXRlZF9jb3VudBgBIAEoBBIQCgh3YXJuaW5ncxgCIAMoCSJ4ChdEZWxldGVMb2dSZWNvcmRzUmVxdWVzdBIlCgZmaWx0ZXIYASABKAsyFS5oZWxpb2dyYXBoLnYxLkZpbHRlchINCgVxdWVyeRgCIAEoCRInCgVyYW5nZRgDIAEoCzIYLmhlbGlvZ3JhcGgudjEuVGltZVJhbmdlIkMKGERlbGV0ZUxvZ1JlY29yZHNSZXNwb25zZRIVCg1kZWxldGVkX2NvdW50GAEgASgEEhAKCHdhcm5pbmdzGAIgAygJImkKF0RlbGV0ZURhdGFQb2ludHNSZXF1ZXN0EiUKBmZpbHRlchgBIAEoCzIVLmhlbGlvZ3JhcGgudjEuRmlsdGVyEicKBXJhbmdlGAIgASgLMhguaGVsaW9ncmFwaC52MS5UaW1lUmFuZ2UiQgoYRGVsZXRlRGF0YVBvaW50c1Jlc3BvbnNlEhQKDHNlcmllc19jb3VudBgBIAEoBBIQCgh3YXJuaW5ncxgCIAMoCSJ9ChNHZXRRdWVyeVBsYW5SZXF1ZXN0Ei4KCGxhbmd1YWdlGAEgASgOMhwuaGVsaW9ncmFwaC52MS5RdWVyeUxhbmd1YWdlEg0KBXF1ZXJ5GAIgASgJEicKBXJhbmdlGAMgASgLMhguaGVsaW9ncmFwaC52MS5UaW1lUmFuZ2UiTQoUR2V0UXVlcnlQbGFuUmVzcG9uc2USDQoFcXVlcnkYASABKAkSJgoFc3RlcHMYAiADKAsyFy5oZWxpb2dyYXBoLnYxLlBsYW5TdGVwImQKCFBsYW5TdGVwEg0KBWRlcHRoGAEgASgNEhEKCW9wZXJhdGlvbhgCIAEoCRIOCgZkZXRhaWwYAyABKAkSDQoFdW5pdHMYBCABKAQSFwoPdW5pdHNfY2FuZGlkYXRlGAUgASgEIicKFkxpc3RTbG93UXVlcmllc1JlcXVlc3QSDQoFbGltaXQYASABKA0iRAoXTGlzdFNsb3dRdWVyaWVzUmVzcG9uc2USKQoHcXVlcmllcxgBIAMoCzIYLmhlbGlvZ3JhcGgudjEuU2xvd1F1ZXJ5It4BCglTbG93UXVlcnkSFwoPc3RhcnRfdW5peF9uYW5vGAEgASgGEg4KBm1ldGhvZBgCIAEoCRIPCgdyZXF1ZXN0GAMgASgJEhUKDWVsYXBzZWRfbmFub3MYBCABKAQSFAoMd2FpdGVkX25hbm9zGAUgASgEEg8KB291dGNvbWUYBiABKAkSMgoKc3RhdGlzdGljcxgHIAEoCzIeLmhlbGlvZ3JhcGgudjEuUXVlcnlTdGF0aXN0aWNzEiUKBHBsYW4YCCADKAsyFy5oZWxpb2dyYXBoLnYxLlBsYW5TdGVwKpsBCg1RdWVyeUxhbmd1YWdlEh4KGlFVRVJZX0xBTkdVQUdFX1VOU1BFQ0lGSUVEEAASGQoVUVVFUllfTEFOR1VBR0VfU0VBUkNIEAESGgoWUVVFUllfTEFOR1VBR0VfVFJBQ0VRTBACEhgKFFFVRVJZX0xBTkdVQUdFX0xPR1FMEAMSGQoVUVVFUllfTEFOR1VBR0VfUFJPTVFMEAQypgYKDEFkbWluU2VydmljZRJOCglHZXRTdGF0dXMSHy5oZWxpb2dyYXBoLnYxLkdldFN0YXR1c1JlcXVlc3QaIC5oZWxpb2dyYXBoLnYxLkdldFN0YXR1c1Jlc3BvbnNlElcKDEdldFdhdGVybWFyaxIiLmhlbGlvZ3JhcGgudjEuR2V0V2F0ZXJtYXJrUmVxdWVzdBojLmhlbGlvZ3JhcGgudjEuR2V0V2F0ZXJtYXJrUmVzcG9uc2USTgoLV2F0Y2hJbmdlc3QSIS5oZWxpb2dyYXBoLnYxLldhdGNoSW5nZXN0UmVxdWVzdBoaLmhlbGlvZ3JhcGgudjEuSW5nZXN0RXZlbnQwARJCCgVGbHVzaBIbLmhlbGlvZ3JhcGgudjEuRmx1c2hSZXF1ZXN0GhwuaGVsaW9ncmFwaC52MS5GbHVzaFJlc3BvbnNlElcKDEdldFF1ZXJ5UGxhbhIiLmhlbGlvZ3JhcGgudjEuR2V0UXVlcnlQbGFuUmVxdWVzdBojLmhlbGlvZ3JhcGgudjEuR2V0UXVlcnlQbGFuUmVzcG9uc2USYAoPTGlzdFNsb3dRdWVyaWVzEiUuaGVsaW9ncmFwaC52MS5MaXN0U2xvd1F1ZXJpZXNSZXF1ZXN0GiYuaGVsaW9ncmFwaC52MS5MaXN0U2xvd1F1ZXJpZXNSZXNwb25zZRJUCgtEZWxldGVTcGFucxIhLmhlbGlvZ3JhcGgudjEuRGVsZXRlU3BhbnNSZXF1ZXN0GiIuaGVsaW9ncmFwaC52MS5EZWxldGVTcGFuc1Jlc3BvbnNlEmMKEERlbGV0ZUxvZ1JlY29yZHMSJi5oZWxpb2dyYXBoLnYxLkRlbGV0ZUxvZ1JlY29yZHNSZXF1ZXN0GicuaGVsaW9ncmFwaC52MS5EZWxldGVMb2dSZWNvcmRzUmVzcG9uc2USYwoQRGVsZXRlRGF0YVBvaW50cxImLmhlbGlvZ3JhcGgudjEuRGVsZXRlRGF0YVBvaW50c1JlcXVlc3QaJy5oZWxpb2dyYXBoLnYxLkRlbGV0ZURhdGFQb2ludHNSZXNwb25zZUI7ChRpby5oZWxpb2dyYXBoLmFwaS52MVABWiFoZWxpb2dyYXBoLmlvL2FwaS92MTtoZWxpb2dyYXBodjFiBnByb3RvMw", [file_heliograph_v1_common, file_heliograph_v1_metric]);
 
 /**
  * @generated from message heliograph.v1.GetStatusRequest
@@ -83,6 +83,13 @@ export type GetStatusResponse = Message<"heliograph.v1.GetStatusResponse"> & {
    * @generated from field: heliograph.v1.DocumentStatus documents = 9;
    */
   documents?: DocumentStatus | undefined;
+
+  /**
+   * Absent on a server that has its log to itself.
+   *
+   * @generated from field: heliograph.v1.ClusterStatus cluster = 10;
+   */
+  cluster?: ClusterStatus | undefined;
 };
 
 /**
@@ -133,6 +140,13 @@ export type GetStatusResponseJson = {
    * @generated from field: heliograph.v1.DocumentStatus documents = 9;
    */
   documents?: DocumentStatusJson;
+
+  /**
+   * Absent on a server that has its log to itself.
+   *
+   * @generated from field: heliograph.v1.ClusterStatus cluster = 10;
+   */
+  cluster?: ClusterStatusJson;
 };
 
 /**
@@ -141,6 +155,520 @@ export type GetStatusResponseJson = {
  */
 export const GetStatusResponseSchema: GenMessage<GetStatusResponse, {jsonType: GetStatusResponseJson}> = /*@__PURE__*/
   messageDesc(file_heliograph_v1_admin, 1);
+
+/**
+ * The servers that share one log, as the server that answers has heard of them through it.
+ *
+ * @generated from message heliograph.v1.ClusterStatus
+ */
+export type ClusterStatus = Message<"heliograph.v1.ClusterStatus"> & {
+  /**
+   * By name. One that has been silent for a day is forgotten.
+   *
+   * @generated from field: repeated heliograph.v1.ClusterServer servers = 1;
+   */
+  servers: ClusterServer[];
+
+  /**
+   * The name of the server that evaluates for all, and tells people; empty while none does.
+   *
+   * @generated from field: string lease_holder = 2;
+   */
+  leaseHolder: string;
+
+  /**
+   * Grows with each change of the holder.
+   *
+   * @generated from field: uint64 lease_epoch = 3;
+   */
+  leaseEpoch: bigint;
+
+  /**
+   * When the holder took the lease.
+   *
+   * @generated from field: fixed64 lease_unix_nano = 4;
+   */
+  leaseUnixNano: bigint;
+
+  /**
+   * @generated from field: heliograph.v1.KafkaStatus kafka = 5;
+   */
+  kafka?: KafkaStatus | undefined;
+};
+
+/**
+ * The servers that share one log, as the server that answers has heard of them through it.
+ *
+ * @generated from message heliograph.v1.ClusterStatus
+ */
+export type ClusterStatusJson = {
+  /**
+   * By name. One that has been silent for a day is forgotten.
+   *
+   * @generated from field: repeated heliograph.v1.ClusterServer servers = 1;
+   */
+  servers?: ClusterServerJson[];
+
+  /**
+   * The name of the server that evaluates for all, and tells people; empty while none does.
+   *
+   * @generated from field: string lease_holder = 2;
+   */
+  leaseHolder?: string;
+
+  /**
+   * Grows with each change of the holder.
+   *
+   * @generated from field: uint64 lease_epoch = 3;
+   */
+  leaseEpoch?: string;
+
+  /**
+   * When the holder took the lease.
+   *
+   * @generated from field: fixed64 lease_unix_nano = 4;
+   */
+  leaseUnixNano?: string;
+
+  /**
+   * @generated from field: heliograph.v1.KafkaStatus kafka = 5;
+   */
+  kafka?: KafkaStatusJson;
+};
+
+/**
+ * Describes the message heliograph.v1.ClusterStatus.
+ * Use `create(ClusterStatusSchema)` to create a new message.
+ */
+export const ClusterStatusSchema: GenMessage<ClusterStatus, {jsonType: ClusterStatusJson}> = /*@__PURE__*/
+  messageDesc(file_heliograph_v1_admin, 2);
+
+/**
+ * @generated from message heliograph.v1.ClusterServer
+ */
+export type ClusterServer = Message<"heliograph.v1.ClusterServer"> & {
+  /**
+   * @generated from field: string name = 1;
+   */
+  name: string;
+
+  /**
+   * Of its query port: http://HOST:PORT.
+   *
+   * @generated from field: string address = 2;
+   */
+  address: string;
+
+  /**
+   * @generated from field: string version = 3;
+   */
+  version: string;
+
+  /**
+   * @generated from field: fixed64 start_unix_nano = 4;
+   */
+  startUnixNano: bigint;
+
+  /**
+   * Of its last heartbeat, which is also the time of all that follows.
+   *
+   * @generated from field: fixed64 heard_unix_nano = 5;
+   */
+  heardUnixNano: bigint;
+
+  /**
+   * @generated from field: heliograph.v1.ClusterServer.State state = 6;
+   */
+  state: ClusterServer_State;
+
+  /**
+   * Whether it is the server that answers.
+   *
+   * @generated from field: bool is_self = 7;
+   */
+  isSelf: boolean;
+
+  /**
+   * How long ago the newest heartbeat was sent that all its stores have passed; 0 if that is the last one.
+   *
+   * @generated from field: uint64 lag_nanos = 8;
+   */
+  lagNanos: bigint;
+
+  /**
+   * Empty while all is well.
+   *
+   * @generated from field: string trouble = 9;
+   */
+  trouble: string;
+
+  /**
+   * @generated from field: repeated heliograph.v1.ClusterStore stores = 10;
+   */
+  stores: ClusterStore[];
+};
+
+/**
+ * @generated from message heliograph.v1.ClusterServer
+ */
+export type ClusterServerJson = {
+  /**
+   * @generated from field: string name = 1;
+   */
+  name?: string;
+
+  /**
+   * Of its query port: http://HOST:PORT.
+   *
+   * @generated from field: string address = 2;
+   */
+  address?: string;
+
+  /**
+   * @generated from field: string version = 3;
+   */
+  version?: string;
+
+  /**
+   * @generated from field: fixed64 start_unix_nano = 4;
+   */
+  startUnixNano?: string;
+
+  /**
+   * Of its last heartbeat, which is also the time of all that follows.
+   *
+   * @generated from field: fixed64 heard_unix_nano = 5;
+   */
+  heardUnixNano?: string;
+
+  /**
+   * @generated from field: heliograph.v1.ClusterServer.State state = 6;
+   */
+  state?: ClusterServer_StateJson;
+
+  /**
+   * Whether it is the server that answers.
+   *
+   * @generated from field: bool is_self = 7;
+   */
+  isSelf?: boolean;
+
+  /**
+   * How long ago the newest heartbeat was sent that all its stores have passed; 0 if that is the last one.
+   *
+   * @generated from field: uint64 lag_nanos = 8;
+   */
+  lagNanos?: string;
+
+  /**
+   * Empty while all is well.
+   *
+   * @generated from field: string trouble = 9;
+   */
+  trouble?: string;
+
+  /**
+   * @generated from field: repeated heliograph.v1.ClusterStore stores = 10;
+   */
+  stores?: ClusterStoreJson[];
+};
+
+/**
+ * Describes the message heliograph.v1.ClusterServer.
+ * Use `create(ClusterServerSchema)` to create a new message.
+ */
+export const ClusterServerSchema: GenMessage<ClusterServer, {jsonType: ClusterServerJson}> = /*@__PURE__*/
+  messageDesc(file_heliograph_v1_admin, 3);
+
+/**
+ * @generated from enum heliograph.v1.ClusterServer.State
+ */
+export enum ClusterServer_State {
+  /**
+   * @generated from enum value: STATE_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * It follows the log closely and answers.
+   *
+   * @generated from enum value: STATE_READY = 1;
+   */
+  READY = 1,
+
+  /**
+   * It is heard, but /readyz/queries leaves it out: see trouble.
+   *
+   * @generated from enum value: STATE_BEHIND = 2;
+   */
+  BEHIND = 2,
+
+  /**
+   * It has said that it stops.
+   *
+   * @generated from enum value: STATE_STOPPED = 3;
+   */
+  STOPPED = 3,
+
+  /**
+   * It has not been heard for ten seconds.
+   *
+   * @generated from enum value: STATE_SILENT = 4;
+   */
+  SILENT = 4,
+}
+
+/**
+ * @generated from enum heliograph.v1.ClusterServer.State
+ */
+export type ClusterServer_StateJson = "STATE_UNSPECIFIED" | "STATE_READY" | "STATE_BEHIND" | "STATE_STOPPED" | "STATE_SILENT";
+
+/**
+ * Describes the enum heliograph.v1.ClusterServer.State.
+ */
+export const ClusterServer_StateSchema: GenEnum<ClusterServer_State, ClusterServer_StateJson> = /*@__PURE__*/
+  enumDesc(file_heliograph_v1_admin, 3, 0);
+
+/**
+ * One store of one server, for all tenants.
+ *
+ * @generated from message heliograph.v1.ClusterStore
+ */
+export type ClusterStore = Message<"heliograph.v1.ClusterStore"> & {
+  /**
+   * traces, logs, metrics or documents.
+   *
+   * @generated from field: string name = 1;
+   */
+  name: string;
+
+  /**
+   * Frames below this offset are searchable.
+   *
+   * @generated from field: uint64 applied_offset = 2;
+   */
+  appliedOffset: bigint;
+
+  /**
+   * Frames below this offset are on the server's own disk; it needs the others from Kafka after a crash.
+   *
+   * @generated from field: uint64 checkpointed_offset = 3;
+   */
+  checkpointedOffset: bigint;
+
+  /**
+   * Frames that the server knew of and the store had not applied.
+   *
+   * @generated from field: uint64 lag_frames = 4;
+   */
+  lagFrames: bigint;
+
+  /**
+   * On the server's disk.
+   *
+   * @generated from field: uint64 size_bytes = 5;
+   */
+  sizeBytes: bigint;
+};
+
+/**
+ * One store of one server, for all tenants.
+ *
+ * @generated from message heliograph.v1.ClusterStore
+ */
+export type ClusterStoreJson = {
+  /**
+   * traces, logs, metrics or documents.
+   *
+   * @generated from field: string name = 1;
+   */
+  name?: string;
+
+  /**
+   * Frames below this offset are searchable.
+   *
+   * @generated from field: uint64 applied_offset = 2;
+   */
+  appliedOffset?: string;
+
+  /**
+   * Frames below this offset are on the server's own disk; it needs the others from Kafka after a crash.
+   *
+   * @generated from field: uint64 checkpointed_offset = 3;
+   */
+  checkpointedOffset?: string;
+
+  /**
+   * Frames that the server knew of and the store had not applied.
+   *
+   * @generated from field: uint64 lag_frames = 4;
+   */
+  lagFrames?: string;
+
+  /**
+   * On the server's disk.
+   *
+   * @generated from field: uint64 size_bytes = 5;
+   */
+  sizeBytes?: string;
+};
+
+/**
+ * Describes the message heliograph.v1.ClusterStore.
+ * Use `create(ClusterStoreSchema)` to create a new message.
+ */
+export const ClusterStoreSchema: GenMessage<ClusterStore, {jsonType: ClusterStoreJson}> = /*@__PURE__*/
+  messageDesc(file_heliograph_v1_admin, 4);
+
+/**
+ * @generated from message heliograph.v1.KafkaStatus
+ */
+export type KafkaStatus = Message<"heliograph.v1.KafkaStatus"> & {
+  /**
+   * @generated from field: string topic = 1;
+   */
+  topic: string;
+
+  /**
+   * The topic has the frames from start_offset to before end_offset.
+   *
+   * @generated from field: uint64 start_offset = 2;
+   */
+  startOffset: bigint;
+
+  /**
+   * @generated from field: uint64 end_offset = 3;
+   */
+  endOffset: bigint;
+
+  /**
+   * The replicas of its one partition; none while Kafka does not answer.
+   *
+   * @generated from field: repeated heliograph.v1.KafkaReplica replicas = 4;
+   */
+  replicas: KafkaReplica[];
+
+  /**
+   * With fewer replicas in sync nothing is acknowledged.
+   *
+   * @generated from field: uint32 min_in_sync_replicas = 5;
+   */
+  minInSyncReplicas: number;
+};
+
+/**
+ * @generated from message heliograph.v1.KafkaStatus
+ */
+export type KafkaStatusJson = {
+  /**
+   * @generated from field: string topic = 1;
+   */
+  topic?: string;
+
+  /**
+   * The topic has the frames from start_offset to before end_offset.
+   *
+   * @generated from field: uint64 start_offset = 2;
+   */
+  startOffset?: string;
+
+  /**
+   * @generated from field: uint64 end_offset = 3;
+   */
+  endOffset?: string;
+
+  /**
+   * The replicas of its one partition; none while Kafka does not answer.
+   *
+   * @generated from field: repeated heliograph.v1.KafkaReplica replicas = 4;
+   */
+  replicas?: KafkaReplicaJson[];
+
+  /**
+   * With fewer replicas in sync nothing is acknowledged.
+   *
+   * @generated from field: uint32 min_in_sync_replicas = 5;
+   */
+  minInSyncReplicas?: number;
+};
+
+/**
+ * Describes the message heliograph.v1.KafkaStatus.
+ * Use `create(KafkaStatusSchema)` to create a new message.
+ */
+export const KafkaStatusSchema: GenMessage<KafkaStatus, {jsonType: KafkaStatusJson}> = /*@__PURE__*/
+  messageDesc(file_heliograph_v1_admin, 5);
+
+/**
+ * @generated from message heliograph.v1.KafkaReplica
+ */
+export type KafkaReplica = Message<"heliograph.v1.KafkaReplica"> & {
+  /**
+   * @generated from field: int32 broker_id = 1;
+   */
+  brokerId: number;
+
+  /**
+   * HOST:PORT; empty if the broker is gone.
+   *
+   * @generated from field: string address = 2;
+   */
+  address: string;
+
+  /**
+   * @generated from field: string rack = 3;
+   */
+  rack: string;
+
+  /**
+   * @generated from field: bool is_leader = 4;
+   */
+  isLeader: boolean;
+
+  /**
+   * @generated from field: bool is_in_sync = 5;
+   */
+  isInSync: boolean;
+};
+
+/**
+ * @generated from message heliograph.v1.KafkaReplica
+ */
+export type KafkaReplicaJson = {
+  /**
+   * @generated from field: int32 broker_id = 1;
+   */
+  brokerId?: number;
+
+  /**
+   * HOST:PORT; empty if the broker is gone.
+   *
+   * @generated from field: string address = 2;
+   */
+  address?: string;
+
+  /**
+   * @generated from field: string rack = 3;
+   */
+  rack?: string;
+
+  /**
+   * @generated from field: bool is_leader = 4;
+   */
+  isLeader?: boolean;
+
+  /**
+   * @generated from field: bool is_in_sync = 5;
+   */
+  isInSync?: boolean;
+};
+
+/**
+ * Describes the message heliograph.v1.KafkaReplica.
+ * Use `create(KafkaReplicaSchema)` to create a new message.
+ */
+export const KafkaReplicaSchema: GenMessage<KafkaReplica, {jsonType: KafkaReplicaJson}> = /*@__PURE__*/
+  messageDesc(file_heliograph_v1_admin, 6);
 
 /**
  * Of the tenant that asked.
@@ -227,7 +755,7 @@ export type DocumentStatusJson = {
  * Use `create(DocumentStatusSchema)` to create a new message.
  */
 export const DocumentStatusSchema: GenMessage<DocumentStatus, {jsonType: DocumentStatusJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 2);
+  messageDesc(file_heliograph_v1_admin, 7);
 
 /**
  * @generated from message heliograph.v1.StoreStatus
@@ -372,7 +900,7 @@ export type StoreStatusJson = {
  * Use `create(StoreStatusSchema)` to create a new message.
  */
 export const StoreStatusSchema: GenMessage<StoreStatus, {jsonType: StoreStatusJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 3);
+  messageDesc(file_heliograph_v1_admin, 8);
 
 /**
  * @generated from message heliograph.v1.IngestLogStatus
@@ -433,7 +961,7 @@ export type IngestLogStatusJson = {
  * Use `create(IngestLogStatusSchema)` to create a new message.
  */
 export const IngestLogStatusSchema: GenMessage<IngestLogStatus, {jsonType: IngestLogStatusJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 4);
+  messageDesc(file_heliograph_v1_admin, 9);
 
 /**
  * @generated from message heliograph.v1.GetWatermarkRequest
@@ -452,7 +980,7 @@ export type GetWatermarkRequestJson = {
  * Use `create(GetWatermarkRequestSchema)` to create a new message.
  */
 export const GetWatermarkRequestSchema: GenMessage<GetWatermarkRequest, {jsonType: GetWatermarkRequestJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 5);
+  messageDesc(file_heliograph_v1_admin, 10);
 
 /**
  * @generated from message heliograph.v1.GetWatermarkResponse
@@ -493,7 +1021,7 @@ export type GetWatermarkResponseJson = {
  * Use `create(GetWatermarkResponseSchema)` to create a new message.
  */
 export const GetWatermarkResponseSchema: GenMessage<GetWatermarkResponse, {jsonType: GetWatermarkResponseJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 6);
+  messageDesc(file_heliograph_v1_admin, 11);
 
 /**
  * @generated from message heliograph.v1.LogPosition
@@ -530,7 +1058,7 @@ export type LogPositionJson = {
  * Use `create(LogPositionSchema)` to create a new message.
  */
 export const LogPositionSchema: GenMessage<LogPosition, {jsonType: LogPositionJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 7);
+  messageDesc(file_heliograph_v1_admin, 12);
 
 /**
  * @generated from message heliograph.v1.StoreWatermark
@@ -585,7 +1113,7 @@ export type StoreWatermarkJson = {
  * Use `create(StoreWatermarkSchema)` to create a new message.
  */
 export const StoreWatermarkSchema: GenMessage<StoreWatermark, {jsonType: StoreWatermarkJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 8);
+  messageDesc(file_heliograph_v1_admin, 13);
 
 /**
  * @generated from message heliograph.v1.WatchIngestRequest
@@ -616,7 +1144,7 @@ export type WatchIngestRequestJson = {
  * Use `create(WatchIngestRequestSchema)` to create a new message.
  */
 export const WatchIngestRequestSchema: GenMessage<WatchIngestRequest, {jsonType: WatchIngestRequestJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 9);
+  messageDesc(file_heliograph_v1_admin, 14);
 
 /**
  * @generated from message heliograph.v1.IngestEvent
@@ -757,7 +1285,7 @@ export type IngestEventJson = {
  * Use `create(IngestEventSchema)` to create a new message.
  */
 export const IngestEventSchema: GenMessage<IngestEvent, {jsonType: IngestEventJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 10);
+  messageDesc(file_heliograph_v1_admin, 15);
 
 /**
  * @generated from message heliograph.v1.FlushRequest
@@ -776,7 +1304,7 @@ export type FlushRequestJson = {
  * Use `create(FlushRequestSchema)` to create a new message.
  */
 export const FlushRequestSchema: GenMessage<FlushRequest, {jsonType: FlushRequestJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 11);
+  messageDesc(file_heliograph_v1_admin, 16);
 
 /**
  * @generated from message heliograph.v1.FlushResponse
@@ -795,7 +1323,7 @@ export type FlushResponseJson = {
  * Use `create(FlushResponseSchema)` to create a new message.
  */
 export const FlushResponseSchema: GenMessage<FlushResponse, {jsonType: FlushResponseJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 12);
+  messageDesc(file_heliograph_v1_admin, 17);
 
 /**
  * @generated from message heliograph.v1.DeleteSpansRequest
@@ -840,7 +1368,7 @@ export type DeleteSpansRequestJson = {
  * Use `create(DeleteSpansRequestSchema)` to create a new message.
  */
 export const DeleteSpansRequestSchema: GenMessage<DeleteSpansRequest, {jsonType: DeleteSpansRequestJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 13);
+  messageDesc(file_heliograph_v1_admin, 18);
 
 /**
  * @generated from message heliograph.v1.DeleteSpansResponse
@@ -881,7 +1409,7 @@ export type DeleteSpansResponseJson = {
  * Use `create(DeleteSpansResponseSchema)` to create a new message.
  */
 export const DeleteSpansResponseSchema: GenMessage<DeleteSpansResponse, {jsonType: DeleteSpansResponseJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 14);
+  messageDesc(file_heliograph_v1_admin, 19);
 
 /**
  * @generated from message heliograph.v1.DeleteLogRecordsRequest
@@ -940,7 +1468,7 @@ export type DeleteLogRecordsRequestJson = {
  * Use `create(DeleteLogRecordsRequestSchema)` to create a new message.
  */
 export const DeleteLogRecordsRequestSchema: GenMessage<DeleteLogRecordsRequest, {jsonType: DeleteLogRecordsRequestJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 15);
+  messageDesc(file_heliograph_v1_admin, 20);
 
 /**
  * @generated from message heliograph.v1.DeleteLogRecordsResponse
@@ -981,7 +1509,7 @@ export type DeleteLogRecordsResponseJson = {
  * Use `create(DeleteLogRecordsResponseSchema)` to create a new message.
  */
 export const DeleteLogRecordsResponseSchema: GenMessage<DeleteLogRecordsResponse, {jsonType: DeleteLogRecordsResponseJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 16);
+  messageDesc(file_heliograph_v1_admin, 21);
 
 /**
  * @generated from message heliograph.v1.DeleteDataPointsRequest
@@ -1026,7 +1554,7 @@ export type DeleteDataPointsRequestJson = {
  * Use `create(DeleteDataPointsRequestSchema)` to create a new message.
  */
 export const DeleteDataPointsRequestSchema: GenMessage<DeleteDataPointsRequest, {jsonType: DeleteDataPointsRequestJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 17);
+  messageDesc(file_heliograph_v1_admin, 22);
 
 /**
  * @generated from message heliograph.v1.DeleteDataPointsResponse
@@ -1071,7 +1599,7 @@ export type DeleteDataPointsResponseJson = {
  * Use `create(DeleteDataPointsResponseSchema)` to create a new message.
  */
 export const DeleteDataPointsResponseSchema: GenMessage<DeleteDataPointsResponse, {jsonType: DeleteDataPointsResponseJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 18);
+  messageDesc(file_heliograph_v1_admin, 23);
 
 /**
  * @generated from message heliograph.v1.GetQueryPlanRequest
@@ -1118,7 +1646,7 @@ export type GetQueryPlanRequestJson = {
  * Use `create(GetQueryPlanRequestSchema)` to create a new message.
  */
 export const GetQueryPlanRequestSchema: GenMessage<GetQueryPlanRequest, {jsonType: GetQueryPlanRequestJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 19);
+  messageDesc(file_heliograph_v1_admin, 24);
 
 /**
  * @generated from message heliograph.v1.GetQueryPlanResponse
@@ -1159,7 +1687,7 @@ export type GetQueryPlanResponseJson = {
  * Use `create(GetQueryPlanResponseSchema)` to create a new message.
  */
 export const GetQueryPlanResponseSchema: GenMessage<GetQueryPlanResponse, {jsonType: GetQueryPlanResponseJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 20);
+  messageDesc(file_heliograph_v1_admin, 25);
 
 /**
  * A part of the work, each before those whose results it takes.
@@ -1248,7 +1776,7 @@ export type PlanStepJson = {
  * Use `create(PlanStepSchema)` to create a new message.
  */
 export const PlanStepSchema: GenMessage<PlanStep, {jsonType: PlanStepJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 21);
+  messageDesc(file_heliograph_v1_admin, 26);
 
 /**
  * @generated from message heliograph.v1.ListSlowQueriesRequest
@@ -1279,7 +1807,7 @@ export type ListSlowQueriesRequestJson = {
  * Use `create(ListSlowQueriesRequestSchema)` to create a new message.
  */
 export const ListSlowQueriesRequestSchema: GenMessage<ListSlowQueriesRequest, {jsonType: ListSlowQueriesRequestJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 22);
+  messageDesc(file_heliograph_v1_admin, 27);
 
 /**
  * @generated from message heliograph.v1.ListSlowQueriesResponse
@@ -1306,7 +1834,7 @@ export type ListSlowQueriesResponseJson = {
  * Use `create(ListSlowQueriesResponseSchema)` to create a new message.
  */
 export const ListSlowQueriesResponseSchema: GenMessage<ListSlowQueriesResponse, {jsonType: ListSlowQueriesResponseJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 23);
+  messageDesc(file_heliograph_v1_admin, 28);
 
 /**
  * @generated from message heliograph.v1.SlowQuery
@@ -1427,7 +1955,7 @@ export type SlowQueryJson = {
  * Use `create(SlowQuerySchema)` to create a new message.
  */
 export const SlowQuerySchema: GenMessage<SlowQuery, {jsonType: SlowQueryJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_admin, 24);
+  messageDesc(file_heliograph_v1_admin, 29);
 
 /**
  * @generated from enum heliograph.v1.QueryLanguage

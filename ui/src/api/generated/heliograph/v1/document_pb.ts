@@ -779,7 +779,8 @@ export const DocumentService: GenService<{
   },
   /**
    * Changes from now on, until the client cancels. The first message is empty: what changes after it is told. Of a document
-   * that changes faster than the client reads, the newest version is told alone. HTTP:
+   * that changes faster than the client reads, the newest version is told alone. A client that has lost the stream watches again,
+   * at any server, and lists the documents after the first message, with a strong read. HTTP:
    * GET /api/heliograph/v1/document-changes?kind=K answers server-sent events.
    *
    * @generated from rpc heliograph.v1.DocumentService.WatchDocuments

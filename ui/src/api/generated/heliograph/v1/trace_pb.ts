@@ -268,6 +268,8 @@ export type SearchTracesRequest = Message<"heliograph.v1.SearchTracesRequest"> &
 
   /**
    * From a previous answer; the other fields must be the same as then.
+   * A server that has not come as far in the log as the one that gave the cursor waits as for a strong read, and then fails
+   * with UNAVAILABLE.
    *
    * @generated from field: string cursor = 5;
    */
@@ -352,6 +354,8 @@ export type SearchTracesRequestJson = {
 
   /**
    * From a previous answer; the other fields must be the same as then.
+   * A server that has not come as far in the log as the one that gave the cursor waits as for a strong read, and then fails
+   * with UNAVAILABLE.
    *
    * @generated from field: string cursor = 5;
    */

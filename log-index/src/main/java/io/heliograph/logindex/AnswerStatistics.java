@@ -32,9 +32,6 @@ public record AnswerStatistics(boolean complete, List<String> warnings, SearchSt
     exhausted.forEach(
         reason -> reason.ifPresent(text -> warnings.add("the search ended early: " + text)));
     warnings.addAll(source.snapshot().missing());
-    if (!source.visible().isWithin(source.snapshot().applied())) {
-      warnings.add("records from before a restart are not searchable yet");
-    }
     return new AnswerStatistics(warnings.isEmpty(), warnings, budget.statistics());
   }
 

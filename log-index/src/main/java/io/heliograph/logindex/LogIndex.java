@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.store.PageStoreConsumer;
+import io.heliograph.ingestlog.store.PublishedFrames;
 import io.heliograph.logindex.record.RecordRows;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.RecordsInOrder;
@@ -18,6 +19,7 @@ import io.heliograph.storage.search.Holdings;
 import io.heliograph.storage.search.PageCounts;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.SearchSnapshot;
+import io.heliograph.storage.search.SearchableFrames;
 import io.heliograph.storage.search.TimeRange;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,6 +71,7 @@ public final class LogIndex implements AutoCloseable {
    *
    * @throws IllegalArgumentException if the cursor or a regular expression is malformed, or a field
    *     is unknown
+   * @throws io.heliograph.storage.search.StoreBehindException if the cursor is ahead of the index
    * @throws io.heliograph.storage.file.CapacityExceededException if the answer would need more
    *     memory than the budget has
    */
@@ -251,6 +254,11 @@ public final class LogIndex implements AutoCloseable {
   public LogTail tail(String tenant, Filter filter, int capacity) {
     RecordQuery query = RecordQuery.of(filter, TimeRange.ALL, ScanOrder.NEWEST_FIRST);
     return new LogTail(store, consumer.visibleFrames(), tenant, query, capacity);
+  }
+
+  /** How far searches see, for those who go on from a cursor. */
+  public SearchableFrames searchable() {
+    return new PublishedFrames(consumer);
   }
 
   /** The tenants that have records. */

@@ -14,6 +14,7 @@ import io.heliograph.logindex.search.RecordsInOrder;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
@@ -75,7 +76,7 @@ final class LogReads {
     }
     Cursor cursor = Cursor.decode(search.cursor(), hash);
     return page(
-        new RecordSource(snapshot, cursor.pinned(), LogEnds.NONE),
+        new RecordSource(snapshot, cursor.pinnedIn(snapshot), LogEnds.NONE),
         query,
         Optional.of(RecordKey.of(cursor.sortKey(), cursor.tie())),
         search.limit(),
@@ -173,15 +174,45 @@ final class LogReads {
     return new LogKeys(found, statistics(source, List.of(exhausted)));
   }
 
-  LogTail.Arrived arrived(RecordQuery query, LogEnds visible, LogEnds seen, int capacity) {
-    RecordSource source = new RecordSource(snapshot, visible, seen);
-    RecordRanking ranking = RecordRanking.byArrival(source, query, capacity, budget);
+  LogTail.Arrived arrived(RecordQuery query, LogEnds visible, TailPosition from, int capacity) {
+    RecordSource source = new RecordSource(snapshot, visible, from.seen());
+    RecordRanking ranking =
+        RecordRanking.byArrival(source, query, from.within().orElse(null), capacity, budget);
     List<FoundRecord> records = ranking.records().reversed();
     return new LogTail.Arrived(
         BatchBuilder.batch(records),
         ranking.matched() - records.size(),
         statistics(source, List.of(ranking.exhausted())));
   }
+
+  LogTail.Arrived nothing() {
+    return new LogTail.Arrived(
+        BatchBuilder.batch(List.of()), 0, statistics(RecordSource.all(snapshot), List.of()));
+  }
+
+  /**
+   * The first records that arrived behind a position, none left out.
+   *
+   * @throws SearchBudgetExceededException if the budget is not enough to be sure of that
+   */
+  Backlog backlog(RecordQuery query, TailPosition from, int capacity) {
+    LogEnds end = from.nextStretch(snapshot, query, budget);
+    RecordSource source = new RecordSource(snapshot, end, from.seen());
+    RecordRanking ranking =
+        RecordRanking.firstArrived(source, query, from.within().orElse(null), capacity, budget);
+    if (ranking.exhausted().isPresent()) {
+      throw new SearchBudgetExceededException(ranking.exhausted().get());
+    }
+    List<FoundRecord> records = ranking.records();
+    return new Backlog(
+        new LogTail.Arrived(BatchBuilder.batch(records), 0, statistics(source, List.of())),
+        ranking.matched() > records.size()
+            ? from.behind(records.getLast().key())
+            : TailPosition.at(end));
+  }
+
+  /** A part of what a tail has to catch up with, and where the tail is behind it. */
+  record Backlog(LogTail.Arrived arrived, TailPosition position) {}
 
   private AnswerStatistics statistics(RecordSource source, List<Optional<String>> exhausted) {
     return AnswerStatistics.of(source, exhausted, budget);

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.ingestlog.Watermark;
-import io.heliograph.logindex.record.RecordIndexedFields;
 import io.heliograph.logindex.record.RecordRows;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.storage.LogEnds;
@@ -17,10 +16,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Matching records as they arrive, from the moment at which the tail was opened.
+ * Matching records as they arrive, from the moment at which the tail was opened, or from where
+ * another tail had come, on whichever server of the log.
  *
  * <p>Nothing is queued: records are read from the index when asked for. Who asks too seldom gets
- * the latest records and the number of those left out. Confined to the thread that reads it.
+ * the latest records and the number of those left out. A tail that goes on from a cursor first
+ * catches up with what it has missed, oldest first and without leaving anything out, for up to
+ * {@value #BACKLOG_CAPACITIES} times its capacity. Confined to the thread that reads it.
  */
 public final class LogTail {
 
@@ -33,6 +35,9 @@ public final class LogTail {
    */
   public record Arrived(LogBatch batch, long dropped, AnswerStatistics statistics) {}
 
+  /** Bounds how long a reader that is slower than the senders is given old records. */
+  static final int BACKLOG_CAPACITIES = 100;
+
   private final PageStore<RecordRows> store;
   private final Watermark visibleFrames;
   private final String tenant;
@@ -40,7 +45,10 @@ public final class LogTail {
   private final int capacity;
 
   /** What of the tenant was given already, or was there before. */
-  private LogEnds seen;
+  private TailPosition position;
+
+  /** Records that may still be given to catch up; none once the tail has. */
+  private long backlogLeft;
 
   LogTail(
       PageStore<RecordRows> store,
@@ -54,8 +62,33 @@ public final class LogTail {
     this.query = query;
     this.capacity = capacity;
     try (SearchSnapshot snapshot = store.snapshot(tenant)) {
-      this.seen = snapshot.applied();
+      this.position = TailPosition.at(snapshot.applied());
     }
+  }
+
+  /**
+   * The frames that an index must show before a tail can go on from a cursor.
+   *
+   * @throws IllegalArgumentException if it is not the cursor of a tail
+   */
+  public static LogEnds framesBefore(String cursor) {
+    return TailPosition.decode(cursor).needed();
+  }
+
+  /**
+   * Goes on behind what another tail had given. Nothing comes until the index has come that far.
+   *
+   * @param cursor of that tail
+   * @throws IllegalArgumentException if it is not the cursor of a tail
+   */
+  public void resume(String cursor) {
+    position = TailPosition.decode(cursor);
+    backlogLeft = (long) BACKLOG_CAPACITIES * capacity;
+  }
+
+  /** Where the tail is: behind everything that it has given or left out. Opaque, URL-safe. */
+  public String cursor() {
+    return position.encode();
   }
 
   /**
@@ -70,7 +103,7 @@ public final class LogTail {
       Arrived arrived = look(budget);
       long leftNanos = deadline - System.nanoTime();
       if (!arrived.batch().entries().isEmpty()
-          || !arrived.statistics().complete()
+          || !budget.exceeded().isEmpty()
           || leftNanos <= 0
           || !visibleFrames.await(looked + 1, leftNanos)) {
         return arrived;
@@ -94,11 +127,32 @@ public final class LogTail {
   private Arrived arrived(SearchBudget budget) {
     try (SearchSnapshot snapshot = store.snapshot(tenant)) {
       LogEnds now = snapshot.applied();
-      RecordQuery sinceSeen = query.among(RecordIndexedFields.framesFrom(seen.leastEnd(now)));
-      Arrived arrived = new LogReads(snapshot, budget).arrived(sinceSeen, now, seen, capacity);
-      // A store that was rolled back comes to the same records again.
-      seen = seen.isWithin(now) ? now : seen;
+      LogReads reads = new LogReads(snapshot, budget);
+      if (!position.needed().isWithin(now)) {
+        // A store that was rolled back, or is behind another server, comes to the same records.
+        return reads.nothing();
+      }
+      if (backlogLeft > 0) {
+        return catchUp(reads, now);
+      }
+      Arrived arrived = reads.arrived(position.narrow(query, now), now, position, capacity);
+      position = TailPosition.at(now);
       return arrived;
+    }
+  }
+
+  /** The next records of the backlog; none only if it has no more. */
+  private Arrived catchUp(LogReads reads, LogEnds now) {
+    while (true) {
+      RecordQuery rest = position.narrow(query, now);
+      LogReads.Backlog part = reads.backlog(rest, position, capacity);
+      position = part.position();
+      int records = part.arrived().batch().entries().size();
+      boolean isOver = now.isWithin(position.seen());
+      backlogLeft = isOver ? 0 : backlogLeft - records;
+      if (isOver || records > 0) {
+        return part.arrived();
+      }
     }
   }
 }

@@ -9,6 +9,8 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -65,6 +67,46 @@ class LogTailTest {
       }
       assertThat(bodies(next(tail).batch())).hasSize(7).containsOnly("error " + number);
     }
+  }
+
+  private void sendErrors(int from, int to) {
+    fixture.send(
+        Requests.of(
+            "gateway", IntStream.range(from, to).mapToObj(i -> at(-i, "error " + i)).toList()));
+  }
+
+  /** Each part is asked of a new tail, so that every place serves as a cursor. */
+  @Test
+  void resumedTail_givesItsBacklogInOrderOfArrival() throws InterruptedException {
+    String cursor = fixture.index().tail(TENANT, ERROR, 3).cursor();
+    for (int from = 0; from < 140; from += 7) {
+      sendErrors(from, from + 7);
+      fixture.send(Requests.of("gateway", at(1, "fine")));
+    }
+    fixture.restart();
+
+    List<String> given = new ArrayList<>();
+    for (int part = 0; part < 140; part++) {
+      LogTail tail = fixture.index().tail(TENANT, ERROR, 3);
+      tail.resume(cursor);
+      given.addAll(bodies(next(tail).batch()));
+      cursor = tail.cursor();
+    }
+    assertThat(given).isEqualTo(IntStream.range(0, 140).mapToObj(i -> "error " + i).toList());
+  }
+
+  @Test
+  void resumedTail_withTooLongABacklog_countsWhatItLeavesOut() throws InterruptedException {
+    LogTail tail = fixture.index().tail(TENANT, ERROR, 1);
+    tail.resume(tail.cursor());
+    sendErrors(0, LogTail.BACKLOG_CAPACITIES + 20);
+
+    for (int i = 0; i < LogTail.BACKLOG_CAPACITIES; i++) {
+      assertThat(bodies(next(tail).batch())).containsExactly("error " + i);
+    }
+    LogTail.Arrived last = next(tail);
+    assertThat(last.dropped()).isEqualTo(19);
+    assertThat(bodies(last.batch())).containsExactly("error " + (LogTail.BACKLOG_CAPACITIES + 19));
   }
 
   /** Before the log's first frames have come again, what is on disk is no news. */

@@ -389,7 +389,7 @@ class LogApiTest {
                         "{service_name=\"orders\", host_name=~\"host-.+\"} |= \"number11\""
                             + " | severity_number=\"9\" | line_format \"{{ __line__ | upper }}\"")
                     .build());
-    assertThat(tail.next()).isEqualTo(TailLogLinesResponse.getDefaultInstance());
+    assertThat(tail.next().getLinesList()).isEmpty();
 
     fixture.send(Signal.LOGS, "lines", Telemetry.noise());
     fixture.tick();

@@ -85,10 +85,33 @@ public class QueryFixture implements AutoCloseable {
    */
   public QueryFixture(
       Path directory, Duration requestTimeout, BiConsumer<Channel, ServerBuilder> paths) {
+    this(directory, requestTimeout, paths, Setup.DEFAULT);
+  }
+
+  /** One of several servers that are sent the same frames. */
+  QueryFixture(Path directory, Setup setup) {
+    this(directory, TIMEOUT, (channel, builder) -> {}, setup);
+  }
+
+  /**
+   * What may differ between servers.
+   *
+   * @param patience of strong reads
+   */
+  record Setup(TraceStoreConfig traces, LogIndexConfig logs, Duration patience) {
+    static final Setup DEFAULT =
+        new Setup(TraceStoreConfig.DEFAULT, LogIndexConfig.DEFAULT, Duration.ofMillis(20));
+  }
+
+  private QueryFixture(
+      Path directory,
+      Duration requestTimeout,
+      BiConsumer<Channel, ServerBuilder> paths,
+      Setup setup) {
     PageStoreEnvironment pages =
         new PageStoreEnvironment(clock, clock::nanoTime, memory, Runnable::run, PAGES_AT_ONCE);
-    traces = TraceStore.open(TraceStoreConfig.DEFAULT, made(directory, "traces"), pages);
-    logs = LogIndex.open(LogIndexConfig.DEFAULT, made(directory, "logs"), pages);
+    traces = TraceStore.open(setup.traces(), made(directory, "traces"), pages);
+    logs = LogIndex.open(setup.logs(), made(directory, "logs"), pages);
     metrics = MetricStore.open(MetricStoreConfig.DEFAULT, made(directory, "metrics"), clock);
     documents = DocumentStore.open(directory.resolve("documents"), clock::nanoTime);
     queries =
@@ -96,7 +119,7 @@ public class QueryFixture implements AutoCloseable {
             new QueryConfig(
                 new SearchBudget.Limits(TIMEOUT, Long.MAX_VALUE, MEMORY_BYTES),
                 MEMORY_BYTES,
-                new CallRunner.Patience(Duration.ofMillis(20), TIMEOUT),
+                new CallRunner.Patience(setup.patience(), TIMEOUT),
                 TIMEOUT),
             new QueryService.Stores(traces, logs, metrics, documents),
             server.view(this::change, new AppliedDeletions(traces, logs, metrics, deletions)),
@@ -153,6 +176,17 @@ public class QueryFixture implements AutoCloseable {
     }
   }
 
+  /** Has the log go on at a greater offset. */
+  void skipTo(long offset) {
+    frames = offset;
+  }
+
+  /** Has the stores of spans and records put what they have into pages on the disk. */
+  void checkpoint() {
+    traces.consumer().checkpoint(0, frames);
+    logs.consumer().checkpoint(0, frames);
+  }
+
   /** Hands a change to the document store, as if it had been through the log. */
   private synchronized Verdict change(String tenant, DocumentChange change, UUID requestId) {
     CompletableFuture<Verdict> verdict = documents.outcomes().await(requestId);
@@ -183,6 +217,11 @@ public class QueryFixture implements AutoCloseable {
   /** The same, with a header in every call. */
   public <S> S stub(Class<S> type, String header, String value) {
     return client().addHeader(header, value).build(type);
+  }
+
+  /** The API within the process: calls end as soon as this is closed. */
+  Channel channel() {
+    return queries.channel();
   }
 
   private GrpcClientBuilder client() {

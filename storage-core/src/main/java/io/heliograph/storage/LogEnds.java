@@ -43,11 +43,6 @@ public record LogEnds(List<LogPosition> positions) {
     return positions.stream().mapToLong(LogPosition::offset).sum();
   }
 
-  /** The least end of those partitions that {@code other} has; 0 if none. */
-  public long leastEnd(LogEnds other) {
-    return other.positions.stream().mapToLong(end -> end(end.partition())).min().orElse(0);
-  }
-
   /** Whether {@code other} has every frame that is before the ends here. */
   public boolean isWithin(LogEnds other) {
     return positions.stream().allMatch(end -> end.offset() <= other.end(end.partition()));

@@ -2,6 +2,7 @@ package io.heliograph.tracestore;
 
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.store.PageStoreConsumer;
+import io.heliograph.ingestlog.store.PublishedFrames;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.PageStoreEnvironment;
@@ -11,6 +12,7 @@ import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.search.Holdings;
 import io.heliograph.storage.search.PageCounts;
 import io.heliograph.storage.search.SearchSnapshot;
+import io.heliograph.storage.search.SearchableFrames;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.AttributeKey;
 import io.heliograph.tracestore.catalogue.AttributeKeys;
@@ -138,6 +140,11 @@ public final class TraceStore implements AutoCloseable {
    */
   public TraceSearchResult search(String tenant, TraceSearch search, SearchBudget budget) {
     return read(tenant, budget, reads -> TraceSearcher.search(reads, search));
+  }
+
+  /** How far searches see, for those who go on from a cursor. */
+  public SearchableFrames searchable() {
+    return new PublishedFrames(consumer);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.heliograph.gateway.api;
 
+import com.linecorp.armeria.common.HttpHeaderNames;
 import io.heliograph.api.v1.Comparison;
 import io.heliograph.api.v1.Condition;
 import io.heliograph.api.v1.Filter;
@@ -8,6 +9,9 @@ import io.heliograph.api.v1.GetLogPatternsRequest;
 import io.heliograph.api.v1.LogServiceGrpc;
 import io.heliograph.api.v1.QueryLogsRequest;
 import io.heliograph.api.v1.SearchLogsRequest;
+import io.heliograph.api.v1.TailLogsRequest;
+import io.heliograph.api.v1.TailLogsResponse;
+import io.heliograph.gateway.bridge.StreamFormat;
 import io.heliograph.query.call.ApiErrors;
 import io.opentelemetry.proto.common.v1.AnyValue;
 
@@ -20,6 +24,12 @@ final class LogPaths {
     forms
         .lines("/logs", LogServiceGrpc.getSearchLogsMethod(), LogPaths::search)
         .lines("/logs/query", LogServiceGrpc.getQueryLogsMethod(), LogPaths::query)
+        .stream(
+            "/logs/live",
+            LogServiceGrpc.getTailLogsMethod(),
+            LogPaths::tail,
+            asked ->
+                new StreamFormat.ServerSentEvents(part -> ((TailLogsResponse) part).getCursor()))
         .unary("/logs/facets", LogServiceGrpc.getGetLogFacetsMethod(), LogPaths::facets)
         .unary("/logs/patterns", LogServiceGrpc.getGetLogPatternsMethod(), LogPaths::patterns);
   }
@@ -34,6 +44,16 @@ final class LogPaths {
     String traceId = asked.query().text("trace_id");
     search.setOrder(order(asked.query().text("order"), !traceId.isEmpty()));
     return traceId.isEmpty() ? search.build() : search.setFilter(ofTrace(traceId)).build();
+  }
+
+  /** A browser that connects again keeps the address, and says in a header how far it came. */
+  private static TailLogsRequest tail(ShortRequest asked) {
+    String cursor = asked.query().text("cursor");
+    return TailLogsRequest.newBuilder()
+        .setQuery(asked.query().text("query"))
+        .setCursor(asked.context().request().headers().get(HttpHeaderNames.LAST_EVENT_ID, cursor))
+        .setHeartbeats(true)
+        .build();
   }
 
   private static Filter ofTrace(String traceId) {

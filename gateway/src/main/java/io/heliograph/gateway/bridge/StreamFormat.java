@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * How the messages of a stream become one HTTP body. One object serves one answer; confined to the
@@ -63,6 +64,20 @@ public abstract class StreamFormat {
   /** One message as a server-sent event. */
   public static final class ServerSentEvents extends StreamFormat {
 
+    private final Function<Message, String> ids;
+
+    /** Events without IDs. */
+    public ServerSentEvents() {
+      this(message -> "");
+    }
+
+    /**
+     * @param ids gives a message's, which a client that connects again sends as Last-Event-ID
+     */
+    public ServerSentEvents(Function<Message, String> ids) {
+      this.ids = ids;
+    }
+
     @Override
     public MediaType mediaType() {
       return MediaType.EVENT_STREAM;
@@ -71,7 +86,12 @@ public abstract class StreamFormat {
     @Override
     public HttpData message(Message message) {
       byte[] json = MessageJson.write(message);
-      return HttpData.ofUtf8("data: " + new String(json, StandardCharsets.UTF_8) + "\n\n");
+      String id = ids.apply(message);
+      return HttpData.ofUtf8(
+          (id.isEmpty() ? "" : "id: " + id + "\n")
+              + "data: "
+              + new String(json, StandardCharsets.UTF_8)
+              + "\n\n");
     }
   }
 

@@ -10,6 +10,7 @@ import io.heliograph.storage.search.TimeRange;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +55,10 @@ public final class RecordRanking {
             : Comparator.naturalOrder();
     RecordRanking ranking = new RecordRanking(capacity, order, budget);
     RecordQuery rest = after == null ? query : beyond(query, after);
-    ranking.collect(source.scan(rest, budget, RecordRanking::decode), after, true);
+    ranking.collect(
+        source.scan(rest, budget, RecordRanking::decode),
+        key -> after == null || order.compare(key, after) > 0,
+        true);
     return ranking;
   }
 
@@ -69,13 +73,42 @@ public final class RecordRanking {
     }
   }
 
-  /** The {@code capacity} records that arrived last, latest first. */
+  /**
+   * The {@code capacity} records that arrived last, latest first.
+   *
+   * @param after of its frame only the records behind this one, if there is one
+   */
   public static RecordRanking byArrival(
-      RecordSource source, RecordQuery query, int capacity, SearchBudget budget) {
+      RecordSource source,
+      RecordQuery query,
+      @Nullable RecordKey after,
+      int capacity,
+      SearchBudget budget) {
     Comparator<RecordKey> latest = (one, other) -> other.compareArrival(one);
     RecordRanking ranking = new RecordRanking(capacity, latest, budget);
-    ranking.collect(source.scan(query, budget), null, false);
+    ranking.collect(source.scan(query, budget), behindInFrame(after), false);
     return ranking;
+  }
+
+  /**
+   * The {@code capacity} records that arrived first, earliest first.
+   *
+   * @param after of its frame only the records behind this one, if there is one
+   */
+  public static RecordRanking firstArrived(
+      RecordSource source,
+      RecordQuery query,
+      @Nullable RecordKey after,
+      int capacity,
+      SearchBudget budget) {
+    RecordRanking ranking = new RecordRanking(capacity, RecordKey::compareArrival, budget);
+    ranking.collect(source.scan(query, budget), behindInFrame(after), false);
+    return ranking;
+  }
+
+  private static Predicate<RecordKey> behindInFrame(@Nullable RecordKey after) {
+    return key ->
+        after == null || key.partition() != after.partition() || key.compareArrival(after) > 0;
   }
 
   private static RecordQuery beyond(RecordQuery query, RecordKey after) {
@@ -90,11 +123,11 @@ public final class RecordRanking {
             : new TimeRange(time, range.endUnixNanos()));
   }
 
-  private void collect(RecordScan scan, @Nullable RecordKey after, boolean inTimeOrder) {
+  private void collect(RecordScan scan, Predicate<RecordKey> isNew, boolean inTimeOrder) {
     try {
       Optional<MatchedPage> page = scan.next();
       while (page.isPresent()) {
-        scan.read(page.get(), found -> offerAll(found, after));
+        scan.read(page.get(), found -> offerAll(found, isNew));
         page =
             inTimeOrder && best.isFull()
                 ? scan.next(best.worst().key().orderUnixNanos())
@@ -105,12 +138,12 @@ public final class RecordRanking {
     }
   }
 
-  private void offerAll(MatchedPage page, @Nullable RecordKey after) {
+  private void offerAll(MatchedPage page, Predicate<RecordKey> isNew) {
     BestRows<Row> ofPage = new BestRows<>(capacity, Comparator.comparing(Row::key, order));
     RowSet rows = page.rows();
     for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
       RecordKey key = page.key(row);
-      if (after == null || order.compare(key, after) > 0) {
+      if (isNew.test(key)) {
         matched++;
         if (isWanted(key)) {
           ofPage.offer(new Row(key, row));

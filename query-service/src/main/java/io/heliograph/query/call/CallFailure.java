@@ -9,6 +9,7 @@ import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.file.UnknownVersionException;
+import io.heliograph.storage.search.StoreBehindException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,8 @@ final class CallFailure {
     return switch (problem) {
       case StatusRuntimeException known -> known;
       case StorageException e -> status(e).asRuntimeException();
+      case StoreBehindException e ->
+          Status.UNAVAILABLE.withDescription(e.getMessage()).asRuntimeException();
       case SearchBudgetExceededException e ->
           Status.DEADLINE_EXCEEDED.withDescription(e.getMessage()).asRuntimeException();
       case EvaluationException e ->

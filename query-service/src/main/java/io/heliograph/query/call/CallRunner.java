@@ -111,8 +111,14 @@ public final class CallRunner implements AutoCloseable {
   }
 
   public <T> void unary(StreamObserver<T> observer, UnaryBody<T> body) {
+    unary(observer, Precondition.NONE, body);
+  }
+
+  /** The same once {@code precondition} holds, which is waited for as long as a strong read. */
+  public <T> void unary(StreamObserver<T> observer, Precondition precondition, UnaryBody<T> body) {
     stream(
         observer,
+        precondition,
         (call, answers) -> {
           T answer = body.answer(call);
           if (answer instanceof MessageLite message) {
@@ -124,7 +130,13 @@ public final class CallRunner implements AutoCloseable {
 
   /** Runs {@code body}, which waits for its turn first. */
   public <T> void stream(StreamObserver<T> observer, StreamBody<T> body) {
-    start(observer, (context, answers) -> inTurn(context, answers, body));
+    stream(observer, Precondition.NONE, body);
+  }
+
+  /** The same once {@code precondition} holds, which is waited for as long as a strong read. */
+  public <T> void stream(
+      StreamObserver<T> observer, Precondition precondition, StreamBody<T> body) {
+    start(observer, (context, answers) -> inTurn(context, answers, precondition, body));
   }
 
   /**
@@ -132,6 +144,12 @@ public final class CallRunner implements AutoCloseable {
    * be a bounded number of them.
    */
   public <T> void subscription(StreamObserver<T> observer, SubscriptionBody<T> body) {
+    subscription(observer, Precondition.NONE, body);
+  }
+
+  /** The same once {@code precondition} holds, which is waited for as long as a strong read. */
+  public <T> void subscription(
+      StreamObserver<T> observer, Precondition precondition, SubscriptionBody<T> body) {
     ServiceRequestContext request = ServiceRequestContext.currentOrNull();
     if (request != null) {
       request.clearRequestTimeout();
@@ -140,6 +158,7 @@ public final class CallRunner implements AutoCloseable {
         observer,
         (context, answers) -> {
           try (Turns.Turn turn = take(subscriptions, context, answers, Duration.ZERO)) {
+            precondition.await(context.tenant(), watermark, patience.stores());
             body.answer(context.tenant(), answers);
           }
         });
@@ -173,11 +192,13 @@ public final class CallRunner implements AutoCloseable {
     }
   }
 
-  private <T> void inTurn(CallContext context, AnswerStream<T> answers, StreamBody<T> body)
+  private <T> void inTurn(
+      CallContext context, AnswerStream<T> answers, Precondition precondition, StreamBody<T> body)
       throws InterruptedException {
     long arrivedNanos = budgets.nanoTime().getAsLong();
     try (Turns.Turn turn = take(turns, context, answers, patience.turn())) {
       awaitStores(context);
+      precondition.await(context.tenant(), watermark, patience.stores());
       long waitedNanos = budgets.nanoTime().getAsLong() - arrivedNanos;
       Budgets ofTenant = budgets.within(turn.memory());
       workers.run(() -> compute(context, answers, body, ofTenant, Duration.ofNanos(waitedNanos)));

@@ -24,6 +24,7 @@ import io.heliograph.query.call.EncodedAnswers;
 import io.heliograph.query.correlate.change.Changes;
 import io.heliograph.query.correlate.text.TextSearch;
 import io.heliograph.query.explain.Explanations;
+import io.heliograph.query.log.LogContexts;
 import io.heliograph.query.trace.TraceIdText;
 import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.span.TraceId;
@@ -56,7 +57,10 @@ public final class CorrelationApi implements BindableService, CorrelationService
   @Override
   public void correlateLogRecord(
       CorrelateLogRecordRequest request, StreamObserver<CorrelateLogRecordResponse> observer) {
-    calls.unary(observer, call -> new RecordCorrelation(traces, logs).answer(call, request));
+    calls.unary(
+        observer,
+        LogContexts.hasArrived(logs, request.getId()),
+        call -> new RecordCorrelation(traces, logs).answer(call, request));
   }
 
   @Override

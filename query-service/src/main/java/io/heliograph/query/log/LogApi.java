@@ -40,15 +40,13 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.StoreWaits;
 import io.heliograph.query.filter.AttributeKeys;
 import io.heliograph.query.filter.LogFilters;
 import io.heliograph.query.logql.LineChoice;
-import io.heliograph.query.logql.LineTail;
 import io.heliograph.query.logql.LogqlQueries;
-import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
-import java.time.Duration;
 import java.time.InstantSource;
 
 /** {@code LogService}. Thread-safe. */
@@ -65,21 +63,18 @@ public final class LogApi extends LogServiceGrpc.LogServiceImplBase {
   /** Records read at a time: what one message holds. */
   private static final int CHUNK_RECORDS = 500;
 
-  /** Records that one message of a tail holds; a client that is slower misses the oldest. */
-  private static final int TAIL_CAPACITY = 1_000;
-
-  private static final Duration TAIL_POLL = Duration.ofMillis(500);
-
   private final LogIndex index;
   private final CallRunner calls;
-  private final Budgets budgets;
+  private final StoreWaits waits;
+  private final Tails tails;
   private final LogqlQueries logql;
 
   public LogApi(LogIndex index, CallRunner calls, Budgets budgets, InstantSource clock) {
     this.index = index;
     this.calls = calls;
-    this.budgets = budgets;
+    this.waits = new StoreWaits(index.searchable());
     this.logql = new LogqlQueries(index, clock);
+    this.tails = new Tails(index, logql, budgets);
   }
 
   @Override
@@ -95,7 +90,11 @@ public final class LogApi extends LogServiceGrpc.LogServiceImplBase {
 
   @Override
   public void searchLogs(SearchLogsRequest request, StreamObserver<SearchLogsResponse> observer) {
-    calls.stream(observer, (call, answers) -> search(call, request, answers));
+    // Before the query is read: what order:17 means depends on the keys that the index has.
+    calls.stream(
+        observer,
+        waits.ofCursor(request.getCursor()),
+        (call, answers) -> search(call, request, answers));
   }
 
   private void search(
@@ -169,7 +168,8 @@ public final class LogApi extends LogServiceGrpc.LogServiceImplBase {
   @Override
   public void getLogContext(
       GetLogContextRequest request, StreamObserver<GetLogContextResponse> observer) {
-    calls.unary(observer, call -> context(call, request));
+    calls.unary(
+        observer, LogContexts.hasArrived(index, request.getId()), call -> context(call, request));
   }
 
   private GetLogContextResponse context(Call call, GetLogContextRequest request) {
@@ -184,48 +184,21 @@ public final class LogApi extends LogServiceGrpc.LogServiceImplBase {
 
   @Override
   public void tailLogs(TailLogsRequest request, StreamObserver<TailLogsResponse> observer) {
-    calls.subscription(observer, (tenant, answers) -> tail(tenant, request, answers));
-  }
-
-  private void tail(String tenant, TailLogsRequest request, AnswerStream<TailLogsResponse> answers)
-      throws InterruptedException {
-    Filter filter = filter(tenant, request.getFilter(), request.getQuery());
-    LogTail tail = index.tail(tenant, filter, TAIL_CAPACITY);
-    while (!answers.isCancelled()) {
-      LogTail.Arrived arrived;
-      try (SearchBudget budget = budgets.begin(answers::isCancelled)) {
-        arrived = tail.next(TAIL_POLL, budget);
-      }
-      if (!arrived.batch().entries().isEmpty() || arrived.dropped() > 0) {
-        answers.send(
-            TailLogsResponse.newBuilder()
-                .setBatch(LogMessages.batch(arrived.batch()))
-                .setDropped(arrived.dropped())
-                .build());
-      }
-    }
+    calls.subscription(
+        observer,
+        waits.ofCursor(request.getCursor(), LogTail::framesBefore),
+        (tenant, answers) ->
+            tails.records(
+                tenant, filter(tenant, request.getFilter(), request.getQuery()), request, answers));
   }
 
   @Override
   public void tailLogLines(
       TailLogLinesRequest request, StreamObserver<TailLogLinesResponse> observer) {
-    calls.subscription(observer, (tenant, answers) -> tailLines(tenant, request, answers));
-  }
-
-  private void tailLines(
-      String tenant, TailLogLinesRequest request, AnswerStream<TailLogLinesResponse> answers)
-      throws InterruptedException {
-    LineTail tail = logql.tail(tenant, request, TAIL_CAPACITY);
-    answers.send(TailLogLinesResponse.getDefaultInstance());
-    while (!answers.isCancelled()) {
-      TailLogLinesResponse arrived;
-      try (SearchBudget budget = budgets.begin(answers::isCancelled)) {
-        arrived = tail.next(TAIL_POLL, budget);
-      }
-      if (arrived.getLinesCount() > 0 || arrived.getDropped() > 0) {
-        answers.send(arrived);
-      }
-    }
+    calls.subscription(
+        observer,
+        waits.ofCursor(request.getCursor(), LogTail::framesBefore),
+        (tenant, answers) -> tails.lines(tenant, request, answers));
   }
 
   @Override

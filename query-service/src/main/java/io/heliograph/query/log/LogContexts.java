@@ -6,6 +6,9 @@ import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogRecordId;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.call.Precondition;
+import io.heliograph.query.call.StoreWaits;
+import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 
 /** Finds a log record among those that its resource wrote before and after it. */
@@ -35,6 +38,18 @@ public final class LogContexts {
       // It ended before the record itself was found.
       throw Status.DEADLINE_EXCEEDED.withDescription(e.getMessage()).asRuntimeException();
     }
+  }
+
+  /**
+   * The index has come to the record's frame, if there is one; another server may have named it.
+   */
+  public static Precondition hasArrived(LogIndex index, String id) {
+    return (tenant, watermark, patience) -> {
+      LogRecordId record = id(id);
+      new StoreWaits(index.searchable())
+          .ofFrame(new LogPosition(record.partition(), record.offset()))
+          .await(tenant, watermark, patience);
+    };
   }
 
   private static LogRecordId id(String text) {

@@ -86,7 +86,13 @@ public final class LineTail {
         .addAllLines(lines.getLinesList())
         .addAllStreams(lines.getStreamsList())
         .setDropped(found.dropped)
+        .setCursor(cursor())
         .build();
+  }
+
+  /** Where the tail is: behind all lines that it has given. */
+  public String cursor() {
+    return tail.cursor();
   }
 
   private void gather(Found found, SearchBudget budget) throws InterruptedException {

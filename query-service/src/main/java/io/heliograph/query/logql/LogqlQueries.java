@@ -12,6 +12,7 @@ import io.heliograph.api.v1.TailLogLinesRequest;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.LogStreams;
+import io.heliograph.logindex.LogTail;
 import io.heliograph.logql.metric.MetricSearch;
 import io.heliograph.logql.pipeline.Execution;
 import io.heliograph.logql.pipeline.LineSearch;
@@ -214,8 +215,11 @@ public final class LogqlQueries {
     }
     Filter filter =
         LineFilters.ofArriving(Pipeline.request(query, Long.MIN_VALUE, Long.MAX_VALUE, false));
-    return new LineTail(
-        index.tail(tenant, filter, capacity), query, Duration.ofNanos(gatherNanos), clock);
+    LogTail tail = index.tail(tenant, filter, capacity);
+    if (!request.getCursor().isEmpty()) {
+      tail.resume(request.getCursor());
+    }
+    return new LineTail(tail, query, Duration.ofNanos(gatherNanos), clock);
   }
 
   /** Lists streams. */

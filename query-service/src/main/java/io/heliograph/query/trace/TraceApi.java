@@ -39,6 +39,8 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.EncodedAnswers;
+import io.heliograph.query.call.Precondition;
+import io.heliograph.query.call.StoreWaits;
 import io.heliograph.query.filter.FilterTranslator;
 import io.heliograph.query.filter.FilteredItem;
 import io.heliograph.query.trace.analysis.TraceAnalysis;
@@ -153,7 +155,8 @@ public final class TraceApi implements BindableService, TraceServiceGrpc.AsyncSe
   @Override
   public void searchTraces(
       SearchTracesRequest request, StreamObserver<SearchTracesResponse> observer) {
-    calls.unary(observer, call -> search(call, request));
+    Precondition pinned = new StoreWaits(store.searchable()).ofCursor(request.getCursor());
+    calls.unary(observer, pinned, call -> search(call, request));
   }
 
   private SearchTracesResponse search(Call call, SearchTracesRequest request) {

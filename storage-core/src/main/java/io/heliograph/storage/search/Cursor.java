@@ -60,6 +60,18 @@ public record Cursor(long queryHash, LogEnds pinned, long sortKey, Bytes tie) {
    * @throws IllegalArgumentException if {@code text} is not a cursor, or one of another query
    */
   public static Cursor decode(String text, long queryHash) {
+    Cursor cursor = decode(text);
+    checkArgument(
+        cursor.queryHash == queryHash, "cursor: of another query (expected: of the same one)");
+    return cursor;
+  }
+
+  /**
+   * The same whatever query it is of.
+   *
+   * @throws IllegalArgumentException if {@code text} is not a cursor
+   */
+  public static Cursor decode(String text) {
     byte[] bytes = Base64.getUrlDecoder().decode(text);
     checkArgument(bytes.length >= FIXED_LENGTH, "cursor: cut off (expected: one of an answer)");
     ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
@@ -71,9 +83,19 @@ public record Cursor(long queryHash, LogEnds pinned, long sortKey, Bytes tie) {
     checkArgument(version == VERSION, "cursor version: %s (expected: %s)", version, VERSION);
     Cursor cursor = read(in);
     checkArgument(in.position() == checked, "cursor: length differs (expected: one of an answer)");
-    checkArgument(
-        cursor.queryHash == queryHash, "cursor: of another query (expected: of the same one)");
     return cursor;
+  }
+
+  /**
+   * The pinned frames, for a search of {@code snapshot}.
+   *
+   * @throws StoreBehindException if it lacks some of them: the page would be short
+   */
+  public LogEnds pinnedIn(SearchSnapshot snapshot) {
+    if (!pinned.isWithin(snapshot.applied())) {
+      throw new StoreBehindException(snapshot.applied(), pinned);
+    }
+    return pinned;
   }
 
   private static Cursor read(ByteBuffer in) {

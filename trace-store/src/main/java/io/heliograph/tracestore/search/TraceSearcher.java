@@ -38,7 +38,8 @@ public final class TraceSearcher {
         search.cursor().isEmpty()
             ? Optional.empty()
             : Optional.of(Cursor.decode(search.cursor(), queryHash));
-    this.pinned = cursor.map(Cursor::pinned).orElseGet(() -> reads.snapshot().applied());
+    this.pinned =
+        cursor.map(given -> given.pinnedIn(reads.snapshot())).orElseGet(reads.snapshot()::applied);
     this.after = cursor.map(TraceHit::of);
     this.candidates = CandidateDerivation.derive(filter, SpanFields.INSTANCE);
     this.rows = new MatchedRows(reads, SharedPageFilter.compile(filter), search.range(), pinned);
@@ -48,6 +49,7 @@ public final class TraceSearcher {
    * Answers a search.
    *
    * @throws IllegalArgumentException if the filter or the cursor is malformed
+   * @throws io.heliograph.storage.search.StoreBehindException if the cursor is ahead of the store
    */
   public static TraceSearchResult search(TraceReads reads, TraceSearch search) {
     return new TraceSearcher(reads, search).search();

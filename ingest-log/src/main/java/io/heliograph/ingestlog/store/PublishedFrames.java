@@ -1,0 +1,37 @@
+package io.heliograph.ingestlog.store;
+
+import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.search.SearchSnapshot;
+import io.heliograph.storage.search.SearchableFrames;
+import java.time.Duration;
+
+/** The frames that a consumer has shown to the readers of its page store. Thread-safe. */
+public final class PublishedFrames implements SearchableFrames {
+
+  private final PageStoreConsumer<?> consumer;
+
+  public PublishedFrames(PageStoreConsumer<?> consumer) {
+    this.consumer = consumer;
+  }
+
+  @Override
+  public LogEnds applied(String tenant) {
+    try (SearchSnapshot snapshot = consumer.store().snapshot(tenant)) {
+      return snapshot.applied();
+    }
+  }
+
+  @Override
+  public void await(String tenant, LogEnds needed, Duration patience) throws InterruptedException {
+    long deadline = System.nanoTime() + patience.toNanos();
+    while (true) {
+      long looked = consumer.visibleFrames().offset();
+      long leftNanos = deadline - System.nanoTime();
+      if (needed.isWithin(applied(tenant))
+          || leftNanos <= 0
+          || !consumer.visibleFrames().await(looked + 1, leftNanos)) {
+        return;
+      }
+    }
+  }
+}

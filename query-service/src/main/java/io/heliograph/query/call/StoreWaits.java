@@ -1,0 +1,77 @@
+package io.heliograph.query.call;
+
+import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.search.Cursor;
+import io.heliograph.storage.search.SearchableFrames;
+import io.heliograph.storage.search.StoreBehindException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Has requests wait that name a place in the log, which they may have from a server that is further
+ * than this one. Only the store that is asked counts: trouble of another one holds up no paging.
+ * Thread-safe.
+ */
+public final class StoreWaits {
+
+  private final SearchableFrames store;
+
+  public StoreWaits(SearchableFrames store) {
+    this.store = store;
+  }
+
+  /**
+   * The store shows the frames that a search has pinned.
+   *
+   * @param cursor as the request has it; empty for none
+   */
+  public Precondition ofCursor(String cursor) {
+    return ofCursor(cursor, text -> Cursor.decode(text).pinned());
+  }
+
+  /**
+   * The same for another kind of cursor.
+   *
+   * @param frames tells which it needs, or throws {@link IllegalArgumentException}
+   */
+  public Precondition ofCursor(String cursor, Function<String, LogEnds> frames) {
+    if (cursor.isEmpty()) {
+      return Precondition.NONE;
+    }
+    return (tenant, watermark, patience) -> await(tenant, needed(cursor, frames), patience);
+  }
+
+  private static LogEnds needed(String cursor, Function<String, LogEnds> frames) {
+    try {
+      return frames.apply(cursor);
+    } catch (IllegalArgumentException e) {
+      throw ApiErrors.cursor();
+    }
+  }
+
+  private void await(String tenant, LogEnds needed, Duration patience) throws InterruptedException {
+    store.await(tenant, needed, patience);
+    check(tenant, needed);
+  }
+
+  /**
+   * The store shows a frame, or the log has no such frame: unlike a cursor, an ID may be made up.
+   */
+  public Precondition ofFrame(LogPosition frame) {
+    LogEnds needed = new LogEnds(List.of(new LogPosition(frame.partition(), frame.offset() + 1)));
+    return (tenant, watermark, patience) -> {
+      if (!needed.isWithin(store.applied(tenant)) && !watermark.awaitApplied(patience)) {
+        check(tenant, needed);
+      }
+    };
+  }
+
+  private void check(String tenant, LogEnds needed) {
+    LogEnds applied = store.applied(tenant);
+    if (!needed.isWithin(applied)) {
+      throw new StoreBehindException(applied, needed);
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package io.heliograph.query.log;
+
+import io.heliograph.api.v1.TailLogLinesRequest;
+import io.heliograph.api.v1.TailLogLinesResponse;
+import io.heliograph.api.v1.TailLogsRequest;
+import io.heliograph.api.v1.TailLogsResponse;
+import io.heliograph.logindex.LogIndex;
+import io.heliograph.logindex.LogTail;
+import io.heliograph.query.call.AnswerStream;
+import io.heliograph.query.call.Budgets;
+import io.heliograph.query.logql.LineTail;
+import io.heliograph.query.logql.LogqlQueries;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.filter.Filter;
+import java.time.Duration;
+import java.util.function.Predicate;
+
+/** Sends records and lines as they arrive, until the client leaves. Thread-safe. */
+final class Tails {
+
+  /** Records that one message of a tail holds; a client that is slower misses the oldest. */
+  private static final int CAPACITY = 1_000;
+
+  private static final Duration POLL = Duration.ofMillis(500);
+
+  /** Keeps a quiet tail's cursor fresh, and lets its client tell it from a server that is gone. */
+  private static final Duration HEARTBEAT = Duration.ofSeconds(5);
+
+  private final LogIndex index;
+  private final LogqlQueries logql;
+  private final Budgets budgets;
+
+  Tails(LogIndex index, LogqlQueries logql, Budgets budgets) {
+    this.index = index;
+    this.logql = logql;
+    this.budgets = budgets;
+  }
+
+  private interface Poll<T> {
+    T next(SearchBudget budget) throws InterruptedException;
+  }
+
+  void records(
+      String tenant, Filter filter, TailLogsRequest request, AnswerStream<TailLogsResponse> answers)
+      throws InterruptedException {
+    LogTail tail = index.tail(tenant, filter, CAPACITY);
+    if (!request.getCursor().isEmpty()) {
+      tail.resume(request.getCursor());
+    }
+    if (request.getHeartbeats()) {
+      answers.send(TailLogsResponse.newBuilder().setCursor(tail.cursor()).build());
+    }
+    send(
+        answers,
+        budget -> next(tail, budget),
+        arrived -> arrived.getBatch().getEntriesCount() > 0 || arrived.getDropped() > 0,
+        request.getHeartbeats());
+  }
+
+  private static TailLogsResponse next(LogTail tail, SearchBudget budget)
+      throws InterruptedException {
+    LogTail.Arrived arrived = tail.next(POLL, budget);
+    return TailLogsResponse.newBuilder()
+        .setBatch(LogMessages.batch(arrived.batch()))
+        .setDropped(arrived.dropped())
+        .setCursor(tail.cursor())
+        .build();
+  }
+
+  void lines(String tenant, TailLogLinesRequest request, AnswerStream<TailLogLinesResponse> answers)
+      throws InterruptedException {
+    LineTail tail = logql.tail(tenant, request, CAPACITY);
+    answers.send(TailLogLinesResponse.newBuilder().setCursor(tail.cursor()).build());
+    send(
+        answers,
+        budget -> tail.next(POLL, budget),
+        arrived -> arrived.getLinesCount() > 0 || arrived.getDropped() > 0,
+        request.getHeartbeats());
+  }
+
+  private <T> void send(
+      AnswerStream<T> answers, Poll<T> poll, Predicate<T> hasNews, boolean hasHeartbeats)
+      throws InterruptedException {
+    long sentNanos = budgets.nanoTime().getAsLong();
+    while (!answers.isCancelled()) {
+      T arrived;
+      try (SearchBudget budget = budgets.begin(answers::isCancelled)) {
+        arrived = poll.next(budget);
+      }
+      long nowNanos = budgets.nanoTime().getAsLong();
+      if (hasNews.test(arrived) || (hasHeartbeats && nowNanos - sentNanos >= HEARTBEAT.toNanos())) {
+        answers.send(arrived);
+        sentNanos = nowNanos;
+      }
+    }
+  }
+}
