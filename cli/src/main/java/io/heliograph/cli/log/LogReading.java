@@ -5,7 +5,4 @@ interface LogReading {
 
   /** Prints what is there. */
   void find(String query, boolean isOldestFirst);
-
-  /** Prints what arrives, until there is enough. */
-  void follow(String query);
 }

@@ -3,8 +3,6 @@ package io.heliograph.cli.log;
 import io.heliograph.api.v1.QueryLogsRequest;
 import io.heliograph.api.v1.QueryLogsResponse;
 import io.heliograph.api.v1.SearchLogsRequest;
-import io.heliograph.api.v1.TailLogLinesRequest;
-import io.heliograph.api.v1.TailLogLinesResponse;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.option.Notices;
 import io.heliograph.cli.option.RangeOptions;
@@ -57,22 +55,5 @@ record LogqlReading(
     }
     var _ = printer.print(part.getLinesList(), part.getStreamsList());
     notices.incomplete(part.getStatistics());
-  }
-
-  @Override
-  public void follow(String query) {
-    TailLogLinesRequest request = TailLogLinesRequest.newBuilder().setQuery(query).build();
-    try (Parts<TailLogLinesResponse> parts = client.tailLogLines(request)) {
-      while (!printer.isFull() && parts.hasNext()) {
-        TailLogLinesResponse part = parts.next();
-        if (part.getDropped() > 0) {
-          printer
-              .output()
-              .notices()
-              .say(part.getDropped() + " records left out: too slow a reader");
-        }
-        var _ = printer.print(part.getLinesList(), part.getStreamsList());
-      }
-    }
   }
 }

@@ -44,6 +44,13 @@ public final class LogsCommand implements Callable<Integer> {
       description = "print records as they arrive, until Ctrl-C or the limit")
   private boolean isFollowing;
 
+  @Option(
+      names = "--failover",
+      paramLabel = "HOST:PORT",
+      split = ",",
+      description = "other servers of the cluster, at which --follow goes on when it loses its own")
+  private String[] failover = {};
+
   @Option(names = "--oldest", description = "oldest first")
   private boolean isOldestFirst;
 
@@ -65,7 +72,11 @@ public final class LogsCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
+    if (!isFollowing && failover.length > 0) {
+      throw new ParameterException(
+          spec.commandLine(), "--failover: alone (expected: with --follow)");
+    }
     if (isFollowing && (range.isGiven() || isOldestFirst)) {
       throw new ParameterException(
           spec.commandLine(), "--follow: with a time or order (expected: neither, it begins now)");
@@ -74,17 +85,30 @@ public final class LogsCommand implements Callable<Integer> {
     LogPrinter printer =
         new LogPrinter(
             output, limit != null ? limit : isFollowing ? Long.MAX_VALUE : USUAL_LIMIT, hasIds);
+    if (isFollowing) {
+      follow(text, printer);
+    } else {
+      find(text, printer);
+    }
+    return ExitStatus.found(printer.isFound());
+  }
+
+  private void follow(String text, LogPrinter printer) throws InterruptedException {
+    Following following = new Following(server.connectors(failover), printer);
+    if (LogQuery.isLogql(text)) {
+      following.lines(text);
+    } else {
+      following.records(text);
+    }
+  }
+
+  private void find(String text, LogPrinter printer) {
     try (HeliographClient client = server.connect()) {
       LogReading reading =
           LogQuery.isLogql(text)
               ? new LogqlReading(client, range, printer, environment.terminal())
               : new SearchReading(client, range, printer);
-      if (isFollowing) {
-        reading.follow(text);
-      } else {
-        reading.find(text, isOldestFirst);
-      }
-      return ExitStatus.found(printer.isFound());
+      reading.find(text, isOldestFirst);
     }
   }
 }

@@ -2,8 +2,6 @@ package io.heliograph.cli.log;
 
 import io.heliograph.api.v1.SearchLogsRequest;
 import io.heliograph.api.v1.SearchLogsResponse;
-import io.heliograph.api.v1.TailLogsRequest;
-import io.heliograph.api.v1.TailLogsResponse;
 import io.heliograph.cli.option.Notices;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.client.HeliographClient;
@@ -41,23 +39,6 @@ record SearchReading(HeliographClient client, RangeOptions range, LogPrinter pri
       notices.say("there are more (--limit, or a narrower query)");
     } else if (!printer.isFound()) {
       notices.say("no log record matches");
-    }
-  }
-
-  @Override
-  public void follow(String query) {
-    TailLogsRequest request = TailLogsRequest.newBuilder().setQuery(query).build();
-    try (Parts<TailLogsResponse> parts = client.tailLogs(request)) {
-      while (!printer.isFull() && parts.hasNext()) {
-        TailLogsResponse part = parts.next();
-        if (part.getDropped() > 0) {
-          printer
-              .output()
-              .notices()
-              .say(part.getDropped() + " records left out: too slow a reader");
-        }
-        var _ = printer.print(part.getBatch());
-      }
     }
   }
 }

@@ -1,9 +1,12 @@
 package io.heliograph.cli.option;
 
 import io.heliograph.client.HeliographClient;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -61,12 +64,28 @@ public final class ServerOptions {
    * @param principal who does
    */
   public HeliographClient connect(Optional<String> principal) {
+    return connect(address(), principal);
+  }
+
+  /**
+   * What connects to the server, and to each of some others in the same way.
+   *
+   * @param others as the option has its value
+   */
+  public List<Supplier<HeliographClient>> connectors(String... others) {
+    return Stream.concat(Stream.of(address), Stream.of(others))
+        .map(this::hostAndPort)
+        .<Supplier<HeliographClient>>map(server -> () -> connect(server, Optional.empty()))
+        .toList();
+  }
+
+  private HeliographClient connect(String server, Optional<String> principal) {
     if (tenant != null && !TENANT.matcher(tenant).matches()) {
       throw refusal("tenant: '" + tenant + "' (expected: printable ASCII without blanks)");
     }
     return environment
         .connector()
-        .connect(address(), new HeliographClient.Options(tenant(), isStrong, principal));
+        .connect(server, new HeliographClient.Options(tenant(), isStrong, principal));
   }
 
   public Optional<String> tenant() {
@@ -75,9 +94,13 @@ public final class ServerOptions {
 
   /** {@code HOST:PORT} of the server. */
   public String address() {
-    Matcher matcher = ADDRESS.matcher(address);
+    return hostAndPort(address);
+  }
+
+  private String hostAndPort(String given) {
+    Matcher matcher = ADDRESS.matcher(given);
     if (!matcher.matches()) {
-      throw refusal("server: '" + address + "' (expected: HOST:PORT or http://HOST:PORT)");
+      throw refusal("server: '" + given + "' (expected: HOST:PORT or http://HOST:PORT)");
     }
     return matcher.group(1);
   }

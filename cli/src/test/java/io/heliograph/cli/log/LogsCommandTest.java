@@ -101,6 +101,26 @@ class LogsCommandTest {
   }
 
   @Test
+  void following_goes_on_from_its_cursor_when_the_server_is_lost() {
+    console.api.answerBy(
+        LogServiceGrpc.getTailLogsMethod(),
+        request ->
+            List.of(
+                TailLogsResponse.newBuilder()
+                    .setBatch(SampleTelemetry.logs(request.getCursor().equals("here") ? 2 : 1))
+                    .setCursor("here")
+                    .build()));
+
+    assertThat(console.run("logs", "-f", "--failover", "127.0.0.1:2", "--limit", "3")).isZero();
+
+    assertThat(console.outLines()).hasSize(3);
+    assertThat(console.err().lines())
+        .containsExactly(
+            "interrupted: the server ended the tail; connecting again",
+            "connected again: going on where it was interrupted");
+  }
+
+  @Test
   void following_ends_with_the_limit_and_tells_what_was_left_out() throws InterruptedException {
     console.api.answerWithoutEnd(
         LogServiceGrpc.getTailLogsMethod(),
