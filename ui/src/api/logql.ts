@@ -5,7 +5,7 @@ import type {
   ListLogStreamsResponseJson, LogLabelsJson, QueriedLineJson, QueryLogsResponseJson, TailLogLinesResponseJson,
 } from "./generated/heliograph/v1/log_pb";
 import type { HttpClient } from "./http";
-import type { Arrived, LogRecord } from "./logs";
+import type { LogRecord, TailPart } from "./logs";
 import { readStatistics, type Statistics } from "./statistics";
 import { timeRangeJson } from "./traces";
 import { readCount, readId, readText, readTime } from "./wire";
@@ -35,11 +35,12 @@ export async function queryLogs(
 /** How long lines wait for each other, so that they come in order of time. */
 const GATHER_NANOS = 200_000_000;
 
-/** The lines of a LogQL query as they arrive. Ends when aborted. */
-export async function* tailLogLines(http: HttpClient, query: string, signal: AbortSignal): AsyncGenerator<Arrived> {
-  for await (const part of http.callStream("LogService/TailLogLines", { query, gatherNanos: String(GATHER_NANOS) }, signal)) {
+/** The lines of a LogQL query as they arrive. Ends when aborted. @param cursor of an earlier tail; empty for from now on */
+export async function* tailLogLines(http: HttpClient, query: string, cursor: string, signal: AbortSignal): AsyncGenerator<TailPart> {
+  const request = { query, cursor, heartbeats: true, gatherNanos: String(GATHER_NANOS) };
+  for await (const part of http.callStream("LogService/TailLogLines", request, signal)) {
     const json = part as TailLogLinesResponseJson;
-    yield { records: readLines(json.lines, json.streams), dropped: readCount(json.dropped) };
+    yield { records: readLines(json.lines, json.streams), dropped: readCount(json.dropped), cursor: readText(json.cursor) };
   }
 }
 

@@ -116,11 +116,17 @@ export interface Arrived {
   readonly dropped: number;
 }
 
-/** Matching records as they arrive. Ends when aborted; says nothing before the first one. */
-export async function* tailLogs(http: HttpClient, query: string, signal: AbortSignal): AsyncGenerator<Arrived> {
-  for await (const part of http.callStream("LogService/TailLogs", { query }, signal)) {
+/** A message of a tail. The first has no records, and neither has a heartbeat. */
+export interface TailPart extends Arrived {
+  /** From where any server on the same log goes on. */
+  readonly cursor: string;
+}
+
+/** Matching records as they arrive. Ends when aborted. @param cursor of an earlier tail; empty for from now on */
+export async function* tailLogs(http: HttpClient, query: string, cursor: string, signal: AbortSignal): AsyncGenerator<TailPart> {
+  for await (const part of http.callStream("LogService/TailLogs", { query, cursor, heartbeats: true }, signal)) {
     const json = part as TailLogsResponseJson;
-    yield { records: readLogBatch(json.batch), dropped: readCount(json.dropped) };
+    yield { records: readLogBatch(json.batch), dropped: readCount(json.dropped), cursor: readText(json.cursor) };
   }
 }
 

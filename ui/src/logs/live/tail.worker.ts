@@ -1,6 +1,7 @@
-import { ApiError, HttpClient } from "../../api/http";
+import { HttpClient } from "../../api/http";
 import { tailLogLines } from "../../api/logql";
 import { tailLogs } from "../../api/logs";
+import { resumingTail } from "./resumingTail";
 import { TailBatches } from "./tailBatches";
 import type { TailReply, TailRequest } from "./tailMessages";
 
@@ -27,15 +28,14 @@ self.onmessage = (event: MessageEvent<TailRequest>) => {
 
 async function follow({ tenant, language, query }: Extract<TailRequest, { kind: "follow" }>): Promise<void> {
   const http = new HttpClient(tenant);
-  const never = new AbortController().signal;
-  try {
-    for await (const arrived of language === "logql" ? tailLogLines(http, query, never) : tailLogs(http, query, never)) {
-      batches.add(arrived);
+  const tail = language === "logql" ? tailLogLines : tailLogs;
+  for await (const event of resumingTail((cursor, signal) => tail(http, query, cursor, signal))) {
+    if (event.kind === "part") {
+      batches.add(event.part);
       send();
+    } else {
+      reply(event);
     }
-    reply({ kind: "failed", httpStatus: 0, message: "The server ended the live tail." });
-  } catch (error) {
-    reply({ kind: "failed", httpStatus: error instanceof ApiError ? error.httpStatus : 0, message: error instanceof Error ? error.message : String(error) });
   }
 }
 

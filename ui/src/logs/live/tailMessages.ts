@@ -1,5 +1,6 @@
 import type { Arrived } from "../../api/logs";
 import type { LogLanguage } from "../source";
+import type { TailEvent } from "./resumingTail";
 
 /** What the page tells the tail's worker: what to follow, then after each batch that it has taken it. */
 export type TailRequest =
@@ -8,4 +9,4 @@ export type TailRequest =
 
 export type TailReply =
   | { readonly kind: "arrived"; readonly batch: Arrived }
-  | { readonly kind: "failed"; readonly httpStatus: number; readonly message: string };
+  | Exclude<TailEvent, { kind: "part" }>;

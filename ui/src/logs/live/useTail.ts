@@ -5,7 +5,6 @@ import type { LogSource } from "../source";
 import { TailBuffer, type Tail } from "./tailBuffer";
 import type { TailReply, TailRequest } from "./tailMessages";
 
-const RECONNECT_MILLIS = 2_000;
 /** By then the tail is open; what arrived between the search and that moment is searched for. */
 const FILL_MILLIS = 1_500;
 const FILL_RECORDS = 2_000;
@@ -23,36 +22,25 @@ export function useTail(source: LogSource, begun: readonly LogRecord[]): LiveTai
   const [failure, setFailure] = useState<string>();
   const tail = useSyncExternalStore(buffer.subscribe, buffer.snapshot);
   useEffect(() => {
-    const wanted: TailRequest = { kind: "follow", tenant: source.tenant, language: source.language, query: source.query };
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let worker = follow();
+    const worker = new Worker(new URL("./tail.worker.ts", import.meta.url), { type: "module" });
+    const tell = (request: TailRequest) => worker.postMessage(request);
+    worker.onmessage = ({ data }: MessageEvent<TailReply>) => {
+      if (data.kind === "arrived") {
+        buffer.add(data.batch, Date.now());
+        // After the next frame, so that a page that cannot keep up gets less.
+        requestAnimationFrame(() => tell({ kind: "taken" }));
+      } else {
+        setFailure(data.kind === "interrupted" ? data.message : undefined);
+      }
+    };
+    tell({ kind: "follow", tenant: source.tenant, language: source.language, query: source.query });
     const abort = new AbortController();
     const filling = setTimeout(() => void fill(buffer, source, abort.signal), FILL_MILLIS);
     return () => {
       abort.abort();
       clearTimeout(filling);
-      clearTimeout(timer);
       worker.terminate();
     };
-
-    function follow(): Worker {
-      const opened = new Worker(new URL("./tail.worker.ts", import.meta.url), { type: "module" });
-      const tell = (request: TailRequest) => opened.postMessage(request);
-      opened.onmessage = ({ data }: MessageEvent<TailReply>) => {
-        if (data.kind === "arrived") {
-          buffer.add(data.batch, Date.now());
-          setFailure(undefined);
-          // After the next frame, so that a page that cannot keep up gets less.
-          requestAnimationFrame(() => tell({ kind: "taken" }));
-        } else {
-          setFailure(data.message);
-          opened.terminate();
-          timer = setTimeout(() => { worker = follow(); }, RECONNECT_MILLIS);
-        }
-      };
-      tell(wanted);
-      return opened;
-    }
   }, [buffer, source]);
   return { ...tail, failure, hold: buffer.hold };
 }

@@ -1,0 +1,47 @@
+import type { TailPart } from "../../api/logs";
+
+export const RECONNECT_MILLIS = 2_000;
+/** Three heartbeats are missing by then. */
+export const SILENCE_MILLIS = 16_000;
+
+/** Opens a tail behind a cursor, or from now on with an empty one. */
+export type OpenTail = (cursor: string, signal: AbortSignal) => AsyncIterable<TailPart>;
+
+export type TailEvent =
+  | { readonly kind: "part"; readonly part: TailPart }
+  | { readonly kind: "interrupted"; readonly message: string }
+  | { readonly kind: "resumed" };
+
+/**
+ * A tail without end. When its server is lost it is opened again behind its last cursor, so that whichever server answers
+ * then misses and repeats nothing.
+ */
+export async function* resumingTail(open: OpenTail): AsyncGenerator<TailEvent, never> {
+  let cursor = "";
+  let isInterrupted = false;
+  for (;;) {
+    const abort = new AbortController();
+    // A network that is cut ends no connection.
+    const watch = () => setTimeout(() => abort.abort(), SILENCE_MILLIS);
+    let silence = watch();
+    let message = "The server ended the live tail.";
+    try {
+      for await (const part of open(cursor, abort.signal)) {
+        clearTimeout(silence);
+        cursor = part.cursor;
+        if (isInterrupted) {
+          isInterrupted = false;
+          yield { kind: "resumed" };
+        }
+        yield { kind: "part", part };
+        silence = watch();
+      }
+    } catch (error) {
+      message = abort.signal.aborted ? "The server has gone silent." : error instanceof Error ? error.message : String(error);
+    }
+    clearTimeout(silence);
+    isInterrupted = true;
+    yield { kind: "interrupted", message };
+    await new Promise((resolve) => setTimeout(resolve, RECONNECT_MILLIS));
+  }
+}
