@@ -47,7 +47,10 @@ public final class LogTail {
   /** What of the tenant was given already, or was there before. */
   private TailPosition position;
 
-  /** Records that may still be given to catch up; none once the tail has. */
+  /**
+   * Records that are still given without leaving any out. Having reached the end of the index does
+   * not end that: the index may be catching up itself.
+   */
   private long backlogLeft;
 
   LogTail(
@@ -148,9 +151,8 @@ public final class LogTail {
       LogReads.Backlog part = reads.backlog(rest, position, capacity);
       position = part.position();
       int records = part.arrived().batch().entries().size();
-      boolean isOver = now.isWithin(position.seen());
-      backlogLeft = isOver ? 0 : backlogLeft - records;
-      if (isOver || records > 0) {
+      backlogLeft -= records;
+      if (records > 0 || now.isWithin(position.seen())) {
         return part.arrived();
       }
     }

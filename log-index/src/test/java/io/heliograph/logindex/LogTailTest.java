@@ -96,6 +96,18 @@ class LogTailTest {
   }
 
   @Test
+  void resumedTail_ofAnIndexThatCatchesUpAtOnce_leavesNothingOut() throws InterruptedException {
+    LogTail tail = fixture.index().tail(TENANT, ERROR, 2);
+    tail.resume(tail.cursor());
+    assertThat(next(tail).batch().entries()).isEmpty();
+
+    sendErrors(0, 3);
+
+    assertThat(bodies(next(tail).batch())).containsExactly("error 0", "error 1");
+    assertThat(bodies(next(tail).batch())).containsExactly("error 2");
+  }
+
+  @Test
   void resumedTail_withTooLongABacklog_countsWhatItLeavesOut() throws InterruptedException {
     LogTail tail = fixture.index().tail(TENANT, ERROR, 1);
     tail.resume(tail.cursor());
