@@ -86,6 +86,24 @@ public record IngestFrame(
         null);
   }
 
+  /** The same frame with another payload. */
+  public IngestFrame withPayload(byte[] array, int offset, int length) {
+    return new IngestFrame(
+        kind, tenant, receivedUnixNanos, formatVersion, array, offset, length, requestId);
+  }
+
+  /**
+   * For a log that takes no longer payloads.
+   *
+   * @throws IllegalArgumentException if this one is longer
+   */
+  public void requirePayloadAtMost(int bytesMax) {
+    if (payloadLength > bytesMax) {
+      throw new IllegalArgumentException(
+          "payload bytes: " + payloadLength + " (expected: at most " + bytesMax + ")");
+    }
+  }
+
   /** Whether the payload is an OTLP export request, be all its items valid or not. */
   public boolean isOtlp() {
     return formatVersion == OTLP_PROTOBUF || isValidOtlp();

@@ -308,10 +308,8 @@ public abstract class IngestLogContractTest {
 
   @Test
   void truncation_dropsNothingAtOrAfterItsOffset() {
-    for (int id = 0; id < 100; id++) {
-      append(id);
-    }
-    long offset = 57;
+    List<LogPosition> positions = LongStream.range(0, 100).mapToObj(this::append).toList();
+    long offset = positions.get(57).offset();
     log.truncateBefore(0, offset);
     assertThat(log.startOffset(0)).isLessThanOrEqualTo(offset);
     assertThat(LogContents.read(log, offset).ids()).hasSize(43);
@@ -319,10 +317,23 @@ public abstract class IngestLogContractTest {
   }
 
   @Test
+  void acknowledgedOffset_isAboveWhatWasAppended() throws InterruptedException {
+    long offset = append(1).offset();
+    long acknowledged = log.acknowledgedOffset(0, LONG).orElseThrow();
+    assertThat(acknowledged).isGreaterThan(offset).isLessThanOrEqualTo(log.endOffset(0));
+  }
+
+  /** Whether the log takes space on this machine. */
+  protected boolean isLocal() {
+    return true;
+  }
+
+  @Test
   void statistics_tellTheSize() {
     append(3);
     LogStatistics statistics = log.statistics();
-    assertThat(statistics.bytes()).isPositive().isLessThan(statistics.budgetBytes());
+    assertThat(statistics.bytes() > 0).isEqualTo(isLocal());
+    assertThat(statistics.bytes()).isLessThan(statistics.budgetBytes());
     assertThat(statistics.isFailing()).isFalse();
   }
 }

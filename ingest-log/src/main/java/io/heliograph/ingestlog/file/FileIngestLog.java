@@ -30,9 +30,6 @@ public final class FileIngestLog implements IngestLog {
   /** The only partition. */
   static final int PARTITION = 0;
 
-  /** One of Zstandard's fast levels, which are negative. ADR 2 says why this one. */
-  private static final int COMPRESSION_LEVEL = -3;
-
   /** Size of the writes that a group is handed to the kernel in. */
   private static final int STAGING_BYTES = 128 << 10;
 
@@ -52,9 +49,7 @@ public final class FileIngestLog implements IngestLog {
     this.config = setup.config();
     this.quarantine = quarantine;
     this.chain = new SegmentChain(setup.directory(), recovered.segments());
-    this.codec =
-        new PayloadCodec(
-            config.compression(), COMPRESSION_LEVEL, Runtime.getRuntime().availableProcessors());
+    this.codec = new PayloadCodec(config.compression());
     this.writer =
         new LogWriter(
             setup,
@@ -130,14 +125,7 @@ public final class FileIngestLog implements IngestLog {
   public void append(IngestFrame frame, AppendListener listener) {
     requireNonNull(frame, "frame");
     requireNonNull(listener, "listener");
-    if (frame.payloadLength() > config.payloadBytesMax()) {
-      throw new IllegalArgumentException(
-          "payload bytes: "
-              + frame.payloadLength()
-              + " (expected: at most "
-              + config.payloadBytesMax()
-              + ")");
-    }
+    frame.requirePayloadAtMost(config.payloadBytesMax());
     if (writer.isFailing()) {
       refuse(listener, Reason.FAILING);
     } else if (!queue.offer(codec.encode(frame, listener))) {

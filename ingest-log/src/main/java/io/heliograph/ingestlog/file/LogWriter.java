@@ -2,6 +2,7 @@ package io.heliograph.ingestlog.file;
 
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.AppendResult.Reason;
+import io.heliograph.ingestlog.ForceLatency;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.storage.LogPosition;
 import java.io.IOException;

@@ -1,13 +1,13 @@
-package io.heliograph.ingestlog.file;
+package io.heliograph.ingestlog;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * How long forces took: counts by time, four classes to each doubling, so a percentile is at most a
- * quarter too high. Thread-safe.
+ * How long it took to make frames durable: counts by time, four classes to each doubling, so a
+ * percentile is at most a quarter too high. Thread-safe.
  */
-final class ForceLatency {
+public final class ForceLatency {
 
   private static final int CLASSES_PER_DOUBLING = 4;
   private static final int CLASSES = Long.SIZE * CLASSES_PER_DOUBLING;
@@ -15,7 +15,7 @@ final class ForceLatency {
   private final AtomicLongArray counts = new AtomicLongArray(CLASSES);
   private final AtomicLong max = new AtomicLong();
 
-  void record(long nanos) {
+  public void record(long nanos) {
     counts.incrementAndGet(classOf(Math.max(1, nanos)));
     max.accumulateAndGet(nanos, Math::max);
   }
@@ -33,7 +33,7 @@ final class ForceLatency {
   }
 
   /** The time that {@code fraction} of the forces did not exceed; 0 if there was none. */
-  long quantileNanos(double fraction) {
+  public long quantileNanos(double fraction) {
     long total = 0;
     for (int i = 0; i < CLASSES; i++) {
       total += counts.get(i);

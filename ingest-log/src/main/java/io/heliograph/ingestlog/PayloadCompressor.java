@@ -1,0 +1,112 @@
+package io.heliograph.ingestlog;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
+import com.github.luben.zstd.ZstdException;
+import java.util.Arrays;
+import java.util.concurrent.ArrayBlockingQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a Zstandard frame of a payload where that pays. It runs on the appending threads, so that
+ * it uses as many cores as the receiver does. Thread-safe.
+ */
+public final class PayloadCompressor implements AutoCloseable {
+
+  /** One of Zstandard's fast levels, which are negative. ADR 2 says why this one. */
+  private static final int LEVEL = -3;
+
+  /** Payloads below this are stored as they are: a call costs more than it saves. */
+  private static final int COMPRESSED_BYTES_MIN = 4096;
+
+  /** A payload is stored compressed if that saves at least one part in this many. */
+  private static final int SAVING_FRACTION = 8;
+
+  /** Scratch arrays beyond this size are not kept. */
+  private static final int SCRATCH_BYTES_MAX = 4 << 20;
+
+  private final ArrayBlockingQueue<Compressor> idle =
+      new ArrayBlockingQueue<>(Runtime.getRuntime().availableProcessors());
+
+  /** A compression context with room for its output. Confined to who took it. */
+  private static final class Compressor {
+
+    private final ZstdCompressCtx context = new ZstdCompressCtx();
+    private byte[] scratch = new byte[0];
+
+    byte[] scratch(int payloadLength) {
+      int bound = Math.toIntExact(Zstd.compressBound(payloadLength));
+      if (scratch.length >= bound) {
+        return scratch;
+      }
+      if (bound > SCRATCH_BYTES_MAX) {
+        // No more than would be stored: a large payload has no room for more beside it.
+        return new byte[mostStored(payloadLength)];
+      }
+      scratch = new byte[bound];
+      return scratch;
+    }
+  }
+
+  /** The compressed payload; null if it is better stored as it is. */
+  public byte @Nullable [] compress(IngestFrame frame) {
+    if (!pays(frame)) {
+      return null;
+    }
+    Compressor compressor = take();
+    try {
+      byte[] scratch = compressor.scratch(frame.payloadLength());
+      int length =
+          compressor.context.compressByteArray(
+              scratch,
+              0,
+              scratch.length,
+              frame.payload(),
+              frame.payloadOffset(),
+              frame.payloadLength());
+      return length <= mostStored(frame.payloadLength()) ? Arrays.copyOf(scratch, length) : null;
+    } catch (ZstdException e) {
+      if (e.getErrorCode() != Zstd.errDstSizeTooSmall()) {
+        throw e;
+      }
+      return null;
+    } finally {
+      release(compressor);
+    }
+  }
+
+  private static int mostStored(int payloadLength) {
+    return payloadLength - payloadLength / SAVING_FRACTION;
+  }
+
+  /** Metrics shrink by two fifths only, and that would be a seventh of all the CPU they take. */
+  private static boolean pays(IngestFrame frame) {
+    return frame.kind() != FrameKind.METRICS && frame.payloadLength() >= COMPRESSED_BYTES_MIN;
+  }
+
+  private Compressor take() {
+    Compressor kept = idle.poll();
+    if (kept != null) {
+      return kept;
+    }
+    Compressor compressor = new Compressor();
+    compressor.context.setLevel(LEVEL);
+    return compressor;
+  }
+
+  private void release(Compressor compressor) {
+    if (!idle.offer(compressor)) {
+      compressor.context.close();
+    }
+  }
+
+  /** Frees the contexts that are not in use. */
+  @Override
+  public void close() {
+    Compressor compressor = idle.poll();
+    while (compressor != null) {
+      compressor.context.close();
+      compressor = idle.poll();
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.heliograph.storage.file;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.Objects.requireNonNull;
+
+import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.encoding.Checksum;
+import io.heliograph.storage.encoding.DamagedBytesException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The form of a small file that is replaced as a whole. Immutable.
+ *
+ * <pre>
+ * │ magic, 4 bytes │ version u32 │ CRC32C of these u32 │ content │ CRC32C of the content u32 │
+ * </pre>
+ *
+ * @param magic four ASCII letters
+ */
+public record CheckedFile(String magic, int version) {
+
+  private static final int HEADER_BYTES = 3 * Integer.BYTES;
+
+  /**
+   * Replaces the file durably; its directory is made if need be.
+   *
+   * @throws StorageUnavailableException if it stays as it was
+   */
+  public void write(Path file, ByteOutput content) {
+    ByteOutput out = new ByteOutput(HEADER_BYTES + content.length() + Integer.BYTES);
+    out.bytes(magic.getBytes(US_ASCII));
+    out.u32(version);
+    out.u32(Checksum.of(out.array(), 0, out.length()));
+    out.bytes(content);
+    out.u32(Checksum.of(content.array(), 0, content.length()));
+    try {
+      DurableFiles.createDirectories(requireNonNull(file.toAbsolutePath().getParent()));
+      DurableFiles.writeAtomically(file, ByteBuffer.wrap(out.array(), 0, out.length()));
+    } catch (IOException e) {
+      throw new StorageUnavailableException("cannot write: " + file, e);
+    }
+  }
+
+  /**
+   * What {@code decoder} makes of the content; empty if there is no such file.
+   *
+   * @throws StorageException if it is damaged, of another version, or can't be read
+   */
+  public <T> Optional<T> read(Path file, Function<ByteInput, T> decoder) {
+    try {
+      return Optional.of(decoder.apply(content(file, Files.readAllBytes(file))));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    } catch (DamagedBytesException e) {
+      throw new CorruptFileException(file, 0, e);
+    } catch (IOException e) {
+      throw new StorageUnavailableException("cannot read: " + file, e);
+    }
+  }
+
+  private ByteInput content(Path file, byte[] bytes) {
+    ByteInput in = new ByteInput(bytes);
+    String foundMagic = new String(in.bytes(Integer.BYTES), US_ASCII);
+    int foundVersion = in.u32();
+    if (!foundMagic.equals(magic) || in.u32() != Checksum.of(bytes, 0, 2 * Integer.BYTES)) {
+      throw new CorruptFileException(file, 0, "header: damaged (expected: that of " + magic + ")");
+    }
+    UnknownVersionException.check(file, foundVersion, version);
+    int length = Math.max(0, in.remaining() - Integer.BYTES);
+    var _ = in.skip(length);
+    if (in.u32() != Checksum.of(bytes, HEADER_BYTES, length)) {
+      throw new CorruptFileException(file, HEADER_BYTES, "content: does not match its checksum");
+    }
+    return new ByteInput(bytes, HEADER_BYTES, length);
+  }
+}
