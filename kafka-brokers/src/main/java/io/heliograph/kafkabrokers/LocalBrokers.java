@@ -1,0 +1,128 @@
+package io.heliograph.kafkabrokers;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Real brokers in this JVM, on free ports of the loopback address. They are numbered from 1, and
+ * have one controller of their own, so that any of them can be stopped. Thread-safe.
+ */
+public final class LocalBrokers implements AutoCloseable {
+
+  private static final String HOST = "127.0.0.1";
+  private static final int CONTROLLER_ID = 0;
+
+  private final Path directory;
+  private final Map<String, String> settings;
+
+  /** By node. */
+  private final List<Integer> ports;
+
+  private final Map<Integer, Broker> running = new ConcurrentHashMap<>();
+
+  private LocalBrokers(Path directory, int count, Map<String, String> settings) {
+    this.directory = directory;
+    this.settings = Map.copyOf(settings);
+    this.ports = freePorts(count + 1);
+  }
+
+  /** Returns when {@code count} brokers serve, with their data below {@code directory}. */
+  public static LocalBrokers start(Path directory, int count) {
+    return start(directory, count, Map.of());
+  }
+
+  /**
+   * The same with settings of Kafka's. Clients connect to the listener {@code CLIENT}, whose
+   * protocol is that of {@code listener.security.protocol.map}.
+   */
+  public static LocalBrokers start(Path directory, int count, Map<String, String> settings) {
+    LocalBrokers brokers = new LocalBrokers(directory, count, settings);
+    boolean all = false;
+    try {
+      for (int id = CONTROLLER_ID; id <= count; id++) {
+        brokers.start(id);
+      }
+      all = true;
+      return brokers;
+    } finally {
+      if (!all) {
+        brokers.close();
+      }
+    }
+  }
+
+  /** Starts a broker that was stopped, with the data that it had. */
+  public void start(int id) {
+    running.put(id, Broker.start(settingsOf(id)));
+  }
+
+  /** Stops a broker. */
+  public void stop(int id) {
+    requireNonNull(running.remove(id), "broker runs").close();
+  }
+
+  /** HOST:PORT of every broker. */
+  public List<String> addresses() {
+    return IntStream.range(1, ports.size()).mapToObj(this::address).toList();
+  }
+
+  private String address(int id) {
+    return HOST + ":" + ports.get(id);
+  }
+
+  private Map<String, String> settingsOf(int id) {
+    Map<String, String> all = new HashMap<>();
+    boolean isController = id == CONTROLLER_ID;
+    all.put("node.id", Integer.toString(id));
+    all.put("process.roles", isController ? "controller" : "broker");
+    all.put("listeners", (isController ? Broker.CONTROLLER : "CLIENT") + "://" + address(id));
+    all.put("listener.security.protocol.map", "CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT");
+    all.put("inter.broker.listener.name", "CLIENT");
+    all.put("controller.listener.names", Broker.CONTROLLER);
+    all.put("controller.quorum.voters", CONTROLLER_ID + "@" + address(CONTROLLER_ID));
+    all.put("log.dirs", directory.resolve("node-" + id).toString());
+    all.put("broker.rack", "zone-" + id);
+    all.put("auto.create.topics.enable", "false");
+    all.put("num.network.threads", "1");
+    all.put("num.io.threads", "2");
+    all.put("background.threads", "2");
+    all.put("log.cleaner.dedupe.buffer.size", "2097152");
+    // A busy machine must not look like a broker that has gone.
+    all.put("broker.session.timeout.ms", "30000");
+    all.put("broker.heartbeat.interval.ms", "200");
+    all.put("initial.broker.registration.timeout.ms", "180000");
+    all.putAll(settings);
+    return all;
+  }
+
+  private static List<Integer> freePorts(int count) {
+    if (count == 0) {
+      return List.of();
+    }
+    // Held while the others are drawn, so that all differ.
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return Stream.concat(Stream.of(socket.getLocalPort()), freePorts(count - 1).stream())
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Stops the brokers, then their controller. Idempotent. */
+  @Override
+  public void close() {
+    running.keySet().stream().sorted(Comparator.reverseOrder()).toList().forEach(this::stop);
+  }
+}
