@@ -13,6 +13,8 @@
   <logger name="io.grpc" level="warn"/>
   <!-- A line for each stream that a hostile client has opened and reset. -->
   <logger name="io.grpc.netty.NettyServerHandler" level="error"/>
+  <!-- Kafka's clients warn of each attempt to connect; the server says what that costs. -->
+  <logger name="org.apache.kafka" level="error"/>
   <logger name="io.netty" level="warn"/>
   <!-- Two servers in one process share an executor, and Lucene would like an incubating module. -->
   <logger name="io.micrometer" level="error"/>

@@ -1,0 +1,45 @@
+package io.heliograph.kafkalog;
+
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.file.CheckedFile;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * What a data directory notes of the topic that it follows: a record that it has read. If the topic
+ * has another one there, it has lost frames. Immutable.
+ *
+ * @param offset Kafka's
+ * @param leaderEpoch of that record, and of all later ones that the server's consumers were given
+ */
+record Bookmark(UUID topicId, Origin origin, long offset, int leaderEpoch) {
+
+  private static final CheckedFile FORMAT = new CheckedFile("HGKB", 1);
+
+  Bookmark at(Fetched record) {
+    return new Bookmark(topicId, origin, record.offset(), record.leaderEpoch());
+  }
+
+  /** Empty if there is no such file. */
+  static Optional<Bookmark> read(Path file) {
+    return FORMAT.read(
+        file,
+        in -> {
+          UUID topicId = new UUID(in.u64(), in.u64());
+          Origin origin = new Origin(Origin.tagOf(topicId), in.u64(), in.u64());
+          return new Bookmark(topicId, origin, in.u64(), in.u32());
+        });
+  }
+
+  void write(Path file) {
+    ByteOutput out = new ByteOutput(64);
+    out.u64(topicId.getMostSignificantBits());
+    out.u64(topicId.getLeastSignificantBits());
+    out.u64(origin.baseOffset());
+    out.u64(origin.continuedOffset());
+    out.u64(offset);
+    out.u32(leaderEpoch);
+    FORMAT.write(file, out);
+  }
+}

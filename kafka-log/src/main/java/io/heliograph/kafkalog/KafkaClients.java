@@ -1,0 +1,104 @@
+package io.heliograph.kafkalog;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** Makes Kafka's clients: our defaults, then the operator's properties, then what must be. */
+final class KafkaClients {
+
+  /** Of a batch of records: the longest payload, and room for all headers. */
+  static final int BATCH_BYTES_MAX = RecordLayout.PAYLOAD_BYTES_MAX + (64 << 10);
+
+  /** Kafka's own time-outs would wait half a minute for a broker whose zone is cut off. */
+  private static final Map<String, String> COMMON =
+      Map.of(
+          "client.id", "heliograph",
+          "request.timeout.ms", "4000",
+          "socket.connection.setup.timeout.ms", "1500",
+          "socket.connection.setup.timeout.max.ms", "3000",
+          "metadata.max.age.ms", "5000",
+          "retry.backoff.max.ms", "500",
+          "enable.metrics.push", "false",
+          "metric.reporters", "");
+
+  /** The buffer is a bound above what a receiver has in flight; it is allocated when needed. */
+  private static final Map<String, String> PRODUCER =
+      Map.of(
+          "linger.ms", "0",
+          "batch.size", "262144",
+          "buffer.memory", Integer.toString(160 << 20),
+          "send.buffer.bytes", "-1",
+          "delivery.timeout.ms", "30000");
+
+  private static final Map<String, String> CONSUMER =
+      Map.of("max.partition.fetch.bytes", Integer.toString(2 << 20), "receive.buffer.bytes", "-1");
+
+  private static final Map<String, String> PRODUCER_FIXED =
+      Map.of(
+          "acks", "all",
+          "enable.idempotence", "true",
+          "compression.type", "none",
+          "max.block.ms", "0",
+          "max.request.size", Integer.toString(BATCH_BYTES_MAX));
+
+  private static final Map<String, String> CONSUMER_FIXED =
+      Map.of(
+          "auto.offset.reset", "none",
+          "enable.auto.commit", "false",
+          "allow.auto.create.topics", "false");
+
+  private static final Set<String> ABSENT =
+      Set.of("bootstrap.servers", "group.id", "transactional.id");
+
+  private KafkaClients() {}
+
+  /**
+   * @throws IllegalArgumentException if the log's promises depend on one of the properties
+   */
+  static void requireAllowed(Set<String> names) {
+    for (String name : new TreeSet<>(names)) {
+      if (PRODUCER_FIXED.containsKey(name)
+          || CONSUMER_FIXED.containsKey(name)
+          || ABSENT.contains(name)) {
+        throw new IllegalArgumentException(
+            "property of Kafka's clients: " + name + " (expected: not set, the server decides it)");
+      }
+    }
+  }
+
+  static KafkaProducer<byte[], byte[]> producer(KafkaLogConfig config) {
+    return new KafkaProducer<>(
+        properties(config, PRODUCER, PRODUCER_FIXED),
+        new ByteArraySerializer(),
+        new ByteArraySerializer());
+  }
+
+  static KafkaConsumer<byte[], byte[]> consumer(KafkaLogConfig config) {
+    return new KafkaConsumer<>(
+        properties(config, CONSUMER, CONSUMER_FIXED),
+        new ByteArrayDeserializer(),
+        new ByteArrayDeserializer());
+  }
+
+  static Admin admin(KafkaLogConfig config) {
+    String patience = Long.toString(Math.max(config.startPatience().toMillis(), 4_000));
+    return Admin.create(properties(config, Map.of("default.api.timeout.ms", patience), Map.of()));
+  }
+
+  private static Map<String, Object> properties(
+      KafkaLogConfig config, Map<String, String> defaults, Map<String, String> fixed) {
+    Map<String, Object> all = new HashMap<>(COMMON);
+    all.putAll(defaults);
+    all.putAll(config.clientProperties());
+    all.putAll(fixed);
+    all.put("bootstrap.servers", String.join(",", config.brokers()));
+    return all;
+  }
+}

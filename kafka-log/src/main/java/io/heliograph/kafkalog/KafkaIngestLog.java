@@ -1,0 +1,242 @@
+package io.heliograph.kafkalog;
+
+import static java.util.Objects.requireNonNull;
+
+import io.heliograph.ingestlog.AppendListener;
+import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.ingestlog.LogReader;
+import io.heliograph.ingestlog.LogStatistics;
+import io.heliograph.ingestlog.PayloadCompressor;
+import io.heliograph.storage.LogPosition;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.kafka.common.KafkaException;
+
+/**
+ * An {@link IngestLog} in one partition of a topic. A frame is appended when Kafka has acknowledged
+ * it for all replicas that are in sync. Any number of servers may have the topic open. Thread-safe.
+ */
+public final class KafkaIngestLog implements IngestLog {
+
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+
+  private final KafkaLogConfig config;
+  private final UUID topicId;
+  private final Origin origin;
+  private final int minInSyncReplicas;
+  private final Connections connections;
+  private final TopicTail tail;
+  private final TopicWatch watch;
+  private final Barriers barriers;
+  private final PayloadCompressor compressor = new PayloadCompressor();
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+
+  private record Connections(Topic topic, TopicWriter writer, TopicCursor cursor, Faults faults) {}
+
+  private KafkaIngestLog(
+      KafkaLogConfig config,
+      Connections connections,
+      Joining.Joined joined,
+      int minInSyncReplicas,
+      Path bookmarkFile) {
+    this.config = config;
+    this.connections = connections;
+    this.topicId = joined.bookmark().topicId();
+    this.origin = joined.bookmark().origin();
+    this.minInSyncReplicas = minInSyncReplicas;
+    this.tail = new TopicTail(connections.cursor(), joined, bookmarkFile, connections.faults());
+    this.watch =
+        new TopicWatch(connections.topic(), topicId, joined.startOffset(), connections.faults());
+    this.barriers =
+        new Barriers(listener ->
+            connections.writer().write(RecordLayout.mark(origin), knownEnd(), listener));
+  }
+
+  /**
+   * Joins the topic, which is made if it is not there.
+   *
+   * @param bookmarkFile where the data directory notes which topic it follows. If there is none and
+   *     the consumers have data, they must have taken all that their local log had
+   * @throws TopicException if Kafka does not answer, or the topic can't be the consumers' log
+   * @throws io.heliograph.storage.file.StorageException if the file can't be read or written
+   */
+  public static KafkaIngestLog open(KafkaLogConfig config, Path bookmarkFile, Progress progress) {
+    Deque<Runnable> closers = new ArrayDeque<>();
+    try {
+      KafkaIngestLog log = connect(config, bookmarkFile, progress, closers);
+      log.tail.start();
+      log.watch.start();
+      closers.clear();
+      return log;
+    } catch (ExecutionException | KafkaException e) {
+      throw new TopicException(config, "cannot be opened", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new TopicException(config, "opening was interrupted");
+    } finally {
+      closers.forEach(Runnable::run);
+    }
+  }
+
+  private static KafkaIngestLog connect(
+      KafkaLogConfig config, Path bookmarkFile, Progress progress, Deque<Runnable> closers)
+      throws ExecutionException, InterruptedException {
+    Bookmark before = Bookmark.read(bookmarkFile).orElse(null);
+    Topic topic = new Topic(config);
+    closers.push(topic::close);
+    UUID topicId = topic.ensure();
+    int minInSyncReplicas = topic.checkSettings();
+    Faults faults = new Faults();
+    TopicWriter writer = new TopicWriter(config, faults);
+    closers.push(writer::close);
+    TopicCursor cursor = new TopicCursor(config, Origin.tagOf(topicId));
+    closers.push(cursor::close);
+    Joining.Joined joined = new Joining(config, topicId, cursor, writer).join(before, progress);
+    joined.bookmark().write(bookmarkFile);
+    Connections connections = new Connections(topic, writer, cursor, faults);
+    return new KafkaIngestLog(config, connections, joined, minInSyncReplicas, bookmarkFile);
+  }
+
+  @Override
+  public UUID incarnation() {
+    return topicId;
+  }
+
+  @Override
+  public int partitions() {
+    return 1;
+  }
+
+  @Override
+  public int payloadBytesMax() {
+    return RecordLayout.PAYLOAD_BYTES_MAX;
+  }
+
+  @Override
+  public void append(IngestFrame frame, AppendListener listener) {
+    requireNonNull(listener, "listener");
+    frame.requirePayloadAtMost(payloadBytesMax());
+    if (isClosed.get() || connections.faults().broken() != null) {
+      listener.completed(resultOf(-1));
+      return;
+    }
+    byte[] compressed = config.isCompressed() ? compressor.compress(frame) : null;
+    connections
+        .writer()
+        .write(
+            RecordLayout.frame(origin, frame, compressed),
+            knownEnd(),
+            offset -> listener.completed(resultOf(offset)));
+  }
+
+  private AppendResult resultOf(long kafkaOffset) {
+    if (kafkaOffset >= 0) {
+      return new AppendResult.Appended(new LogPosition(0, origin.baseOffset() + kafkaOffset));
+    }
+    return new AppendResult.Refused(
+        isClosed.get() ? AppendResult.Reason.CLOSED : AppendResult.Reason.FAILING, RETRY_AFTER);
+  }
+
+  @Override
+  public LogReader openReader(int partition, long fromOffset, Set<FrameKind> kinds) {
+    if (fromOffset < 0 || fromOffset > endOffset(partition)) {
+      throw new IllegalArgumentException(
+          "offset: " + fromOffset + " (expected: 0 to " + endOffset(partition) + ")");
+    }
+    return new KafkaLogReader(
+        new KafkaLogReader.Source(config, origin, tail, this::knownEnd, connections.faults()),
+        fromOffset,
+        kinds);
+  }
+
+  @Override
+  public long startOffset(int partition) {
+    Objects.checkIndex(partition, 1);
+    return origin.baseOffset() + watch.startOffset();
+  }
+
+  @Override
+  public long endOffset(int partition) {
+    Objects.checkIndex(partition, 1);
+    return origin.baseOffset() + knownEnd();
+  }
+
+  private long knownEnd() {
+    return Math.max(tail.endOffset(), connections.writer().endOffset());
+  }
+
+  @Override
+  public OptionalLong acknowledgedOffset(int partition, Duration patience)
+      throws InterruptedException {
+    Objects.checkIndex(partition, 1);
+    if (connections.faults().broken() != null) {
+      return OptionalLong.empty();
+    }
+    try {
+      long mark = barriers.next().get(patience.toNanos(), TimeUnit.NANOSECONDS);
+      return mark < 0 ? OptionalLong.empty() : OptionalLong.of(origin.baseOffset() + mark + 1);
+    } catch (TimeoutException | ExecutionException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  /** Does nothing: other servers may need the frames. The topic's retention drops them. */
+  @Override
+  public void truncateBefore(int partition, long offset) {}
+
+  /** The topic takes no space on this machine. */
+  @Override
+  public LogStatistics statistics() {
+    long latency = connections.writer().latency().quantileNanos(0.99);
+    return new LogStatistics(
+        0, Long.MAX_VALUE, latency, 0, 0, Long.MAX_VALUE, 0, trouble().isPresent());
+  }
+
+  /** Why frames are not written or not read, for people; empty while they are. */
+  public Optional<String> trouble() {
+    return Optional.ofNullable(connections.faults().broken())
+        .or(connections.writer()::trouble)
+        .or(tail::trouble)
+        .map(why -> config + ": " + why);
+  }
+
+  /** Whether the topic has every frame that its servers were ever sent. */
+  public boolean hasAllHistory() {
+    return startOffset(0) == 0;
+  }
+
+  /** Where the topic's replicas are; empty while Kafka does not tell. */
+  public Optional<TopicState> topicState() {
+    return watch.state();
+  }
+
+  /** With fewer replicas in sync, Kafka acknowledges nothing. */
+  public int minInSyncReplicas() {
+    return minInSyncReplicas;
+  }
+
+  @Override
+  public void close() {
+    if (isClosed.compareAndSet(false, true)) {
+      connections.writer().close();
+      watch.close();
+      tail.close();
+      connections.topic().close();
+      compressor.close();
+    }
+  }
+}

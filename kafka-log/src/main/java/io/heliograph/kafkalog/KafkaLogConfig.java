@@ -1,0 +1,52 @@
+package io.heliograph.kafkalog;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Which topic the log is, and how it is reached.
+ *
+ * @param brokers HOST:PORT of some of them
+ * @param replicas of the topic, if it has to be made
+ * @param retention of the topic, if it has to be made
+ * @param isCompressed whether payloads are compressed where that pays
+ * @param clientProperties of Kafka's producer, consumer and admin client; they may hold secrets
+ * @param startPatience how long opening waits for Kafka
+ */
+public record KafkaLogConfig(
+    List<String> brokers,
+    String topic,
+    int replicas,
+    Duration retention,
+    boolean isCompressed,
+    Map<String, String> clientProperties,
+    Duration startPatience) {
+
+  public KafkaLogConfig {
+    brokers = List.copyOf(brokers);
+    clientProperties = Map.copyOf(clientProperties);
+    if (brokers.isEmpty()) {
+      throw new IllegalArgumentException("brokers: none (expected: HOST:PORT of at least one)");
+    }
+    if (!topic.matches("[a-zA-Z0-9._-]{1,249}")) {
+      throw new IllegalArgumentException(
+          "topic: '" + topic + "' (expected: 1 to 249 letters, digits, '.', '_' and '-')");
+    }
+    if (replicas < 1 || replicas > Short.MAX_VALUE) {
+      throw new IllegalArgumentException("replicas: " + replicas + " (expected: 1 to 32767)");
+    }
+    KafkaClients.requireAllowed(clientProperties.keySet());
+  }
+
+  /** How many replicas must have a frame before it is acknowledged. */
+  int minInSyncReplicas() {
+    return Math.min(2, replicas);
+  }
+
+  /** Without the properties. */
+  @Override
+  public String toString() {
+    return "topic " + topic + " at " + String.join(",", brokers);
+  }
+}

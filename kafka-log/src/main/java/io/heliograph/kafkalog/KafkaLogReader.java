@@ -1,0 +1,207 @@
+package io.heliograph.kafkalog;
+
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.LogEntry;
+import io.heliograph.ingestlog.LogReader;
+import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.file.StorageUnavailableException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads frames from its inbox, and fetches for itself what is older than that. Confined to one
+ * thread, but for {@link #wakeUp}.
+ */
+final class KafkaLogReader implements LogReader {
+
+  /** How long a fetch of its own may go without looking whether it was woken up. */
+  private static final Duration FETCH_SLICE = Duration.ofMillis(50);
+
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  /**
+   * What all readers of a log share.
+   *
+   * @param knownEnd Kafka's offset behind the last record that this server knows of
+   */
+  record Source(
+      KafkaLogConfig config, Origin origin, TopicTail tail, LongSupplier knownEnd, Faults faults) {}
+
+  private final Source source;
+  private final long base;
+  private final Set<FrameKind> kinds;
+  private final Inbox inbox;
+  private final FrameDecoder decoder = new FrameDecoder();
+
+  /** Only while the reader is behind its inbox. */
+  private @Nullable TopicCursor own;
+
+  /** Of the log. */
+  private long nextOffset;
+
+  /** A record that this version can't read; nothing behind it is given. */
+  private @Nullable String unreadable;
+
+  KafkaLogReader(Source source, long fromOffset, Set<FrameKind> kinds) {
+    this.source = source;
+    this.base = source.origin().baseOffset();
+    this.kinds = EnumSet.noneOf(FrameKind.class);
+    this.kinds.addAll(kinds);
+    this.inbox = source.tail().subscribe(this.kinds);
+    this.nextOffset = fromOffset;
+  }
+
+  @Override
+  public LogEntry poll(Duration timeout) {
+    String fault = unreadable == null ? source.faults().broken() : unreadable;
+    if (fault != null) {
+      throw unavailable(new IOException(fault));
+    }
+    if (nextOffset < base) {
+      if (nextOffset < source.origin().continuedOffset()) {
+        return gap(base, LogEntry.GapReason.TRUNCATED, "in the log before " + source.config());
+      }
+      nextOffset = base;
+    }
+    try {
+      return read(System.nanoTime() + timeout.toNanos());
+    } catch (InterruptedException | InterruptException e) {
+      Thread.currentThread().interrupt();
+      return LogEntry.Nothing.NOTHING;
+    } catch (KafkaException e) {
+      closeOwn();
+      throw unavailable(e);
+    }
+  }
+
+  private LogEntry read(long deadlineNanos) throws InterruptedException {
+    long knownEnd = source.knownEnd().getAsLong();
+    long from = nextOffset;
+    while (true) {
+      // Once it has passed over something and is at the end, it has news.
+      long patience =
+          nextOffset > from && nextOffset - base >= knownEnd
+              ? 0
+              : deadlineNanos - System.nanoTime();
+      switch (inbox.take(nextOffset - base, knownEnd, patience)) {
+        case Inbox.Found(Fetched record) -> {
+          closeOwn();
+          return entryOf(record);
+        }
+        case Inbox.Nothing(long end) -> {
+          closeOwn();
+          nextOffset = base + end;
+          return LogEntry.Nothing.NOTHING;
+        }
+        case Inbox.Missed(long end) -> {
+          LogEntry entry = fetch(end, deadlineNanos);
+          if (entry != null) {
+            return entry;
+          }
+        }
+      }
+    }
+  }
+
+  /** The next entry below Kafka's offset {@code end}; null if there is none. */
+  private @Nullable LogEntry fetch(long end, long deadlineNanos) {
+    TopicCursor cursor = own;
+    if (cursor == null) {
+      cursor = new TopicCursor(source.config(), source.origin().topicTag());
+      own = cursor;
+    }
+    while (nextOffset - base < end) {
+      cursor.seek(nextOffset - base);
+      Fetched next;
+      try {
+        next = cursor.next(FETCH_SLICE);
+      } catch (OffsetOutOfRangeException e) {
+        return lostToRetention(cursor, e);
+      }
+      if (next != null && next.offset() >= end) {
+        nextOffset = base + end;
+      } else if (next != null && next.record().concerns(kinds)) {
+        return entryOf(next);
+      } else {
+        nextOffset = next == null ? nextOffset : base + next.offset() + 1;
+        if (System.nanoTime() - deadlineNanos >= 0 || (next == null && inbox.takeWakeUp())) {
+          return LogEntry.Nothing.NOTHING;
+        }
+      }
+    }
+    return null;
+  }
+
+  private LogEntry lostToRetention(TopicCursor cursor, OffsetOutOfRangeException cause) {
+    long start = base + cursor.startOffset(PATIENCE);
+    if (start <= nextOffset) {
+      // The topic ends too early. The tail decides whether that is for good.
+      throw cause;
+    }
+    return gap(start, LogEntry.GapReason.TRUNCATED, "past the retention of " + source.config());
+  }
+
+  private LogEntry entryOf(Fetched fetched) {
+    nextOffset = base + fetched.offset();
+    String what = "it is not of the length that it says";
+    if (fetched.record() instanceof TopicRecord.Newer newer) {
+      unreadable = "a newer version has written offset " + fetched.offset() + ": " + newer.what();
+      throw unavailable(new IOException(unreadable));
+    } else if (fetched.record() instanceof TopicRecord.Damaged damaged) {
+      what = damaged.what();
+    } else if (fetched.record() instanceof TopicRecord.Frame stored) {
+      IngestFrame frame = decoder.decode(stored);
+      if (frame != null) {
+        return new LogEntry.Delivered(new LogPosition(0, nextOffset++), frame);
+      }
+    }
+    return gap(
+        nextOffset + 1,
+        LogEntry.GapReason.CORRUPT,
+        "offset " + fetched.offset() + " of " + source.config() + ": " + what);
+  }
+
+  /** The consumer knows when its last frame was received, and is given the next one. */
+  private LogEntry gap(long toOffset, LogEntry.GapReason reason, String where) {
+    long from = nextOffset;
+    nextOffset = toOffset;
+    String detail = "frames " + from + " to " + (toOffset - 1) + ", " + where;
+    return new LogEntry.Gap(0, from, toOffset, reason, detail, 0, Long.MAX_VALUE);
+  }
+
+  private StorageUnavailableException unavailable(Exception cause) {
+    return new StorageUnavailableException("cannot read " + source.config(), cause);
+  }
+
+  @Override
+  public void wakeUp() {
+    inbox.wakeUp();
+  }
+
+  @Override
+  public long nextOffset() {
+    return nextOffset;
+  }
+
+  private void closeOwn() {
+    if (own != null) {
+      own.close();
+      own = null;
+    }
+  }
+
+  @Override
+  public void close() {
+    source.tail().unsubscribe(inbox);
+    closeOwn();
+    decoder.close();
+  }
+}

@@ -1,0 +1,147 @@
+package io.heliograph.kafkalog;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.DamagedBytesException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of a record of the topic; {@code docs/format/kafka-log.md}. Kafka's batches have the
+ * checksums.
+ *
+ * <pre>
+ * │ magic │ version │ kind │ flags │ tenantLength │ topicTag │ baseOffset │ continuedOffset │
+ * │ received │ payloadLength │ formatVersion │ [request ID] │ tenant │ stored bytes │
+ * </pre>
+ */
+final class RecordLayout {
+
+  /** With its headers, half of what hosted Kafkas allow at most. */
+  static final int PAYLOAD_BYTES_MAX = 4 << 20;
+
+  /** {@code HGKR}. */
+  private static final int MAGIC = 0x524B4748;
+
+  private static final int VERSION = 1;
+  private static final int MARK_KIND = 0;
+  private static final int CLAIM_KIND = 255;
+  private static final int COMPRESSED = 1;
+  private static final int HAS_REQUEST_ID = 2;
+
+  /** Up to the end of the origin: all that a mark or claim has. */
+  private static final int ORIGIN_END = 32;
+
+  /** Up to the end of the format version. */
+  private static final int FIXED_END = ORIGIN_END + 14;
+
+  private static final int REQUEST_ID_BYTES = 16;
+
+  private RecordLayout() {}
+
+  static byte[] mark(Origin origin) {
+    return begin(ORIGIN_END, MARK_KIND, 0, 0, origin).array();
+  }
+
+  static byte[] claim(Origin origin) {
+    return begin(ORIGIN_END, CLAIM_KIND, 0, 0, origin).array();
+  }
+
+  /**
+   * @param compressed the payload as a Zstandard frame; null to store it as it is
+   */
+  static byte[] frame(Origin origin, IngestFrame frame, byte @Nullable [] compressed) {
+    byte[] tenant = frame.tenant().getBytes(US_ASCII);
+    UUID request = frame.requestId();
+    int length =
+        FIXED_END
+            + (request == null ? 0 : REQUEST_ID_BYTES)
+            + tenant.length
+            + (compressed == null ? frame.payloadLength() : compressed.length);
+    int flags = (compressed == null ? 0 : COMPRESSED) | (request == null ? 0 : HAS_REQUEST_ID);
+    ByteBuffer out = begin(length, frame.kind().code(), flags, tenant.length, origin);
+    out.putLong(frame.receivedUnixNanos()).putInt(frame.payloadLength());
+    out.putShort((short) frame.formatVersion());
+    if (request != null) {
+      out.putLong(request.getMostSignificantBits()).putLong(request.getLeastSignificantBits());
+    }
+    out.put(tenant);
+    return compressed == null
+        ? out.put(frame.payload(), frame.payloadOffset(), frame.payloadLength()).array()
+        : out.put(compressed).array();
+  }
+
+  private static ByteBuffer begin(
+      int length, int kind, int flags, int tenantLength, Origin origin) {
+    ByteBuffer out = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN).putInt(MAGIC);
+    out.put((byte) VERSION).put((byte) kind).put((byte) flags).put((byte) tenantLength);
+    return out.putLong(origin.topicTag())
+        .putLong(origin.baseOffset())
+        .putLong(origin.continuedOffset());
+  }
+
+  /** What any bytes are to the log of the topic with {@code topicTag}. */
+  static TopicRecord read(byte @Nullable [] value, long topicTag) {
+    if (value == null || value.length < ORIGIN_END) {
+      return new TopicRecord.Foreign();
+    }
+    ByteInput in = new ByteInput(value);
+    if (in.u32() != MAGIC) {
+      return new TopicRecord.Foreign();
+    }
+    int version = in.u8();
+    if (version != VERSION) {
+      return new TopicRecord.Newer("version " + version + " (expected: " + VERSION + ")");
+    }
+    int kind = in.u8();
+    int flags = in.u8();
+    int tenantLength = in.u8();
+    Origin origin = new Origin(in.u64(), in.u64(), in.u64());
+    if (origin.topicTag() != topicTag) {
+      return new TopicRecord.Foreign();
+    }
+    return switch (kind) {
+      case MARK_KIND -> new TopicRecord.Mark(origin);
+      case CLAIM_KIND -> new TopicRecord.Claim(origin);
+      default -> readFrame(in, origin, kind, flags, tenantLength);
+    };
+  }
+
+  private static TopicRecord readFrame(
+      ByteInput in, Origin origin, int kind, int flags, int tenantLength) {
+    if (kind > FrameKind.values().length || (flags & ~(COMPRESSED | HAS_REQUEST_ID)) != 0) {
+      return new TopicRecord.Newer("kind " + kind + " with flags " + flags);
+    }
+    try {
+      long received = in.u64();
+      int payloadLength = in.u32();
+      int formatVersion = in.u8() | in.u8() << Byte.SIZE;
+      UUID request = (flags & HAS_REQUEST_ID) == 0 ? null : new UUID(in.u64(), in.u64());
+      String tenant = new String(in.bytes(tenantLength), US_ASCII);
+      boolean isCompressed = (flags & COMPRESSED) != 0;
+      if (payloadLength < 0
+          || payloadLength > PAYLOAD_BYTES_MAX
+          || (!isCompressed && payloadLength != in.remaining())) {
+        return new TopicRecord.Damaged("payload length " + payloadLength);
+      }
+      IngestFrame stored =
+          new IngestFrame(
+              FrameKind.ofCode(kind),
+              tenant,
+              received,
+              formatVersion,
+              in.array(),
+              in.position(),
+              in.remaining(),
+              request);
+      return new TopicRecord.Frame(origin, stored, isCompressed, payloadLength);
+    } catch (DamagedBytesException | IllegalArgumentException e) {
+      return new TopicRecord.Damaged(String.valueOf(e.getMessage()));
+    }
+  }
+}

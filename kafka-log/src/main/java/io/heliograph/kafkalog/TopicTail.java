@@ -1,0 +1,183 @@
+package io.heliograph.kafkalog;
+
+import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.storage.file.StorageUnavailableException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import org.apache.kafka.clients.consumer.LogTruncationException;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.errors.WakeupException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread that reads each new record once and deals it to the inboxes of all readers. It keeps
+ * the bookmark. Offsets are Kafka's. Thread-safe.
+ */
+final class TopicTail implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(TopicTail.class);
+
+  /** Half a second of the fastest topic: a store that pauses for longer fetches for itself. */
+  static final long INBOX_BYTES = 16 << 20;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+  private static final Duration BOOKMARK_INTERVAL = Duration.ofSeconds(10);
+
+  private final TopicCursor cursor;
+  private final Path bookmarkFile;
+  private final Faults faults;
+  private final CountDownLatch closing = new CountDownLatch(1);
+  private final Thread thread = Thread.ofPlatform().name("kafka-tail").unstarted(this::run);
+
+  /** Guarded by itself, as are changes of {@link #endOffset}. */
+  private final List<Inbox> inboxes = new ArrayList<>();
+
+  private volatile long endOffset;
+  private volatile @Nullable String trouble;
+  private Bookmark bookmark;
+  private long bookmarkNanos = System.nanoTime();
+  private Fetched last;
+  private long foreignRecords;
+
+  /**
+   * @param cursor is the tail's from now on
+   */
+  TopicTail(TopicCursor cursor, Joining.Joined joined, Path bookmarkFile, Faults faults) {
+    this.cursor = cursor;
+    this.bookmarkFile = bookmarkFile;
+    this.faults = faults;
+    this.bookmark = joined.bookmark();
+    this.last = joined.mark();
+    this.endOffset = last.offset() + 1;
+  }
+
+  void start() {
+    cursor.seekBehind(last);
+    thread.start();
+  }
+
+  /** An inbox that gets what comes from now on. */
+  Inbox subscribe(Set<FrameKind> kinds) {
+    synchronized (inboxes) {
+      Inbox inbox = new Inbox(kinds, INBOX_BYTES, endOffset);
+      inboxes.add(inbox);
+      return inbox;
+    }
+  }
+
+  void unsubscribe(Inbox inbox) {
+    synchronized (inboxes) {
+      inboxes.remove(inbox);
+    }
+  }
+
+  /** Behind the last record that was dealt. */
+  long endOffset() {
+    return endOffset;
+  }
+
+  /** Why the last attempt to read has failed; empty if it has not. */
+  Optional<String> trouble() {
+    return Optional.ofNullable(trouble);
+  }
+
+  private void run() {
+    while (closing.getCount() > 0 && faults.broken() == null) {
+      try {
+        step();
+        trouble = null;
+      } catch (WakeupException e) {
+        // Closing.
+      } catch (RuntimeException e) {
+        // The outermost loop of the thread: the record that was not dealt comes again.
+        if (trouble == null) {
+          LOG.warn("the topic can't be read", e);
+        }
+        trouble = "cannot be read: " + Throwables.getRootCause(e).getMessage();
+        var _ = Uninterruptibles.awaitUninterruptibly(closing, PAUSE_AFTER_FAILURE);
+      }
+    }
+  }
+
+  private void step() {
+    cursor.seek(endOffset);
+    try {
+      Fetched next = cursor.next(PATIENCE);
+      if (next != null && faults.broken() == null) {
+        note(next);
+        deal(next);
+      }
+    } catch (LogTruncationException e) {
+      faults.markBroken(Faults.lostRecords(endOffset - 1));
+    } catch (OffsetOutOfRangeException e) {
+      goOnWithinTopic();
+    }
+  }
+
+  /** A new leader's epoch is durable before a consumer can commit one of its records. */
+  private void note(Fetched next) {
+    if (next.leaderEpoch() != bookmark.leaderEpoch()
+        || System.nanoTime() - bookmarkNanos > BOOKMARK_INTERVAL.toNanos()) {
+      writeBookmark(next);
+    }
+    if (next.record() instanceof TopicRecord.Foreign && Long.bitCount(++foreignRecords) == 1) {
+      LOG.atWarn()
+          .addKeyValue("offset", next.offset())
+          .addKeyValue("count", foreignRecords)
+          .log("a record of the topic is not of this log, and is passed over");
+    }
+  }
+
+  private void writeBookmark(Fetched record) {
+    Bookmark moved = bookmark.at(record);
+    moved.write(bookmarkFile);
+    bookmark = moved;
+    bookmarkNanos = System.nanoTime();
+  }
+
+  private void deal(Fetched next) {
+    synchronized (inboxes) {
+      endOffset = next.offset() + 1;
+      for (Inbox inbox : inboxes) {
+        inbox.add(next);
+      }
+    }
+    last = next;
+  }
+
+  /** Readers find out for themselves what retention has taken, and tell their consumers. */
+  private void goOnWithinTopic() {
+    long start = cursor.startOffset(PATIENCE);
+    if (start > endOffset) {
+      synchronized (inboxes) {
+        endOffset = start;
+        inboxes.forEach(inbox -> inbox.skipTo(start));
+      }
+    } else {
+      faults.markBroken(Faults.lostRecords(endOffset - 1));
+    }
+  }
+
+  @Override
+  public void close() {
+    closing.countDown();
+    cursor.wakeUp();
+    Uninterruptibles.joinUninterruptibly(thread);
+    cursor.close();
+    try {
+      writeBookmark(last);
+    } catch (StorageUnavailableException e) {
+      LOG.warn("the bookmark stays where it was", e);
+    }
+  }
+}

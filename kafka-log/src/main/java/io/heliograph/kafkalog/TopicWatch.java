@@ -1,0 +1,81 @@
+package io.heliograph.kafkalog;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/** The thread that asks Kafka how the topic is, and notices when it is another. Thread-safe. */
+final class TopicWatch implements AutoCloseable {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+  /** An answer that is older tells nothing of now. */
+  private static final Duration AGE_MAX = Duration.ofSeconds(15);
+
+  private final Topic topic;
+  private final UUID topicId;
+  private final Faults faults;
+  private final Thread thread = Thread.ofVirtual().name("kafka-watch").unstarted(this::run);
+  private volatile long startOffset;
+  private volatile @Nullable Answer answer;
+
+  private record Answer(TopicState state, long nanos) {}
+
+  TopicWatch(Topic topic, UUID topicId, long startOffset, Faults faults) {
+    this.topic = topic;
+    this.topicId = topicId;
+    this.startOffset = startOffset;
+    this.faults = faults;
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  /** Kafka's offset at or before the topic's first record. */
+  long startOffset() {
+    return startOffset;
+  }
+
+  /** Empty while Kafka does not tell. */
+  Optional<TopicState> state() {
+    return Optional.ofNullable(answer)
+        .filter(last -> System.nanoTime() - last.nanos() < AGE_MAX.toNanos())
+        .map(Answer::state);
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        ask();
+        Thread.sleep(INTERVAL);
+      }
+    } catch (InterruptedException e) {
+      // Closing.
+    }
+  }
+
+  private void ask() throws InterruptedException {
+    try {
+      TopicState state = topic.state();
+      if (!state.id().equals(topicId)) {
+        faults.markBroken(Faults.madeAnew());
+        return;
+      }
+      answer = new Answer(state, System.nanoTime());
+      startOffset = Math.max(startOffset, topic.startOffset());
+    } catch (ExecutionException e) {
+      // Writer and tail tell what is wrong, in terms of what it costs.
+      answer = null;
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+    Uninterruptibles.joinUninterruptibly(thread);
+  }
+}

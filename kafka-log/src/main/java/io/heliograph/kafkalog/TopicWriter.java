@@ -1,0 +1,154 @@
+package io.heliograph.kafkalog;
+
+import com.google.common.base.Throwables;
+import io.heliograph.ingestlog.ForceLatency;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Hands records to Kafka's producer, and keeps track of its answers. Thread-safe. */
+final class TopicWriter implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(TopicWriter.class);
+
+  /** Longer than Kafka takes to replace a leader that has gone. */
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
+
+  private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(5);
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
+
+  /** Is told what became of a record, in the order of the offsets. */
+  interface Listener {
+
+    /**
+     * @param offset Kafka's; -1 if the record must not be acknowledged
+     */
+    void written(long offset);
+  }
+
+  private final KafkaProducer<byte[], byte[]> producer;
+  private final String topic;
+  private final Faults faults;
+  private final ForceLatency latency = new ForceLatency();
+  private final AtomicInteger underWay = new AtomicInteger();
+  private final AtomicLong endOffset = new AtomicLong();
+  private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
+
+  /** When the last record was written, or the first one was sent that is still under way. */
+  private volatile long progressNanos;
+
+  TopicWriter(KafkaLogConfig config, Faults faults) {
+    this.producer = KafkaClients.producer(config);
+    this.topic = config.topic();
+    this.faults = faults;
+  }
+
+  /**
+   * Does not wait.
+   *
+   * @param knownEnd an offset that the topic is known to have reached before this call
+   */
+  void write(byte[] value, long knownEnd, Listener listener) {
+    long sentNanos = System.nanoTime();
+    if (underWay.getAndIncrement() == 0) {
+      progressNanos = sentNanos;
+    }
+    try {
+      var _ =
+          producer.send(
+              new ProducerRecord<>(topic, 0, null, value),
+              (written, error) ->
+                  listener.written(
+                      error == null ? accept(written.offset(), knownEnd, sentNanos) : fail(error)));
+    } catch (KafkaException | IllegalStateException e) {
+      // The producer is closed, or will take nothing any more.
+      listener.written(fail(e));
+    }
+  }
+
+  private long accept(long offset, long knownEnd, long sentNanos) {
+    underWay.decrementAndGet();
+    long end = Math.max(knownEnd, endOffset.get());
+    if (offset < end) {
+      faults.markBroken(Faults.lostRecords(end - 1));
+    }
+    if (faults.broken() != null) {
+      return -1;
+    }
+    boolean isFirst = endOffset.getAndSet(offset + 1) == 0;
+    progressNanos = System.nanoTime();
+    latency.record(progressNanos - sentNanos);
+    if (failure.get() != null && failure.getAndSet(null) != null && !isFirst) {
+      LOG.info("Kafka takes records again");
+    }
+    return offset;
+  }
+
+  private long fail(Exception error) {
+    underWay.decrementAndGet();
+    if (failure.getAndSet(error) == null && endOffset.get() > 0) {
+      LOG.atWarn().addKeyValue("why", error.toString()).log("Kafka does not take records");
+    }
+    return -1;
+  }
+
+  /**
+   * Writes a record at the start, when the producer refuses at once until it knows the topic.
+   *
+   * @return its offset
+   */
+  long awaitWritten(byte[] value, Duration patience)
+      throws ExecutionException, InterruptedException {
+    long deadline = System.nanoTime() + patience.toNanos();
+    while (true) {
+      CompletableFuture<Long> written = new CompletableFuture<>();
+      write(value, 0, written::complete);
+      long offset = written.get();
+      if (offset >= 0) {
+        return offset;
+      }
+      Exception error = failure.get();
+      if (!(error instanceof RetriableException) || System.nanoTime() - deadline > 0) {
+        throw new ExecutionException(error);
+      }
+      Thread.sleep(RETRY_PAUSE);
+    }
+  }
+
+  /** Kafka's offset behind the last record that this server has written. */
+  long endOffset() {
+    return endOffset.get();
+  }
+
+  ForceLatency latency() {
+    return latency;
+  }
+
+  /** Why records are not written; empty while they are. */
+  Optional<String> trouble() {
+    Exception error = failure.get();
+    if (error != null) {
+      return Optional.of("cannot be written: " + Throwables.getRootCause(error).getMessage());
+    }
+    return underWay.get() > 0 && System.nanoTime() - progressNanos > SILENCE_MAX.toNanos()
+        ? Optional.of("Kafka has acknowledged nothing for " + SILENCE_MAX.toSeconds() + " s")
+        : Optional.empty();
+  }
+
+  /** Waits a while for what is under way, then fails it. */
+  @Override
+  public void close() {
+    producer.close(CLOSE_PATIENCE);
+  }
+}

@@ -1,0 +1,136 @@
+package io.heliograph.kafkalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.LogContents;
+import io.heliograph.ingestlog.TestFrames;
+import io.heliograph.kafkabrokers.LocalBrokers;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ElectionNotNeededException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Brokers stop and come back, cleanly and not. */
+@Timeout(300)
+class BrokerLossIT {
+
+  private static LocalBrokers brokers;
+
+  private final KafkaLogConfig config = Topics.newTopic(brokers);
+
+  @TempDir private Path directory;
+
+  @BeforeAll
+  static void startBrokers(@TempDir Path data) {
+    brokers = LocalBrokers.start(data, 3);
+  }
+
+  @AfterAll
+  static void stopBrokers() {
+    brokers.close();
+  }
+
+  private KafkaIngestLog open(Progress progress) {
+    return KafkaIngestLog.open(config, directory.resolve("bookmark"), progress);
+  }
+
+  /** The leader is the first. */
+  private static List<Integer> replicas(KafkaIngestLog log) {
+    return await()
+        .atMost(Topics.PATIENCE)
+        .until(log::topicState, Optional::isPresent)
+        .orElseThrow()
+        .replicas()
+        .stream()
+        .sorted(Comparator.comparing(replica -> !replica.isLeader()))
+        .map(TopicState.Replica::brokerId)
+        .toList();
+  }
+
+  @Test
+  void leader_stopsUnderLoad_everyFrameIsThereOnce_alsoAfterARestart() {
+    Progress progress;
+    try (KafkaIngestLog log = open(Progress.NONE)) {
+      int leader = replicas(log).getFirst();
+      CompletableFuture<Void> stopped =
+          CompletableFuture.runAsync(() -> brokers.stop(leader), Thread::startVirtualThread);
+      List<Long> ids = new ArrayList<>();
+      for (int after = 0; after < 3; after += stopped.isDone() ? 1 : 0) {
+        List<CompletableFuture<AppendResult>> results = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+          ids.add((long) ids.size());
+          results.add(log.append(TestFrames.frame(ids.getLast())));
+        }
+        assertThat(results).allMatch(result -> result.join() instanceof AppendResult.Appended);
+      }
+      stopped.join();
+      brokers.start(leader);
+
+      assertThat(LogContents.read(log, 0).ids().values()).containsExactlyElementsOf(ids);
+      assertThat(log.trouble()).isEmpty();
+      progress = Topics.atEndOf(log);
+    }
+    open(progress).close();
+  }
+
+  @Test
+  void uncleanElection_isNamed_whileRunningAndAtTheNextStart() throws Exception {
+    Progress progress;
+    List<Integer> replicas;
+    try (KafkaIngestLog log = open(Progress.NONE);
+        Admin admin = KafkaClients.admin(config)) {
+      replicas = replicas(log);
+      int stale = replicas.getLast();
+      brokers.stop(stale);
+      LongStream.range(0, 20).forEach(id -> Topics.append(log, id));
+      progress = Topics.atEndOf(log);
+      brokers.stop(replicas.get(1));
+      brokers.stop(replicas.get(0));
+      brokers.start(stale);
+      await().atMost(Topics.PATIENCE).ignoreExceptions().until(() -> electUncleanly(admin));
+      brokers.start(replicas.get(0));
+      brokers.start(replicas.get(1));
+
+      await()
+          .atMost(Topics.PATIENCE)
+          .untilAsserted(() -> assertThat(log.trouble().orElse("")).contains("unclean leader"));
+      assertThat(log.append(TestFrames.frame(20)).join()).isInstanceOf(AppendResult.Refused.class);
+      assertThat(log.acknowledgedOffset(0, Topics.PATIENCE)).isEmpty();
+    }
+
+    assertThatThrownBy(() -> open(progress)).hasMessageContaining("unclean leader");
+    // Once the topic has grown past the place again, only the epoch tells.
+    try (KafkaIngestLog other =
+        KafkaIngestLog.open(config, directory.resolve("other"), Progress.NONE)) {
+      LongStream.range(0, 30).forEach(id -> Topics.append(other, id));
+    }
+    assertThatThrownBy(() -> open(progress)).hasMessageContaining("unclean leader");
+  }
+
+  private boolean electUncleanly(Admin admin) throws Exception {
+    TopicPartition partition = Topics.partition(config);
+    Optional<Throwable> error =
+        admin
+            .electLeaders(ElectionType.UNCLEAN, Set.of(partition))
+            .partitions()
+            .get()
+            .get(partition);
+    return error.isEmpty() || error.get() instanceof ElectionNotNeededException;
+  }
+}

@@ -1,0 +1,85 @@
+package io.heliograph.kafkalog;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.PayloadCompressor;
+import io.heliograph.ingestlog.TestFrames;
+import io.heliograph.testkit.Seeds;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class RecordLayoutTest {
+
+  private static final Origin ORIGIN = new Origin(0x1122334455667788L, 1L << 40, 7);
+
+  private static final IngestFrame FRAME =
+      new IngestFrame(
+          FrameKind.DOCUMENT, "ab", 5, 0x0102, new byte[] {0, 9, 8, 0}, 1, 2, new UUID(3, 4));
+
+  @Test
+  void records_areTheBytesOfTheirPage() {
+    String origin = "8877665544332211" + "0000000000010000" + "0700000000000000";
+    assertThat(HexFormat.of().formatHex(RecordLayout.mark(ORIGIN)))
+        .isEqualTo("48474b52" + "01000000" + origin);
+    assertThat(HexFormat.of().formatHex(RecordLayout.claim(ORIGIN)))
+        .isEqualTo("48474b52" + "01ff0000" + origin);
+    assertThat(HexFormat.of().formatHex(RecordLayout.frame(ORIGIN, FRAME, null)))
+        .isEqualTo(
+            ("48474b52" + "01060202" + origin)
+                + ("0500000000000000" + "02000000" + "0201")
+                + ("0300000000000000" + "0400000000000000" + "6162" + "0908"));
+  }
+
+  @Test
+  void record_ofAnEarlierTopicOfTheName_isForeign() {
+    assertThat(RecordLayout.read(RecordLayout.frame(ORIGIN, FRAME, null), 1))
+        .isInstanceOf(TopicRecord.Foreign.class);
+  }
+
+  @Test
+  void anyBytes_areSomeRecord_andNoneIsLongerThanItMayBe() {
+    SplittableRandom random = Seeds.random("RecordLayoutTest");
+    Set<Class<?>> met = new HashSet<>();
+    try (PayloadCompressor compressor = new PayloadCompressor();
+        FrameDecoder decoder = new FrameDecoder()) {
+      IngestFrame large = TestFrames.frame(9, 8_000);
+      List<byte[]> intact =
+          List.of(
+              RecordLayout.frame(ORIGIN, FRAME, null),
+              RecordLayout.frame(ORIGIN, large, requireNonNull(compressor.compress(large))));
+      for (int i = 0; i < 20_000; i++) {
+        byte[] whole = intact.get(i % 2);
+        byte[] bytes = Arrays.copyOf(whole, i % 5 == 0 ? 1 + random.nextInt(90) : whole.length);
+        bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+        TopicRecord record = RecordLayout.read(bytes, ORIGIN.topicTag());
+        met.add(record.getClass());
+        if (record instanceof TopicRecord.Frame stored
+            && decoder.decode(stored) instanceof IngestFrame frame) {
+          assertThat(frame.payloadLength()).isEqualTo(stored.payloadLength());
+        }
+      }
+    }
+    assertThat(met)
+        .contains(
+            TopicRecord.Frame.class,
+            TopicRecord.Foreign.class,
+            TopicRecord.Newer.class,
+            TopicRecord.Damaged.class);
+  }
+
+  @Test
+  void property_thatThePromisesDependOn_isRefused() {
+    assertThatThrownBy(() -> KafkaClients.requireAllowed(Set.of("linger.ms", "acks")))
+        .hasMessageContaining("acks (expected: not set");
+  }
+}

@@ -1,0 +1,220 @@
+package io.heliograph.kafkalog;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.LogContents;
+import io.heliograph.ingestlog.LogEntry;
+import io.heliograph.ingestlog.LogReader;
+import io.heliograph.ingestlog.TestFrames;
+import io.heliograph.kafkabrokers.LocalBrokers;
+import io.heliograph.storage.file.StorageUnavailableException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Several logs on one topic, and what can happen to a topic. */
+@Timeout(180)
+class SharedTopicIT {
+
+  private static LocalBrokers brokers;
+
+  private final KafkaLogConfig config = Topics.newTopic(brokers);
+
+  @TempDir private Path directory;
+
+  @BeforeAll
+  static void startBroker(@TempDir Path data) {
+    brokers = LocalBrokers.start(data, 1);
+  }
+
+  @AfterAll
+  static void stopBroker() {
+    brokers.close();
+  }
+
+  private KafkaIngestLog open(String server, Progress progress) {
+    return KafkaIngestLog.open(config, directory.resolve(server), progress);
+  }
+
+  @Test
+  void frames_ofTwoServers_areReadByBothInOneOrder() throws Exception {
+    try (KafkaIngestLog first = open("first", Progress.NONE);
+        KafkaIngestLog second = open("second", Progress.NONE)) {
+      long last = 0;
+      for (int id = 0; id < 40; id++) {
+        last = Topics.append(id % 2 == 0 ? first : second, id);
+      }
+
+      assertThat(first.acknowledgedOffset(0, Topics.PATIENCE).orElseThrow()).isGreaterThan(last);
+      assertThat(LogContents.read(first, 0).ids())
+          .hasSize(40)
+          .isEqualTo(LogContents.read(second, 0).ids());
+      assertThat(first.incarnation()).isEqualTo(second.incarnation());
+    }
+  }
+
+  @Test
+  void reader_thatPausesForLongerThanItsInbox_missesNothing() {
+    int frames = (int) (TopicTail.INBOX_BYTES >> 20) + 8;
+    try (KafkaIngestLog log = open("server", Progress.NONE);
+        LogReader reader = log.openReader(0, log.endOffset(0))) {
+      List<Long> appended = LongStream.range(0, frames).map(i -> 2 * i).boxed().toList();
+      appended.forEach(id -> log.append(TestFrames.frame(id, 1 << 20)).join());
+
+      List<Long> read = new ArrayList<>();
+      while (reader.nextOffset() < log.endOffset(0)) {
+        if (reader.poll(Topics.PATIENCE) instanceof LogEntry.Delivered entry) {
+          read.add(TestFrames.idOf(entry.frame()));
+        }
+      }
+
+      assertThat(read).isEqualTo(appended);
+    }
+  }
+
+  @Test
+  void data_ofALocalLog_goesOnAboveItsOffsets_withoutAGap() {
+    Progress local = new Progress(5_000, 5_000);
+    try (KafkaIngestLog log = open("old", local);
+        KafkaIngestLog other = open("empty", Progress.NONE)) {
+      long offset = Topics.append(other, 1);
+      Topics.append(log, 2);
+
+      assertThat(offset).isGreaterThan(5_000);
+      assertThat(LogContents.read(log, 5_000).ids()).hasSize(2).containsEntry(offset, 1L);
+      assertThat(LogContents.read(log, 5_000).gaps()).isEmpty();
+      assertThat(LogContents.read(log, 4_999).gaps()).hasSize(1);
+      assertThat(other.hasAllHistory()).isFalse();
+    }
+  }
+
+  @Test
+  void data_ofALocalLog_isRefusedByATopicThatBeganWithoutIt() {
+    open("first", new Progress(70, 70)).close();
+
+    assertThatThrownBy(() -> open("second", new Progress(50, 50)))
+        .isInstanceOf(TopicException.class)
+        .hasMessageContaining("begun without the data of this server");
+    assertThat(directory.resolve("second")).doesNotExist();
+  }
+
+  @Test
+  void frames_pastRetention_areAGap_andTheOriginStays() throws Exception {
+    long first;
+    long kept;
+    try (KafkaIngestLog log = open("server", new Progress(9, 9))) {
+      first = Topics.append(log, 0);
+      Topics.append(log, 1);
+      kept = Topics.append(log, 2);
+      Topics.dropBefore(config, kept - Origin.baseAbove(9));
+    }
+
+    try (KafkaIngestLog log = open("new", Progress.NONE)) {
+      LogContents contents = LogContents.read(log, first);
+
+      assertThat(log.startOffset(0)).isEqualTo(kept);
+      assertThat(contents.ids()).containsExactly(Map.entry(kept, 2L));
+      assertThat(contents.gaps())
+          .singleElement()
+          .satisfies(gap -> {
+            assertThat(gap.fromOffset()).isEqualTo(first);
+            assertThat(gap.toOffset()).isEqualTo(kept);
+            assertThat(gap.detail()).contains("retention", config.topic());
+          });
+    }
+  }
+
+  @Test
+  void topic_madeAnew_isNamed_andFollowedWithAGapAfterARestart() throws Exception {
+    Progress progress;
+    UUID incarnation;
+    try (KafkaIngestLog log = open("server", Progress.NONE);
+        LogReader reader = log.openReader(0, log.endOffset(0));
+        Admin admin = KafkaClients.admin(config);
+        Topic topic = new Topic(config)) {
+      LongStream.range(0, 10).forEach(id -> Topics.append(log, id));
+      progress = Topics.atEndOf(log);
+      incarnation = log.incarnation();
+      admin.deleteTopics(List.of(config.topic())).all().get();
+      await()
+          .atMost(Topics.PATIENCE)
+          .ignoreExceptions()
+          .until(() -> !topic.ensure().equals(log.incarnation()));
+
+      assertThat(log.append(TestFrames.frame(10)).join()).isInstanceOf(AppendResult.Refused.class);
+      await()
+          .atMost(Topics.PATIENCE)
+          .untilAsserted(() -> assertThat(log.trouble().orElse("")).contains("made anew"));
+      assertThatThrownBy(() -> reader.poll(Duration.ZERO))
+          .isInstanceOf(StorageUnavailableException.class);
+    }
+
+    try (KafkaIngestLog log = open("server", progress)) {
+      Topics.append(log, 11);
+      LogContents contents = LogContents.read(log, progress.checkpointedOffset());
+
+      assertThat(log.incarnation()).isNotEqualTo(incarnation);
+      assertThat(contents.gaps()).hasSize(1);
+      assertThat(contents.ids().values()).containsExactly(11L);
+    }
+  }
+
+  @Test
+  void record_ofAnotherProgram_isPassedOver_andOneOfANewerVersionIsNot() throws Exception {
+    try (KafkaIngestLog log = open("server", Progress.NONE)) {
+      Topics.write(config, "hello".getBytes(UTF_8));
+      Topics.append(log, 1);
+      assertThat(LogContents.read(log, 0).ids().values()).containsExactly(1L);
+
+      byte[] newer = RecordLayout.mark(new Origin(0, 0, 0));
+      newer[4]++;
+      Topics.write(config, newer);
+      Topics.append(log, 2);
+
+      assertThatThrownBy(() -> LogContents.read(log, 0))
+          .isInstanceOf(StorageUnavailableException.class)
+          .rootCause()
+          .hasMessageContaining("a newer version");
+    }
+  }
+
+  @Test
+  void topic_thatWouldLoseOrRefuseFrames_isRefusedByItsSetting() throws Exception {
+    Map<String, String> wrong =
+        Map.of(
+            "cleanup.policy", "compact",
+            "unclean.leader.election.enable", "true",
+            "max.message.bytes", "1000000");
+    try (Admin admin = KafkaClients.admin(config)) {
+      for (Map.Entry<String, String> setting : wrong.entrySet()) {
+        KafkaLogConfig other = Topics.newTopic(brokers);
+        Map<String, String> settings = new HashMap<>(Map.of("max.message.bytes", "8000000"));
+        settings.put(setting.getKey(), setting.getValue());
+        NewTopic topic = new NewTopic(other.topic(), 1, (short) 1).configs(settings);
+        admin.createTopics(List.of(topic)).all().get();
+
+        assertThatThrownBy(() -> KafkaIngestLog.open(other, directory.resolve("x"), Progress.NONE))
+            .hasMessageContaining(setting.getKey() + ": " + setting.getValue() + " (expected: ");
+      }
+      admin.createTopics(List.of(new NewTopic(config.topic(), 2, (short) 1))).all().get();
+    }
+    assertThatThrownBy(() -> open("x", Progress.NONE))
+        .hasMessageContaining("partitions: 2 (expected: 1)");
+  }
+}
