@@ -1,0 +1,85 @@
+package io.heliograph.cluster;
+
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.LogEntry;
+import io.heliograph.ingestlog.LogReader;
+import io.heliograph.storage.LogPosition;
+import java.time.Duration;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Unwraps fenced frames, and passes over those of an epoch that had ended. Confined to one thread,
+ * but for {@link #wakeUp}.
+ */
+final class FencedReader implements LogReader {
+
+  private final LogReader reader;
+  private final Set<FrameKind> kinds;
+  private final Roster roster;
+
+  /** A fenced frame that waits until the heartbeats before it have been read. */
+  private LogEntry.@Nullable Delivered held;
+
+  FencedReader(LogReader reader, Set<FrameKind> kinds, Roster roster) {
+    this.reader = reader;
+    this.kinds = kinds;
+    this.roster = roster;
+  }
+
+  @Override
+  public LogEntry poll(Duration timeout) {
+    LogEntry entry = held == null ? reader.poll(timeout) : held;
+    if (!(entry instanceof LogEntry.Delivered read) || read.frame().kind() != FrameKind.FENCED) {
+      return entry;
+    }
+    LogPosition position = read.position();
+    FencedFrame fenced = FencedFrame.of(read.frame()).orElse(null);
+    if (fenced == null) {
+      String detail = "frame " + position.offset() + ": fenced, with no frame inside";
+      return new LogEntry.Gap(
+          position.partition(),
+          position.offset(),
+          position.offset() + 1,
+          LogEntry.GapReason.CORRUPT,
+          detail,
+          0,
+          Long.MAX_VALUE);
+    }
+    if (!kinds.contains(fenced.inner().kind())) {
+      return LogEntry.Nothing.NOTHING;
+    }
+    held = read;
+    if (!awaitRoster(position.offset(), timeout)) {
+      return LogEntry.Nothing.NOTHING;
+    }
+    held = null;
+    return roster.wasCurrent(fenced.epoch(), position.offset())
+        ? new LogEntry.Delivered(position, fenced.inner())
+        : LogEntry.Nothing.NOTHING;
+  }
+
+  private boolean awaitRoster(long endOffset, Duration timeout) {
+    try {
+      return roster.awaitApplied(endOffset, timeout);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  @Override
+  public void wakeUp() {
+    reader.wakeUp();
+  }
+
+  @Override
+  public long nextOffset() {
+    return held == null ? reader.nextOffset() : held.position().offset();
+  }
+
+  @Override
+  public void close() {
+    reader.close();
+  }
+}

@@ -1,0 +1,76 @@
+package io.heliograph.cluster;
+
+import io.heliograph.ingestlog.AppendListener;
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.ingestlog.LogReader;
+import io.heliograph.ingestlog.LogStatistics;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+
+/** A view of a log that changes a part of it. Closing it does nothing. Thread-safe. */
+abstract class ForwardingLog implements IngestLog {
+
+  private final IngestLog log;
+
+  ForwardingLog(IngestLog log) {
+    this.log = log;
+  }
+
+  @Override
+  public UUID incarnation() {
+    return log.incarnation();
+  }
+
+  @Override
+  public int partitions() {
+    return log.partitions();
+  }
+
+  @Override
+  public int payloadBytesMax() {
+    return log.payloadBytesMax();
+  }
+
+  @Override
+  public void append(IngestFrame frame, AppendListener listener) {
+    log.append(frame, listener);
+  }
+
+  @Override
+  public LogReader openReader(int partition, long fromOffset, Set<FrameKind> kinds) {
+    return log.openReader(partition, fromOffset, kinds);
+  }
+
+  @Override
+  public long startOffset(int partition) {
+    return log.startOffset(partition);
+  }
+
+  @Override
+  public long endOffset(int partition) {
+    return log.endOffset(partition);
+  }
+
+  @Override
+  public OptionalLong acknowledgedOffset(int partition, Duration patience)
+      throws InterruptedException {
+    return log.acknowledgedOffset(partition, patience);
+  }
+
+  @Override
+  public void truncateBefore(int partition, long offset) {
+    log.truncateBefore(partition, offset);
+  }
+
+  @Override
+  public LogStatistics statistics() {
+    return log.statistics();
+  }
+
+  @Override
+  public void close() {}
+}

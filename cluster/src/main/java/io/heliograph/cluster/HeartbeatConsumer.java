@@ -1,0 +1,142 @@
+package io.heliograph.cluster;
+
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.ingestlog.LogConsumer;
+import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.file.CheckedFile;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/**
+ * Adds up the heartbeats in the log, and notes when they came. Confined to the consumer's thread,
+ * but for the methods that are not those of {@link LogConsumer}.
+ */
+final class HeartbeatConsumer implements LogConsumer {
+
+  private static final CheckedFile FORMAT = new CheckedFile("HGRO", 1);
+  private static final long CHECKPOINT_NANOS = Duration.ofSeconds(10).toNanos();
+
+  /** Five heartbeats. */
+  private static final long SILENT_NANOS = Duration.ofSeconds(10).toNanos();
+
+  private record Checkpoint(long offset, HeartbeatHistory history) {}
+
+  private final Path file;
+  private final LongSupplier nanoTime;
+
+  /** Heartbeats below it are from before this start, however lately they were read. */
+  private final long liveOffset;
+
+  /** By name: when the server's last heartbeat was read. */
+  private final Map<String, Long> heardNanos = new ConcurrentHashMap<>();
+
+  private volatile HeartbeatHistory history;
+  private volatile long checkpointedOffset;
+  private volatile long leaseChangedNanos;
+  private long checkpointNanos;
+
+  HeartbeatConsumer(Path file, IngestLog log, LongSupplier nanoTime) {
+    Checkpoint last =
+        FORMAT
+            .read(file, in -> new Checkpoint(in.varint(), HeartbeatHistory.decode(in)))
+            .orElseGet(() -> new Checkpoint(log.startOffset(0), HeartbeatHistory.EMPTY));
+    this.file = file;
+    this.nanoTime = nanoTime;
+    this.liveOffset = log.endOffset(0);
+    this.history = last.history();
+    this.checkpointedOffset = last.offset();
+    this.leaseChangedNanos = nanoTime.getAsLong();
+    this.checkpointNanos = leaseChangedNanos;
+  }
+
+  @Override
+  public String name() {
+    return "cluster";
+  }
+
+  @Override
+  public Set<FrameKind> kinds() {
+    return Set.of(FrameKind.HEARTBEAT);
+  }
+
+  @Override
+  public long checkpointedOffset(int partition) {
+    return checkpointedOffset;
+  }
+
+  @Override
+  public long passedOffset(int partition) {
+    return checkpointedOffset;
+  }
+
+  @Override
+  public void apply(IngestFrame frame, LogPosition position) {
+    Heartbeat.of(frame).ifPresent(beat -> take(beat, position.offset(), frame.receivedUnixNanos()));
+  }
+
+  private void take(Heartbeat beat, long offset, long unixNanos) {
+    HeartbeatHistory next = history.after(beat, offset, unixNanos);
+    if (offset >= liveOffset) {
+      heardNanos.put(beat.report().identity().name(), nanoTime.getAsLong());
+      heardNanos.keySet().retainAll(next.servers().keySet());
+    }
+    if (next.lease().changedOffset() == offset) {
+      leaseChangedNanos = nanoTime.getAsLong();
+    }
+    history = next;
+  }
+
+  @Override
+  public void tick(int partition, long appliedOffset) {
+    if (nanoTime.getAsLong() - checkpointNanos >= CHECKPOINT_NANOS) {
+      checkpoint(partition, appliedOffset);
+    }
+  }
+
+  @Override
+  public void checkpoint(int partition, long appliedOffset) {
+    if (appliedOffset > checkpointedOffset) {
+      ByteOutput out = new ByteOutput(1024);
+      out.varint(appliedOffset);
+      history.encode(out);
+      FORMAT.write(file, out);
+      checkpointedOffset = appliedOffset;
+    }
+    checkpointNanos = nanoTime.getAsLong();
+  }
+
+  HeartbeatHistory history() {
+    return history;
+  }
+
+  /** How long this server has seen no change of the lease. */
+  Duration leaseSilence() {
+    return Duration.ofNanos(nanoTime.getAsLong() - leaseChangedNanos);
+  }
+
+  /** By name. */
+  List<Member> members() {
+    return history.servers().values().stream()
+        .map(heard -> new Member(heard.beat().report(), heard.unixNanos(), stateOf(heard.beat())))
+        .toList();
+  }
+
+  private Member.State stateOf(Heartbeat last) {
+    Long heard = heardNanos.get(last.report().identity().name());
+    if (last.isLast()) {
+      return Member.State.STOPPED;
+    }
+    if (heard == null || nanoTime.getAsLong() - heard > SILENT_NANOS) {
+      return Member.State.SILENT;
+    }
+    return last.report().isReady() ? Member.State.READY : Member.State.BEHIND;
+  }
+}

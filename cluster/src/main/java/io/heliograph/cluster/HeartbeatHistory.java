@@ -1,0 +1,85 @@
+package io.heliograph.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.ByteOutput;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What the heartbeats below an offset add up to: the content of the file {@code cluster/roster}.
+ * Immutable.
+ *
+ * @param epochs of the last holdings, ascending
+ * @param servers their last heartbeats, by name
+ */
+record HeartbeatHistory(LeaseState lease, List<Long> epochs, Map<String, Heard> servers) {
+
+  static final HeartbeatHistory EMPTY =
+      new HeartbeatHistory(LeaseState.NEVER_HELD, List.of(), Map.of());
+
+  /**
+   * More than a day of the fastest changes. A store is never further behind than the log is long.
+   */
+  private static final int EPOCHS_MAX = 10_000;
+
+  private static final long FORGOTTEN_NANOS = Duration.ofDays(1).toNanos();
+
+  record Heard(Heartbeat beat, long unixNanos) {}
+
+  HeartbeatHistory after(Heartbeat beat, long offset, long unixNanos) {
+    LeaseState next = lease.after(beat, offset, unixNanos);
+    Map<String, Heard> heard = new TreeMap<>(servers);
+    heard.put(beat.report().identity().name(), new Heard(beat, unixNanos));
+    heard.values().removeIf(last -> last.unixNanos() < unixNanos - FORGOTTEN_NANOS);
+    return new HeartbeatHistory(
+        next, next.epoch() == lease.epoch() ? epochs : with(next.epoch()), heard);
+  }
+
+  private List<Long> with(long epoch) {
+    int dropped = Math.max(0, epochs.size() + 1 - EPOCHS_MAX);
+    return Stream.concat(epochs.stream().skip(dropped), Stream.of(epoch)).toList();
+  }
+
+  /** Whether no later epoch than {@code epoch} had begun at {@code offset}. */
+  boolean wasCurrent(long epoch, long offset) {
+    int found = Collections.binarySearch(epochs, epoch);
+    int next = found >= 0 ? found + 1 : -found - 1;
+    return next == epochs.size() || epochs.get(next) > offset;
+  }
+
+  void encode(ByteOutput out) {
+    out.varint(lease.epoch());
+    out.byteString(lease.holder().getBytes(UTF_8));
+    out.u64(lease.sinceUnixNanos());
+    out.u64(lease.changedOffset());
+    out.varint(epochs.size());
+    epochs.forEach(out::varint);
+    out.varint(servers.size());
+    for (Heard heard : servers.values()) {
+      heard.beat().encode(out);
+      out.u64(heard.unixNanos());
+    }
+  }
+
+  static HeartbeatHistory decode(ByteInput in) {
+    LeaseState lease =
+        new LeaseState(in.varint(), new String(in.byteString(), UTF_8), in.u64(), in.u64());
+    List<Long> epochs = new ArrayList<>();
+    for (int left = in.count(); left > 0; left--) {
+      epochs.add(in.varint());
+    }
+    Map<String, Heard> servers = new TreeMap<>();
+    for (int left = in.count(); left > 0; left--) {
+      Heard heard = new Heard(Heartbeat.decode(in), in.u64());
+      servers.put(heard.beat().report().identity().name(), heard);
+    }
+    return new HeartbeatHistory(lease, epochs, servers);
+  }
+}

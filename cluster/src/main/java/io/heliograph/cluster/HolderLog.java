@@ -1,0 +1,34 @@
+package io.heliograph.cluster;
+
+import io.heliograph.ingestlog.AppendListener;
+import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.IngestLog;
+
+/** Appends frames with the epoch in which the lease is held, or refuses them. Thread-safe. */
+final class HolderLog extends ForwardingLog {
+
+  private final Lease lease;
+
+  HolderLog(IngestLog log, Lease lease) {
+    super(log);
+    this.lease = lease;
+  }
+
+  @Override
+  public int payloadBytesMax() {
+    return super.payloadBytesMax() - FencedFrame.HEADER_BYTES;
+  }
+
+  @Override
+  public void append(IngestFrame frame, AppendListener listener) {
+    frame.requirePayloadAtMost(payloadBytesMax());
+    long epoch = lease.epoch();
+    if (epoch == 0) {
+      listener.completed(
+          new AppendResult.Refused(AppendResult.Reason.NO_LEASE, Membership.INTERVAL));
+    } else {
+      super.append(new FencedFrame(epoch, frame).toFrame(), listener);
+    }
+  }
+}

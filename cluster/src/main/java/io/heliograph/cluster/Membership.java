@@ -1,0 +1,174 @@
+package io.heliograph.cluster;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.storage.LogPosition;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This server among those on its log: it appends heartbeats, and may hold the lease. Thread-safe.
+ */
+public final class Membership implements Lease, AutoCloseable {
+
+  static final Duration INTERVAL = Duration.ofSeconds(2);
+
+  private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+
+  /** For this server's consumers to come to its own heartbeat; else the next one looks again. */
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+  private final Roster roster;
+  private final LocalStores stores;
+  private final Options options;
+  private final Candidate candidate;
+  private final Lag lag;
+  private final IngestLog holderLog;
+  private final Thread thread = Thread.ofVirtual().name("heartbeats").unstarted(this::run);
+
+  /** Known when the query port is open. */
+  private volatile String address = "";
+
+  private long toldEpoch;
+
+  /**
+   * Who the server is.
+   *
+   * @param name is no other server's
+   * @param lagMax with more, the server says that it should not be asked
+   * @param nanoTime monotonic clock
+   */
+  public record Options(
+      String name,
+      String version,
+      long startUnixNanos,
+      Duration lagMax,
+      InstantSource clock,
+      LongSupplier nanoTime) {}
+
+  /** Holds no lease and says nothing until it is started. */
+  public Membership(Roster roster, LocalStores stores, Options options) {
+    this.roster = roster;
+    this.stores = stores;
+    this.options = options;
+    this.candidate = new Candidate(roster, options.name(), options.nanoTime());
+    this.lag = new Lag(options.nanoTime());
+    this.holderLog = new HolderLog(roster.log(), this);
+  }
+
+  /**
+   * Begins to append heartbeats.
+   *
+   * @param queryAddress where others reach this server, as {@code http://HOST:PORT}
+   */
+  public void start(String queryAddress) {
+    address = queryAddress;
+    thread.start();
+  }
+
+  @Override
+  public long epoch() {
+    return candidate.epoch();
+  }
+
+  @Override
+  public IngestLog log() {
+    return holderLog;
+  }
+
+  /** How this server is now. */
+  public ServerReport report() {
+    List<ServerReport.Store> progress = stores.progress();
+    Duration behind =
+        lag.at(progress.stream().mapToLong(ServerReport.Store::appliedOffset).min().orElse(0));
+    return new ServerReport(
+        new ServerReport.Identity(
+            options.name(), address, options.version(), options.startUnixNanos()),
+        behind,
+        stores.trouble().or(() -> troubleOf(behind)).orElse(""),
+        progress);
+  }
+
+  private Optional<String> troubleOf(Duration behind) {
+    return behind.compareTo(options.lagMax()) <= 0
+        ? Optional.empty()
+        : Optional.of(
+            "%d s behind the shared log (expected: at most %d s)"
+                .formatted(behind.toSeconds(), options.lagMax().toSeconds()));
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        long startNanos = System.nanoTime();
+        beatOrWarn();
+        Thread.sleep(INTERVAL.minusNanos(System.nanoTime() - startNanos));
+      }
+    } catch (InterruptedException e) {
+      // Closing.
+    }
+  }
+
+  private void beatOrWarn() throws InterruptedException {
+    try {
+      beat();
+    } catch (RuntimeException | ExecutionException e) {
+      // The outermost loop of the thread. Without heartbeats the lease goes to another server.
+      LOG.warn("no heartbeat", e);
+    }
+  }
+
+  /** Appends a heartbeat, and waits for what becomes of it. */
+  void beat() throws InterruptedException, ExecutionException {
+    long sentNanos = options.nanoTime().getAsLong();
+    Heartbeat beat = candidate.next(report(), false);
+    if (append(beat).get() instanceof AppendResult.Appended(LogPosition position)) {
+      lag.sent(position.offset(), sentNanos);
+      candidate.appended(beat, position.offset());
+      if (beat.wish() != Heartbeat.Wish.RELEASE
+          && roster.awaitApplied(position.offset() + 1, PATIENCE)) {
+        holdIfGranted(sentNanos);
+      }
+    }
+    tellChange();
+  }
+
+  private CompletableFuture<AppendResult> append(Heartbeat beat) {
+    return roster.log().append(beat.toFrame(options.clock().instant()));
+  }
+
+  /** What earlier holders wrote lies before the claim, and the epoch is the offset behind it. */
+  private void holdIfGranted(long sentNanos) throws InterruptedException {
+    long granted = candidate.granted();
+    if (granted != 0 && stores.awaitApplied(granted, PATIENCE)) {
+      candidate.hold(sentNanos);
+    }
+  }
+
+  private void tellChange() {
+    long epoch = epoch();
+    if (epoch != toldEpoch) {
+      LOG.atInfo()
+          .addKeyValue("epoch", epoch == 0 ? toldEpoch : epoch)
+          .log(epoch == 0 ? "lease is no longer held" : "lease is held");
+      toldEpoch = epoch;
+    }
+  }
+
+  /** Tells the others that this server stops, so that one of them takes the lease at once. */
+  @Override
+  public void close() {
+    thread.interrupt();
+    Uninterruptibles.joinUninterruptibly(thread);
+    // Closing the log waits for it.
+    var _ = append(candidate.next(report(), true));
+  }
+}

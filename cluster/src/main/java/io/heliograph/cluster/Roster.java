@@ -1,0 +1,115 @@
+package io.heliograph.cluster;
+
+import com.google.common.collect.Sets;
+import io.heliograph.ingestlog.AgentState;
+import io.heliograph.ingestlog.Checkpoints;
+import io.heliograph.ingestlog.ConsumerAgent;
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.ingestlog.LogReader;
+import io.heliograph.storage.file.StorageException;
+import io.heliograph.storage.file.StorageUnavailableException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The servers on a log and their lease, as far as this server has read. Thread-safe. */
+public final class Roster implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Roster.class);
+
+  private final IngestLog log;
+  private final HeartbeatConsumer consumer;
+  private final ConsumerAgent agent;
+
+  private Roster(IngestLog log, HeartbeatConsumer consumer, ConsumerAgent agent) {
+    this.log = log;
+    this.consumer = consumer;
+    this.agent = agent;
+  }
+
+  /**
+   * Begins to read heartbeats where {@code file} says that it has stopped.
+   *
+   * @param nanoTime monotonic clock
+   * @throws StorageException if the file can't be read
+   */
+  public static Roster follow(IngestLog log, Path file, LongSupplier nanoTime) {
+    HeartbeatConsumer consumer = new HeartbeatConsumer(file, log, nanoTime);
+    return new Roster(
+        log,
+        consumer,
+        ConsumerAgent.start(
+            log, 0, consumer, new Checkpoints(log), ConsumerAgent.Options.DEFAULT, nanoTime));
+  }
+
+  /**
+   * The log as stores are to read it: what a holder of the lease wrote is there as an ordinary
+   * frame, or not at all if it came too late. Its readers are closed before the roster.
+   */
+  public IngestLog fencedLog() {
+    return new ForwardingLog(log) {
+      @Override
+      public LogReader openReader(int partition, long fromOffset, Set<FrameKind> kinds) {
+        Set<FrameKind> read = Sets.union(kinds, Set.of(FrameKind.FENCED));
+        return new FencedReader(log.openReader(partition, fromOffset, read), kinds, Roster.this);
+      }
+    };
+  }
+
+  /** By name. */
+  public List<Member> members() {
+    return consumer.members();
+  }
+
+  public LeaseState lease() {
+    return consumer.history().lease();
+  }
+
+  IngestLog log() {
+    return log;
+  }
+
+  /** Every heartbeat below this offset has been read. */
+  long appliedOffset() {
+    return agent.appliedOffset();
+  }
+
+  Duration leaseSilence() {
+    return consumer.leaseSilence();
+  }
+
+  /** Whether no later epoch had begun at an offset that {@link #awaitApplied} has reached. */
+  boolean wasCurrent(long epoch, long offset) {
+    return consumer.history().wasCurrent(epoch, offset);
+  }
+
+  /**
+   * Waits until every heartbeat below {@code endOffset} has been read.
+   *
+   * @throws StorageUnavailableException if none will be any more
+   */
+  boolean awaitApplied(long endOffset, Duration patience) throws InterruptedException {
+    if (agent.appliedOffset() >= endOffset || agent.awaitApplied(endOffset, patience)) {
+      return true;
+    }
+    if (agent.state() instanceof AgentState.Failed failed) {
+      throw new StorageUnavailableException("cannot read heartbeats", failed.cause());
+    }
+    return false;
+  }
+
+  @Override
+  public void close() {
+    agent.close();
+    try {
+      consumer.checkpoint(0, agent.appliedOffset());
+    } catch (StorageUnavailableException e) {
+      LOG.warn("the last heartbeats are read again at the next start", e);
+    }
+  }
+}

@@ -1,0 +1,182 @@
+package io.heliograph.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.ingestlog.TestFrames;
+import io.heliograph.ingestlog.file.FileIngestLog;
+import io.heliograph.ingestlog.file.FileIngestLogConfig;
+import io.heliograph.testkit.VirtualClock;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Servers on one log, with one clock that stands still. */
+@Timeout(120)
+class LeaseTest {
+
+  private final VirtualClock clock = new VirtualClock(Instant.parse("2026-01-01T00:00:00Z"));
+  private final List<TestServer> servers = new ArrayList<>();
+
+  @TempDir private Path directory;
+
+  private IngestLog log;
+  private TestServer first;
+  private TestServer second;
+
+  @BeforeEach
+  void open() {
+    log =
+        FileIngestLog.open(
+            FileIngestLogConfig.DEFAULT,
+            directory.resolve("log"),
+            0,
+            new SplittableRandom(1),
+            System::nanoTime);
+    first = start("first");
+    second = start("second");
+  }
+
+  @AfterEach
+  void close() {
+    servers.forEach(TestServer::close);
+    log.close();
+  }
+
+  private TestServer start(String name) {
+    servers.add(new TestServer(name, log, directory, clock));
+    return servers.getLast();
+  }
+
+  /** Lets time pass, in which these servers send their heartbeats and all listen. */
+  private void rounds(int count, TestServer... beating) throws Exception {
+    for (int round = 0; round < count; round++) {
+      clock.advance(Membership.INTERVAL);
+      for (TestServer server : beating) {
+        server.membership.beat();
+        listen();
+        assertThat(servers.stream().filter(one -> one.membership.isHeld())).hasSizeLessThan(2);
+      }
+    }
+  }
+
+  private void listen() throws InterruptedException {
+    for (TestServer server : servers) {
+      server.listen();
+    }
+  }
+
+  private static AppendResult write(TestServer server, long id) {
+    return server.membership.log().append(TestFrames.frame(id)).join();
+  }
+
+  @Test
+  void lease_isTakenByOne_andKeptWhileItIsHeard() throws Exception {
+    rounds(20, first, second);
+
+    assertThat(first.membership.epoch()).isEqualTo(1);
+    assertThat(second.roster.lease().holder()).isEqualTo("first");
+    assertThat(write(first, 1)).isInstanceOf(AppendResult.Appended.class);
+    assertThat(write(second, 2))
+        .isEqualTo(new AppendResult.Refused(AppendResult.Reason.NO_LEASE, Membership.INTERVAL));
+    assertThat(second.given()).containsExactly(1L);
+    assertThat(second.roster.members()).extracting(Member::state).containsOnly(Member.State.READY);
+  }
+
+  @Test
+  void lease_ofAHolderThatFallsSilent_goesToAnotherAfterTenSeconds() throws Exception {
+    rounds(2, first, second);
+
+    rounds(4, second);
+    assertThat(first.membership.isHeld()).isFalse();
+    assertThat(second.membership.isHeld()).isFalse();
+
+    rounds(2, second);
+    assertThat(second.membership.epoch()).isGreaterThan(1);
+    assertThat(second.roster.members().getFirst().state()).isEqualTo(Member.State.SILENT);
+
+    rounds(10, first, second);
+    assertThat(second.membership.isHeld()).isTrue();
+  }
+
+  @Test
+  void lease_staysWithItsHolder_whenTheLogWasAwayForAll() throws Exception {
+    rounds(2, first, second);
+    clock.advance(Duration.ofMinutes(1));
+
+    rounds(3, second, first);
+
+    assertThat(first.membership.epoch()).isEqualTo(1);
+  }
+
+  @Test
+  void lease_ofAHolderThatStops_isTakenAtOnce() throws Exception {
+    rounds(2, first, second);
+    first.membership.close();
+    log.append(TestFrames.frame(0)).join();
+    listen();
+
+    rounds(1, second);
+
+    assertThat(second.membership.isHeld()).isTrue();
+    assertThat(second.roster.members().getFirst().state()).isEqualTo(Member.State.STOPPED);
+  }
+
+  @Test
+  void lease_ofAHolderThatIsBehind_goesToOneThatIsNot_butNotIfAllAre() throws Exception {
+    rounds(2, first, second);
+    first.stuckOffset = log.endOffset(0);
+    second.stuckOffset = log.endOffset(0) - 4;
+
+    rounds(25, first, second);
+    assertThat(first.membership.report().trouble()).contains("s behind the shared log");
+    assertThat(first.membership.isHeld()).isTrue();
+
+    second.stuckOffset = Long.MAX_VALUE;
+    rounds(3, first, second);
+    assertThat(second.membership.isHeld()).isTrue();
+    assertThat(second.membership.report().lag()).isZero();
+  }
+
+  @Test
+  void holding_beginsWhenTheStoresShowWhatCameBefore() throws Exception {
+    first.stuckOffset = 0;
+    rounds(2, first);
+    assertThat(first.roster.lease().holder()).isEqualTo("first");
+    assertThat(first.membership.isHeld()).isFalse();
+
+    first.stuckOffset = Long.MAX_VALUE;
+    rounds(1, first);
+    assertThat(first.membership.isHeld()).isTrue();
+  }
+
+  @Test
+  void result_ofAnOldEpoch_isGivenToNoStore_alsoAfterARestart() throws Exception {
+    rounds(1, first, second);
+    long old = first.membership.epoch();
+    write(first, 1);
+    rounds(4, second);
+    // Late, but nobody has taken the lease yet.
+    log.append(new FencedFrame(old, TestFrames.frame(2)).toFrame()).join();
+    rounds(2, second);
+    log.append(new FencedFrame(old, TestFrames.frame(3)).toFrame()).join();
+    write(second, 4);
+    log.append(TestFrames.frame(5)).join();
+    listen();
+    servers.remove(first);
+    first.close();
+
+    for (TestServer server : List.of(second, start("first"), start("new"))) {
+      assertThat(server.given()).containsExactly(1L, 2L, 4L, 5L);
+    }
+  }
+}

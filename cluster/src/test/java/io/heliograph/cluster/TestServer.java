@@ -1,0 +1,69 @@
+package io.heliograph.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.ingestlog.LogContents;
+import io.heliograph.testkit.VirtualClock;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A server on a shared log whose heartbeats and stores a test moves by hand. */
+final class TestServer implements LocalStores, AutoCloseable {
+
+  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration LAG_MAX = Duration.ofSeconds(30);
+
+  final Roster roster;
+  final Membership membership;
+
+  private final IngestLog log;
+
+  /** Where its stores stand still; they follow the log while this is the greatest number. */
+  long stuckOffset = Long.MAX_VALUE;
+
+  TestServer(String name, IngestLog log, Path directory, VirtualClock clock) {
+    this.log = log;
+    this.roster = Roster.follow(log, directory.resolve(name), clock::nanoTime);
+    this.membership =
+        new Membership(
+            roster, this, new Membership.Options(name, "1", 0, LAG_MAX, clock, clock::nanoTime));
+  }
+
+  /** Reads what the others have said. */
+  void listen() throws InterruptedException {
+    assertThat(roster.awaitApplied(log.endOffset(0), PATIENCE)).isTrue();
+  }
+
+  /** The numbers of the test frames that its stores are given. */
+  List<Long> given() {
+    Set<FrameKind> exports = Set.of(FrameKind.TRACES, FrameKind.LOGS, FrameKind.METRICS);
+    return List.copyOf(LogContents.read(roster.fencedLog(), 0, exports).ids().values());
+  }
+
+  @Override
+  public List<ServerReport.Store> progress() {
+    long applied = Math.min(stuckOffset, log.endOffset(0));
+    return List.of(new ServerReport.Store("traces", applied, 0, log.endOffset(0) - applied, 0));
+  }
+
+  @Override
+  public Optional<String> trouble() {
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean awaitApplied(long endOffset, Duration patience) {
+    return endOffset <= stuckOffset;
+  }
+
+  /** As a kill does: nobody is told. */
+  @Override
+  public void close() {
+    roster.close();
+  }
+}
