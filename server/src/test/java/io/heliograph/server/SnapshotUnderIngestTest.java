@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -138,7 +139,7 @@ class SnapshotUnderIngestTest {
           && left.getAndDecrement() == 0) {
         CountDownLatch going = new CountDownLatch(1);
         stopped.add(going);
-        Uninterruptibles.awaitUninterruptibly(going, PATIENCE);
+        var _ = Uninterruptibles.awaitUninterruptibly(going, PATIENCE);
       }
     });
     for (int round = 0; round < 3; round++) {
@@ -227,6 +228,46 @@ class SnapshotUnderIngestTest {
 
     assertThat(isFirst).isFalse();
     assertFollows(copies.getFirst(), origin);
+  }
+
+  /** The snapshot's offset is behind the deletion: no replay would take the rows out. */
+  @Test
+  void partition_that_is_rewritten_after_it_was_linked_is_linked_again() throws Exception {
+    Origin origin = origin(disk.path("/origin"), Runnable::run, thread());
+    for (int partition = 0; partition < 2; partition++) {
+      append(origin, requests.frame(sent++, KEPT));
+      clock.advance(Duration.ofMinutes(3));
+    }
+    append(origin, TimeFrames.frame(clock.instant()));
+    assertThat(origin.agents().flush(PATIENCE)).isTrue();
+    UUID id = new UUID(2, 0);
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    disk.observe(operation -> {
+      if (operation.kind() == Operation.Kind.LINK
+          && operation.path().endsWith("/traces/kept/0-00000000000000000001/manifest.json")
+          && isFirst.getAndSet(false)) {
+        var outcome = origin.storage().traces().consumer().deletions().await(id);
+        append(origin, requests.deletion(0, KEPT, id));
+        deleted.add(0L);
+        assertThat(outcome).succeedsWithin(PATIENCE);
+        await().atMost(PATIENCE).until(() -> origin.agents().flush(PATIENCE));
+      }
+    });
+    List<Path> copies = new ArrayList<>();
+
+    fetch(origin, copies);
+
+    assertThat(isFirst).isFalse();
+    assertFollows(copies.getFirst(), origin);
+  }
+
+  @Test
+  void server_that_has_set_a_partition_aside_refuses() throws Exception {
+    Files.createDirectories(disk.path("/origin/logs/kept/0-00000000000000000000.damaged"));
+    Origin origin = origin(disk.path("/origin"), Runnable::run, thread());
+
+    assertThatThrownBy(() -> fetch(origin, new ArrayList<>()))
+        .hasMessageContainingAll("HTTP 503", "partition set aside as damaged");
   }
 
   @Test

@@ -153,6 +153,10 @@ public final class SnapshotFetcher {
         verify(directory);
         return list;
       } catch (IOException | StorageException e) {
+        if (Thread.interrupted()) {
+          // An interrupt closes the file that is being read, which is not the peer's fault.
+          throw new InterruptedException("fetching from " + address);
+        }
         // The message of a file system's error may be no more than a path.
         String answer = e instanceof FileSystemException ? e.toString() : e.getMessage();
         LOG.warn("peer passed over: {}: {}", address, answer);
