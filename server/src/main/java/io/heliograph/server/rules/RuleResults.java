@@ -3,10 +3,9 @@ package io.heliograph.server.rules;
 import io.heliograph.alerting.evaluation.ResultWriter;
 import io.heliograph.alerting.evaluation.RuleSample;
 import io.heliograph.alerting.query.VectorSample;
-import io.heliograph.ingestlog.AppendResult;
-import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.receiver.ingest.OwnRequests;
 import io.heliograph.receiver.prometheus.SeriesRequest;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -45,18 +44,9 @@ final class RuleResults implements ResultWriter {
     }
     byte[] payload = request.build();
     Instant now = clock.instant();
-    IngestFrame frame =
-        new IngestFrame(
-            Signal.METRICS,
-            tenant,
-            now.getEpochSecond() * 1_000_000_000L + now.getNano(),
-            IngestFrame.OTLP_PROTOBUF,
-            payload,
-            0,
-            payload.length);
-    return switch (log.append(frame).join()) {
-      case AppendResult.Appended ignored -> Optional.empty();
-      case AppendResult.Refused refused -> Optional.of("ingest log: " + refused.reason());
-    };
+    long unixNanos = now.getEpochSecond() * 1_000_000_000L + now.getNano();
+    return OwnRequests.append(log, Signal.METRICS, tenant, unixNanos, payload)
+        .join()
+        .map(refused -> "ingest log: " + refused.reason());
   }
 }

@@ -1,10 +1,10 @@
 package io.heliograph.server.spanmetrics;
 
 import io.heliograph.ingestlog.AppendResult;
-import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.span.SpanSteps;
+import io.heliograph.receiver.ingest.OwnRequests;
 import io.heliograph.storage.budget.YieldingThreads;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.file.StorageUnavailableException;
@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -82,6 +83,18 @@ public final class SpanHistory implements AutoCloseable {
       history.schedule(DELAY);
     }
     return history;
+  }
+
+  /**
+   * Notes that no span is history, unless it is known which are: for a server that starts empty and
+   * reads a shared log, whose spans have their metrics there. To be called before {@link #open}.
+   *
+   * @param directory of the server's data
+   */
+  public static void none(Path directory) {
+    if (HistoryProgress.read(directory).isEmpty()) {
+      new HistoryProgress(0, Map.of()).write(directory);
+    }
   }
 
   /** Notes which spans are history, and returns whether all of them have their metrics. */
@@ -168,12 +181,12 @@ public final class SpanHistory implements AutoCloseable {
     if (metrics.length == 0) {
       return;
     }
-    IngestFrame frame =
-        new IngestFrame(
-            Signal.METRICS, tenant, now(), IngestFrame.OTLP_PROTOBUF, metrics, 0, metrics.length);
-    if (log.append(frame).join() instanceof AppendResult.Refused refused) {
+    Optional<AppendResult.Refused> refusal =
+        OwnRequests.append(log, Signal.METRICS, tenant, now(), metrics).join();
+    if (refusal.isPresent()) {
       throw new StorageUnavailableException(
-          "cannot append metrics of stored spans", new IOException("log: " + refused.reason()));
+          "cannot append metrics of stored spans",
+          new IOException("log: " + refusal.get().reason()));
     }
   }
 

@@ -1,9 +1,8 @@
 package io.heliograph.server.telemetry;
 
-import io.heliograph.ingestlog.AppendResult;
-import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.receiver.ingest.OwnRequests;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.common.export.HttpResponse;
 import io.opentelemetry.sdk.common.export.HttpSender;
@@ -48,15 +47,13 @@ final class LogSender implements HttpSender {
     byte[] payload = bytes.toByteArray();
     Instant now = clock.instant();
     long nowUnixNanos = now.getEpochSecond() * 1_000_000_000L + now.getNano();
-    log.append(
-        new IngestFrame(
-            signal, TENANT, nowUnixNanos, IngestFrame.OTLP_PROTOBUF, payload, 0, payload.length),
-        result ->
-            onResponse.accept(
-                switch (result) {
-                  case AppendResult.Appended ignored -> new Answer(200, "OK");
-                  case AppendResult.Refused refused -> new Answer(503, refused.reason().name());
-                }));
+    var _ =
+        OwnRequests.append(log, signal, TENANT, nowUnixNanos, payload)
+            .thenAccept(refusal ->
+                onResponse.accept(
+                    refusal
+                        .map(refused -> new Answer(503, refused.reason().name()))
+                        .orElse(new Answer(200, "OK"))));
   }
 
   @Override

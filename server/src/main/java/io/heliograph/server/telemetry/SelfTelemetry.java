@@ -53,6 +53,16 @@ public final class SelfTelemetry implements AutoCloseable {
    */
   public static SelfTelemetry start(
       IngestLog log, InstantSource clock, String version, boolean isExporting) {
+    return start(log, clock, version, isExporting, UUID.randomUUID().toString());
+  }
+
+  /**
+   * The same for a server that has a name.
+   *
+   * @param instance its {@code service.instance.id}, which no other server on the log has
+   */
+  public static SelfTelemetry start(
+      IngestLog log, InstantSource clock, String version, boolean isExporting, String instance) {
     Resource resource =
         Resource.getDefault()
             .merge(
@@ -60,7 +70,7 @@ public final class SelfTelemetry implements AutoCloseable {
                     Attributes.builder()
                         .put("service.name", "heliograph")
                         .put("service.version", version)
-                        .put("service.instance.id", UUID.randomUUID().toString())
+                        .put("service.instance.id", instance)
                         .build()));
     CurrentMetrics currentMetrics = new CurrentMetrics();
     SdkMeterProviderBuilder meters =

@@ -10,6 +10,7 @@ import io.heliograph.ingestlog.LogReader;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
+import io.heliograph.ingestlog.file.PayloadCompression;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.PageStoreEnvironment;
@@ -48,14 +49,14 @@ class SpanHistoryTest {
           root.resolve("traces"),
           new PageStoreEnvironment(
               clock, clock::nanoTime, new MemoryBudget(1L << 28), Runnable::run, 1));
-  private final FileIngestLog log =
-      FileIngestLog.open(
-          FileIngestLogConfig.DEFAULT,
-          root.resolve("ingest-log"),
-          0,
-          new SplittableRandom(1),
-          clock::nanoTime);
+  private FileIngestLog log = open(FileIngestLogConfig.DEFAULT);
+  private String name = "GET /";
   private long requests;
+
+  private FileIngestLog open(FileIngestLogConfig config) {
+    return FileIngestLog.open(
+        config, root.resolve("ingest-log"), 0, new SplittableRandom(1), clock::nanoTime);
+  }
 
   @AfterEach
   void close() {
@@ -70,7 +71,7 @@ class SpanHistoryTest {
       Span.Builder span =
           scope
               .addSpansBuilder()
-              .setName("GET /")
+              .setName(name)
               .setTraceId(ByteString.copyFrom(ByteBuffer.allocate(16).putLong(8, ++requests)))
               .setSpanId(ByteString.copyFrom(ByteBuffer.allocate(8).putLong(0, requests)))
               .setStartTimeUnixNano(clock.unixNanos())
@@ -149,6 +150,46 @@ class SpanHistoryTest {
       second.takeAll();
     }
     assertThat(appended()).hasSameSizeAs(metrics);
+  }
+
+  @Test
+  void spansOfASharedLog_areNoHistory() {
+    SpanHistory.none(root);
+    store(0, 1, Duration.ofMillis(8));
+    clock.advance(Duration.ofMinutes(1));
+    try (SpanHistory history = history()) {
+      assertThat(history.begin()).isTrue();
+    }
+  }
+
+  @Test
+  void partThatIsLongerThanAFrame_isCut() throws IOException {
+    log.close();
+    log =
+        open(
+            new FileIngestLogConfig(
+                1 << 20,
+                64 << 20,
+                0,
+                2 << 10,
+                PayloadCompression.ZSTD,
+                Duration.ofSeconds(1),
+                Duration.ofMillis(1),
+                64 << 10));
+    for (int step = 0; step < 50; step++) {
+      for (int operation = 0; operation < 20; operation++) {
+        name = "GET /" + operation;
+        store(0, 1, Duration.ofMillis(8));
+      }
+      clock.advance(Duration.ofSeconds(10));
+    }
+    try (SpanHistory history = history()) {
+      assertThat(history.begin()).isFalse();
+      history.takeAll();
+    }
+    assertThat(named("traces_spanmetrics_calls", appended()))
+        .flatExtracting(metric -> metric.getSum().getDataPointsList())
+        .hasSize(1_000);
   }
 
   @Test

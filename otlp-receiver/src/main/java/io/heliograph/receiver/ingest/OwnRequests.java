@@ -1,0 +1,70 @@
+package io.heliograph.receiver.ingest;
+
+import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.ingestlog.Signal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Appends export requests that the server has made itself, cut as received ones are. */
+public final class OwnRequests {
+
+  private static final Logger logger = LoggerFactory.getLogger(OwnRequests.class);
+
+  private OwnRequests() {}
+
+  /**
+   * Appends a request as one frame, or as several if it is longer than the log takes. An item that
+   * is too long by itself is left out with a warning.
+   *
+   * @param request OTLP as protobuf
+   * @return completed when all frames are durable, or with why one is not; empty if they are
+   */
+  public static CompletableFuture<Optional<AppendResult.Refused>> append(
+      IngestLog log, Signal signal, String tenant, long receivedUnixNanos, byte[] request) {
+    int bytesMax = log.payloadBytesMax();
+    CompletableFuture<Optional<AppendResult.Refused>> all =
+        CompletableFuture.completedFuture(Optional.empty());
+    for (byte[] part :
+        request.length <= bytesMax ? List.of(request) : cut(signal, request, bytesMax)) {
+      IngestFrame frame =
+          new IngestFrame(
+              signal, tenant, receivedUnixNanos, IngestFrame.OTLP_PROTOBUF, part, 0, part.length);
+      all =
+          all.thenCombine(
+              log.append(frame),
+              (known, result) ->
+                  result instanceof AppendResult.Refused refused ? Optional.of(refused) : known);
+    }
+    return all;
+  }
+
+  private static List<byte[]> cut(Signal signal, byte[] request, int bytesMax) {
+    try (RequestBuffer whole =
+        new RequestBuffer(new InFlightBytes(Long.MAX_VALUE), request.length)) {
+      FullException.check(whole.append(request, 0, request.length));
+      RequestCutter cutter = new RequestCutter(signal, whole, bytesMax);
+      List<byte[]> parts = new ArrayList<>();
+      for (RequestBuffer part : cutter.cut()) {
+        parts.add(Arrays.copyOf(part.bytes(), part.length()));
+        part.close();
+      }
+      if (!cutter.firstLeftOut().isEmpty()) {
+        logger.warn(
+            "own {} left out, first at {} (expected: at most {} bytes an item)",
+            signal,
+            cutter.firstLeftOut(),
+            bytesMax);
+      }
+      return parts;
+    } catch (FullException e) {
+      throw new IllegalStateException("memory without a limit is not full", e);
+    }
+  }
+}
