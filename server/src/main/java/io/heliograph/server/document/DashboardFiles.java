@@ -40,6 +40,7 @@ public final class DashboardFiles implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(DashboardFiles.class);
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final Duration UNREADY_INTERVAL = Duration.ofMillis(100);
   private static final String KIND = "dashboard";
   private static final String PRINCIPAL = "file:";
   private static final int PRINCIPAL_LENGTH_MAX = 200;
@@ -72,7 +73,8 @@ public final class DashboardFiles implements AutoCloseable {
    * Begins to read files.
    *
    * @param patterns paths, in which {@code *} stands for any letters
-   * @param isReady whether the store has all changes that were made before the start
+   * @param isReady whether files are to be taken now: the store has all changes that were made
+   *     before the start, and this server holds the lease
    */
   public static DashboardFiles open(
       List<String> patterns,
@@ -88,14 +90,15 @@ public final class DashboardFiles implements AutoCloseable {
 
   private void watch() {
     try {
-      while (!isReady.getAsBoolean()) {
-        if (closing.await(100, TimeUnit.MILLISECONDS)) {
-          return;
-        }
-      }
+      Duration pause;
       do {
-        look();
-      } while (!closing.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
+        if (isReady.getAsBoolean()) {
+          look();
+          pause = INTERVAL;
+        } else {
+          pause = UNREADY_INTERVAL;
+        }
+      } while (!closing.await(pause.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

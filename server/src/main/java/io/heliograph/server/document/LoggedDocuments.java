@@ -39,6 +39,11 @@ public final class LoggedDocuments implements DocumentChanges {
     this.patience = patience;
   }
 
+  /** The same by way of another log with the same content, such as the lease's. */
+  public LoggedDocuments through(IngestLog other) {
+    return new LoggedDocuments(other, documents, clock, patience);
+  }
+
   @Override
   public Verdict change(String tenant, DocumentChange change, UUID requestId)
       throws InterruptedException {

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.AEADBadTagException;
@@ -35,14 +37,26 @@ public final class Secrets implements SecretCipher {
 
   private static final Pattern NAMED = Pattern.compile("\\$\\{secret:([^}]*)}");
 
+  private static final String SAME_KEY = " (expected: the same key on all servers)";
+
   private final SecretKeyFile file;
   private final DocumentStore documents;
+  private final boolean isShared;
   private final SecureRandom random = new SecureRandom();
 
   /**
    * @param file with the key; made when the first secret is put
    */
   public Secrets(Path file, DocumentStore documents) {
+    this(file, documents, false);
+  }
+
+  /**
+   * @param isShared whether other servers have the same documents: then the file is never made, as
+   *     all need the same
+   */
+  public Secrets(Path file, DocumentStore documents, boolean isShared) {
+    this.isShared = isShared;
     this.file = new SecretKeyFile(file);
     this.documents = documents;
   }
@@ -51,6 +65,9 @@ public final class Secrets implements SecretCipher {
   public String encrypt(String tenant, String name, String value) {
     try {
       SecretsKey key = file.read().orElseGet(this::firstKey);
+      if (isShared) {
+        requireCommon(key, tenant, name);
+      }
       byte[] nonce = new byte[NONCE_BYTES];
       random.nextBytes(nonce);
       byte[] encrypted =
@@ -67,8 +84,36 @@ public final class Secrets implements SecretCipher {
     }
   }
 
+  /** A secret that only this server could read would fail when another one takes the lease. */
+  private void requireCommon(SecretsKey key, String tenant, String name) {
+    Set<String> used = new TreeSet<>();
+    for (String each : documents.tenants()) {
+      documents
+          .all(each)
+          .filter(document -> document.key().isSecret())
+          .filter(secret -> !(each.equals(tenant) && secret.key().name().equals(name)))
+          .flatMap(secret -> documents.read(each, secret.key(), secret.version()).stream())
+          .map(secret -> STORED.matcher(secret.json()))
+          .filter(Matcher::matches)
+          .forEach(stored -> used.add(stored.group(1)));
+    }
+    if (!used.isEmpty() && !used.contains(key.id())) {
+      throw new IllegalStateException(
+          "secrets.key-file: "
+              + file
+              + " has another key than the secrets that there are"
+              + SAME_KEY);
+    }
+  }
+
   /** A new key beside old secrets would hide that theirs is lost. */
   private SecretsKey firstKey() {
+    if (isShared) {
+      throw new IllegalStateException(
+          "secrets.key-file: no "
+              + file
+              + " (expected: the same file on all servers, with 64 hexadecimal digits such as 'openssl rand -hex 32' prints)");
+    }
     long secrets =
         documents.tenants().stream()
             .flatMap(documents::all)
@@ -124,9 +169,19 @@ public final class Secrets implements SecretCipher {
       throw problem(name, "not encrypted as this version does it");
     }
     SecretsKey known =
-        file.read().orElseThrow(() -> problem(name, "its key file is gone: " + file));
+        file.read()
+            .orElseThrow(() ->
+                problem(
+                    name,
+                    isShared
+                        ? "no secrets.key-file " + file + SAME_KEY
+                        : "its key file is gone: " + file));
     if (!known.id().equals(stored.group(1))) {
-      throw problem(name, "encrypted with another key than that of " + file);
+      throw problem(
+          name,
+          "encrypted with another key than that of secrets.key-file "
+              + file
+              + (isShared ? SAME_KEY : ""));
     }
     byte[] bytes = Base64.getDecoder().decode(stored.group(2));
     try {

@@ -47,6 +47,27 @@ class SecretsTest {
   }
 
   @Test
+  void oneOfSeveralServers_makesNoKey_andTakesNoOtherThanTheirs() throws Exception {
+    Path own = directory.resolve("own.key");
+    Secrets other = new Secrets(own, documents, true);
+    assertThatThrownBy(() -> other.encrypt(TENANT, "token", "a"))
+        .hasMessageContaining("secrets.key-file: no " + own);
+    assertThat(own).doesNotExist();
+
+    put("token", secrets.encrypt(TENANT, "token", "a"));
+    Files.writeString(own, "0".repeat(64));
+    assertThatThrownBy(() -> other.expand("${secret:token}"))
+        .hasMessageContainingAll("secrets.key-file", "the same key on all servers");
+    assertThatThrownBy(() -> other.encrypt(TENANT, "second", "b"))
+        .hasMessageContainingAll("secrets.key-file", "another key");
+
+    Files.write(own, Files.readAllBytes(keyFile));
+    put("second", other.encrypt(TENANT, "second", "b"));
+    assertThat(secrets.expand("${secret:second}") + other.expand("${secret:token}"))
+        .isEqualTo("ba");
+  }
+
+  @Test
   void value_isPutWhereItIsNamed_andLiesEncrypted() {
     String json = secrets.encrypt(TENANT, "token", "T0$KEN\\1");
     assertThat(json).doesNotContain("T0$KEN");
@@ -80,7 +101,8 @@ class SecretsTest {
 
     Files.writeString(keyFile, "0".repeat(64));
     assertThatThrownBy(() -> secrets.expand("${secret:token}"))
-        .hasMessage("secret token: encrypted with another key than that of " + keyFile);
+        .hasMessage(
+            "secret token: encrypted with another key than that of secrets.key-file " + keyFile);
     Files.writeString(keyFile, "hello");
     assertThatThrownBy(() -> secrets.expand("${secret:token}"))
         .hasMessageContaining("holds no key (expected: 64 hexadecimal digits)");
