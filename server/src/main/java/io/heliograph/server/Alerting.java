@@ -10,14 +10,19 @@ import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.detection.AlertTelling;
 import io.heliograph.server.detection.DetectionAnswers;
+import io.heliograph.server.detection.IncidentWatch;
 import io.heliograph.server.detection.ServerDetection;
+import io.heliograph.server.detection.Sharing;
 import io.heliograph.server.detection.SpanSteps;
 import io.heliograph.server.detection.Telling;
 import io.heliograph.server.document.LoggedDocuments;
 import io.heliograph.server.document.Secrets;
 import io.heliograph.server.incident.Incidents;
 import io.heliograph.server.incident.RuleIncidents;
+import io.heliograph.server.incident.SharedRuleIncidents;
+import io.heliograph.server.rules.ReceiptDocuments;
 import io.heliograph.server.rules.ServerRules;
+import io.heliograph.server.rules.Servers;
 import io.heliograph.storage.LogEnds;
 import io.opentelemetry.api.metrics.Meter;
 import java.time.InstantSource;
@@ -46,7 +51,13 @@ record Alerting(ServerRules rules, AlertTrials trials, DetectionAnswers answers)
       BooleanSupplier areDocumentsReady,
       Secrets secrets,
       Lease lease,
-      InstantSource clock) {}
+      InstantSource clock) {
+
+    /** Whether there may be other servers: the lease of one that is alone has the plain log. */
+    boolean isShared() {
+      return !lease.log().equals(storage.ingestLog());
+    }
+  }
 
   /**
    * Starts all of them.
@@ -56,22 +67,34 @@ record Alerting(ServerRules rules, AlertTrials trials, DetectionAnswers answers)
   static Alerting open(Settings settings, Surroundings around, Meter meter, Closeables open) {
     Storage storage = around.storage();
     InstantSource clock = around.clock();
+    Lease lease = around.lease();
+    LoggedDocuments leased = around.documents().through(lease.log());
     Incidents incidents = new Incidents(storage.documents(), around.documents());
+    Incidents own = around.isShared() ? new Incidents(storage.documents(), leased) : incidents;
+    Servers servers =
+        around.isShared()
+            ? new Servers.Several(
+                lease,
+                open.add(SharedRuleIncidents.start(own, lease, clock)),
+                open.add(ReceiptDocuments.start(storage.documents(), leased, lease, clock)))
+            : new Servers.One(
+                open.add(RuleIncidents.start(own, around.areDocumentsReady(), clock)));
     ServerRules.Surroundings ruled =
         new ServerRules.Surroundings(
-            around.lease().log(),
+            lease.log(),
             storage.stores(),
             watermark(around.agents(), storage.stores()),
             around.areDocumentsReady(),
             around.secrets()::expand,
-            open.add(RuleIncidents.start(incidents, around.areDocumentsReady(), clock)),
+            servers,
             clock);
     ServerRules rules = open.add(ServerRules.open(settings, ruled));
     rules.register(meter);
-    Telling telling = new AlertTelling(rules, clock);
+    Telling telling = telling(around, rules, incidents);
+    Sharing sharing = new Sharing(around.isShared(), lease::epoch, leased);
     Optional<ServerDetection> detection =
         settings.enabled(ConfigKey.DETECTION_ENABLED)
-            ? Optional.of(open.add(detection(around, incidents, telling)))
+            ? Optional.of(open.add(detection(around, own, telling, sharing)))
             : Optional.empty();
     detection.ifPresent(running -> running.register(meter));
     return new Alerting(
@@ -80,8 +103,19 @@ record Alerting(ServerRules rules, AlertTrials trials, DetectionAnswers answers)
         new DetectionAnswers(incidents, telling, clock, () -> detection));
   }
 
+  private static Telling telling(Surroundings around, ServerRules rules, Incidents incidents) {
+    Telling telling = new AlertTelling(rules, around.clock());
+    if (!around.isShared()) {
+      return telling;
+    }
+    IncidentWatch watch =
+        new IncidentWatch(around.storage().documents(), incidents, telling, around.clock());
+    rules.everySecond(watch::look);
+    return watch;
+  }
+
   private static ServerDetection detection(
-      Surroundings around, Incidents incidents, Telling telling) {
+      Surroundings around, Incidents incidents, Telling telling, Sharing sharing) {
     Storage storage = around.storage();
     return ServerDetection.start(
         storage.root().resolve(DataDirectory.DETECTION),
@@ -93,6 +127,7 @@ record Alerting(ServerRules rules, AlertTrials trials, DetectionAnswers answers)
             around.areDocumentsReady(),
             incidents,
             telling,
+            sharing,
             around.clock()));
   }
 

@@ -88,6 +88,12 @@ final class ActiveAlerts {
     return labels.with(Labels.METRIC_NAME, name);
   }
 
+  /** Adds pending alerts that have been active since some time, by their labels. */
+  void join(Map<Labels, Long> activeAt) {
+    activeAt.forEach((labels, time) ->
+        alerts.putIfAbsent(labels, Alert.begin(labels, new TreeMap<>(), 0, time)));
+  }
+
   /** Lets alerts have been active since other times, by their labels. */
   void restore(Map<Labels, Long> activeAt) {
     activeAt.forEach((labels, time) ->

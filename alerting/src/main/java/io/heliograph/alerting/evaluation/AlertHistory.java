@@ -7,6 +7,7 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.Staleness;
 import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.promql.syntax.LabelMatcher;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,9 @@ import java.util.Map;
  * on from there, without the time that the server was away.
  */
 final class AlertHistory {
+
+  /** For so long no server may hold the lease, so that no results are written. */
+  private static final Duration TAKEOVER = Duration.ofMinutes(1);
 
   private final SeriesAccess access;
   private final RuleSettings settings;
@@ -47,6 +51,34 @@ final class AlertHistory {
               series -> restore(rule, series, now, restored));
     }
     return restored;
+  }
+
+  /**
+   * The alerts that another server has written as active in its last evaluation, by their labels,
+   * with the time since when they are.
+   *
+   * @param interval between two evaluations
+   */
+  Map<Labels, Long> activeNow(Rule.Alerting rule, long now, Duration interval) {
+    Map<Labels, Long> active = new HashMap<>();
+    try (SeriesAccess.Reading reading = access.begin()) {
+      reading
+          .series()
+          .select(
+              matchers(rule),
+              now - interval.plus(TAKEOVER).toMillis(),
+              now,
+              series -> {
+                FloatSamples samples = series.floats();
+                int last = samples.size() - 1;
+                if (last >= 0 && !Staleness.isMarker(samples.value(last))) {
+                  active.put(
+                      series.labels().with(Labels.METRIC_NAME, ""),
+                      (long) (samples.value(last) * 1e3));
+                }
+              });
+    }
+    return active;
   }
 
   /** Conditions on the labels that all alerts of the rule have in common. */

@@ -6,4 +6,7 @@ public interface AlertListener {
 
   /** Called after each successful evaluation of an alerting rule; must return quickly. */
   void onAlerts(RuleAlerts alerts);
+
+  /** Called in its place when no alert of the rule fires or was resolved lately. */
+  default void onQuiet(RuleAlerts none) {}
 }

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
  * @param group that the rule is in
  * @param previousUnixMillis when the rule was evaluated successfully before
  * @param unixMillis when it was evaluated now
+ * @param pending the labels of its alerts that do not fire yet
  */
 public record RuleAlerts(
     RuleGroup group,
@@ -21,11 +22,13 @@ public record RuleAlerts(
     long previousUnixMillis,
     long unixMillis,
     List<Alert> alerts,
-    Set<Labels> renewed) {
+    Set<Labels> renewed,
+    Set<Labels> pending) {
 
   public RuleAlerts {
     alerts = List.copyOf(alerts);
     renewed = Set.copyOf(renewed);
+    pending = Set.copyOf(pending);
   }
 
   /** The rule, told from all others of its tenant. */
@@ -35,7 +38,7 @@ public record RuleAlerts(
 
   /** Some of the alerts, of which some count as new. */
   public RuleAlerts only(List<Alert> some, Set<Labels> asNew) {
-    return new RuleAlerts(group, rule, previousUnixMillis, unixMillis, some, asNew);
+    return new RuleAlerts(group, rule, previousUnixMillis, unixMillis, some, asNew, pending);
   }
 
   /** The same for somebody who hasn't heard of what fires. */

@@ -15,13 +15,15 @@ import java.util.TreeMap;
  * @param outageTolerance after how long without an evaluation alerts begin anew
  * @param gracePeriod how long an alert that was pending before a restart is at least pending after
  *     it; rules that hold alerts for less begin anew
+ * @param isShared whether other servers evaluate the same rules, whose alerts a rule begins with
  */
 public record RuleSettings(
     Query.Settings queries,
     SortedMap<String, String> externalLabels,
     URI externalUrl,
     Duration outageTolerance,
-    Duration gracePeriod) {
+    Duration gracePeriod,
+    boolean isShared) {
 
   public RuleSettings {
     externalLabels = new TreeMap<>(externalLabels);
@@ -34,7 +36,14 @@ public record RuleSettings(
         new TreeMap<>(externalLabels),
         externalUrl,
         Duration.ofHours(1),
-        Duration.ofMinutes(10));
+        Duration.ofMinutes(10),
+        false);
+  }
+
+  /** The same for one of several servers. */
+  public RuleSettings shared() {
+    return new RuleSettings(
+        queries, externalLabels, externalUrl, outageTolerance, gracePeriod, true);
   }
 
   /** The same with another step for subqueries that name none. */
@@ -44,6 +53,7 @@ public record RuleSettings(
         externalLabels,
         externalUrl,
         outageTolerance,
-        gracePeriod);
+        gracePeriod,
+        isShared);
   }
 }

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,6 +71,9 @@ final class RunningRule {
     Instant start = ports.clock().instant();
     error = "";
     try {
+      if (settings.isShared() && succeededAt == 0 && rule instanceof Rule.Alerting alerting) {
+        join(alerting, time, ports);
+      }
       output.add(this, results(time, new InstantQueries(output, settings.queries())), time);
       if (rule instanceof Rule.Alerting alerting) {
         tell(alerting, time, ports.alerts());
@@ -80,6 +84,15 @@ final class RunningRule {
     }
     Duration duration = Duration.between(start, ports.clock().instant());
     lastRun = new RuleStatus.Run(start.toEpochMilli(), duration.toNanos() / 1e9);
+  }
+
+  /** Goes on with the alerts that another server has now, so that they fire at the same time. */
+  private void join(Rule.Alerting alerting, EvaluationTime time, RulePorts ports) {
+    Map<Labels, Long> active =
+        new AlertHistory(ports.series(), settings)
+            .activeNow(alerting, time.queryMillis(), group.interval());
+    alerts.join(active);
+    isRestored |= !active.isEmpty();
   }
 
   /** Tells the log when the rule comes to fail, and when it succeeds again. */
@@ -148,9 +161,17 @@ final class RunningRule {
     long previous = succeededAt == 0 ? time.unixMillis() - interval : succeededAt;
     List<Alert> told =
         alerts.all().stream().filter(alert -> alert.isFiring() || alert.isResolved()).toList();
-    if (!told.isEmpty()) {
-      listener.onAlerts(
-          new RuleAlerts(group, alerting, previous, time.unixMillis(), told, Set.of()));
+    Set<Labels> pending =
+        alerts.all().stream()
+            .filter(alert -> alert.phase() instanceof Alert.Phase.Pending)
+            .map(Alert::labels)
+            .collect(Collectors.toSet());
+    RuleAlerts result =
+        new RuleAlerts(group, alerting, previous, time.unixMillis(), told, Set.of(), pending);
+    if (told.isEmpty()) {
+      listener.onQuiet(result);
+    } else {
+      listener.onAlerts(result);
     }
   }
 
@@ -163,7 +184,7 @@ final class RunningRule {
             .toList();
     if (rule instanceof Rule.Alerting alerting && !ended.isEmpty()) {
       listener.onAlerts(
-          new RuleAlerts(group, alerting, unixMillis - 1, unixMillis, ended, Set.of()));
+          new RuleAlerts(group, alerting, unixMillis - 1, unixMillis, ended, Set.of(), Set.of()));
     }
   }
 

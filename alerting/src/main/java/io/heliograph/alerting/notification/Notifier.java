@@ -2,6 +2,7 @@ package io.heliograph.alerting.notification;
 
 import io.heliograph.alerting.evaluation.AlertListener;
 import io.heliograph.alerting.evaluation.RuleAlerts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -70,6 +71,20 @@ public final class Notifier implements AlertListener, AutoCloseable {
     List<AlertmanagerAlert> alert =
         List.of(AlertmanagerAlert.of(incident.told(config), unixMillis));
     alertmanagers.forEach(outbox -> outbox.add(alert));
+  }
+
+  /** Its receivers, each for itself. */
+  List<Recipient> recipients() {
+    List<Recipient> all = new ArrayList<>();
+    for (int i = 0; i < alertmanagers.size(); i++) {
+      all.add(
+          new Recipient.Alertmanager(
+              config.alertmanagers().get(i).withoutUser(), alertmanagers.get(i)));
+    }
+    for (int i = 0; i < webhooks.size(); i++) {
+      all.add(new Recipient.Webhook(config.webhooks().get(i).withoutUser(), webhooks.get(i)));
+    }
+    return all;
   }
 
   /** The addresses that Alertmanagers are told at, without users and passwords. */

@@ -37,6 +37,11 @@ public record NotifierConfig(
         otherAlertmanagers, otherWebhooks, externalLabels, externalUrl, delivery);
   }
 
+  /** The same without external labels. */
+  NotifierConfig unlabelled() {
+    return new NotifierConfig(alertmanagers, webhooks, new TreeMap<>(), externalUrl, delivery);
+  }
+
   /** Where requests go. */
   List<ReceiverAddress> addresses() {
     return Stream.concat(

@@ -37,12 +37,14 @@ final class Outbox<T> implements AutoCloseable {
   private final Condition changed = lock.newCondition();
 
   /** Guarded by the lock. */
-  private final Deque<T> waiting = new ArrayDeque<>();
+  private final Deque<Waiting<T>> waiting = new ArrayDeque<>();
 
   private final Thread thread;
 
   /** Confined to the thread. */
   private boolean isFailing;
+
+  private record Waiting<T>(T item, Errand errand) {}
 
   private Outbox(
       Receiver receiver, Delivery delivery, int batch, Function<List<T>, byte[]> encoding) {
@@ -67,6 +69,10 @@ final class Outbox<T> implements AutoCloseable {
   }
 
   void add(List<T> items) {
+    add(items, Errand.UNCONDITIONAL);
+  }
+
+  void add(List<T> items, Errand errand) {
     lock.lock();
     try {
       for (T item : items) {
@@ -74,7 +80,7 @@ final class Outbox<T> implements AutoCloseable {
           waiting.removeFirst();
           dropped.increment();
         }
-        waiting.addLast(item);
+        waiting.addLast(new Waiting<>(item, errand));
       }
       changed.signal();
     } finally {
@@ -93,9 +99,8 @@ final class Outbox<T> implements AutoCloseable {
 
   private void run() {
     try {
-      for (List<T> items = next(); !items.isEmpty(); items = next()) {
-        boolean isTold = tell(encoding.apply(items));
-        (isTold ? sent : dropped).add(items.size());
+      for (List<Waiting<T>> items = next(); !items.isEmpty(); items = next()) {
+        tell(items);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -103,13 +108,13 @@ final class Outbox<T> implements AutoCloseable {
   }
 
   /** The next items, for which it waits; none when closed and empty. */
-  private List<T> next() throws InterruptedException {
+  private List<Waiting<T>> next() throws InterruptedException {
     lock.lock();
     try {
       while (waiting.isEmpty() && !isClosing()) {
         changed.await();
       }
-      List<T> items = new ArrayList<>();
+      List<Waiting<T>> items = new ArrayList<>();
       while (items.size() < batch && !waiting.isEmpty()) {
         items.add(waiting.removeFirst());
       }
@@ -123,18 +128,26 @@ final class Outbox<T> implements AutoCloseable {
     return closing.getCount() == 0;
   }
 
-  private boolean tell(byte[] body) throws InterruptedException {
+  private void tell(List<Waiting<T>> items) throws InterruptedException {
     long pause = delivery.firstPause().toMillis();
     for (int attempt = 1; ; attempt++) {
-      Receiver.Answer answer = receiver.post(body);
+      items.removeIf(each -> !each.errand.isWanted());
+      if (items.isEmpty()) {
+        return;
+      }
+      Receiver.Answer answer =
+          receiver.post(encoding.apply(items.stream().map(Waiting::item).toList()));
       note(answer);
       if (answer.isTaken()) {
-        return true;
+        sent.add(items.size());
+        items.forEach(each -> each.errand.onTaken());
+        return;
       }
       if (!answer.isWorthRepeating()
           || attempt >= delivery.attempts()
           || closing.await(pause, TimeUnit.MILLISECONDS)) {
-        return false;
+        dropped.add(items.size());
+        return;
       }
       pause *= 2;
     }

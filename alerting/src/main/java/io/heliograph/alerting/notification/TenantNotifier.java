@@ -1,5 +1,6 @@
 package io.heliograph.alerting.notification;
 
+import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.evaluation.AlertListener;
 import io.heliograph.alerting.evaluation.RuleAlerts;
 import io.heliograph.promql.series.Labels;
@@ -7,7 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells of the alerts and incidents of one tenant, unless a silence covers them: the receivers of
@@ -15,10 +18,16 @@ import java.util.stream.Stream;
  */
 public final class TenantNotifier implements AlertListener, AutoCloseable {
 
+  /** Whose the common receivers are; no document has this name. */
+  private static final String SETTINGS = "";
+
   private final Notifier common;
   private final NotifierConfig config;
   private final Silences silences = new Silences();
   private final OpenIncidents incidents = new OpenIncidents(silences, this::notifiers);
+
+  /** Null on a server that is alone. */
+  private final @Nullable SharedNotifier shared;
 
   /** By the name of the document. */
   private volatile Map<String, MadeReceiver> receivers = Map.of();
@@ -30,6 +39,24 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   public TenantNotifier(Notifier common, NotifierConfig config) {
     this.common = common;
     this.config = config;
+    this.shared = null;
+  }
+
+  /**
+   * The same on one of several servers, which tells while it holds the lease what no other has
+   * delivered. It has to be {@linkplain #tell told} of open incidents every few seconds.
+   *
+   * @param links gives an alert the links to its incident, when it is told
+   */
+  public TenantNotifier(
+      Notifier common,
+      NotifierConfig config,
+      Receipts receipts,
+      BiFunction<RuleAlerts, Alert, Alert> links) {
+    this.common = common;
+    this.config = config;
+    this.shared = new SharedNotifier(receipts, links, silences, config);
+    shared.use(Map.of(SETTINGS, common));
   }
 
   /** Goes over to other silences. */
@@ -54,12 +81,28 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
       }
     });
     receivers = Map.copyOf(next);
+    if (shared != null) {
+      Map<String, Notifier> all = new HashMap<>(Map.of(SETTINGS, common));
+      next.forEach((name, receiver) -> all.put(name, receiver.notifier()));
+      shared.use(all);
+    }
     // A receiver that answers slowly must not hold up the others.
     earlier.values().forEach(gone -> Thread.ofVirtual().start(gone::close));
   }
 
   @Override
+  public void onQuiet(RuleAlerts none) {
+    if (shared != null) {
+      shared.put(none);
+    }
+  }
+
+  @Override
   public void onAlerts(RuleAlerts alerts) {
+    if (shared != null) {
+      shared.put(alerts);
+      return;
+    }
     RuleAlerts audible = silences.audible(alerts);
     if (!audible.alerts().isEmpty()) {
       common.onAlerts(audible);
@@ -72,7 +115,11 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
    * over, and as often as Alertmanagers need it.
    */
   public void tell(IncidentNotice incident, long unixMillis) {
-    incidents.put(incident, unixMillis);
+    if (shared == null) {
+      incidents.put(incident, unixMillis);
+    } else {
+      shared.put(incident, unixMillis);
+    }
   }
 
   /** Goes on with an incident that was told before a restart. */
@@ -82,7 +129,11 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
 
   /** Tells of incidents again for which it is time. To be called every few seconds. */
   public void repeat(long unixMillis) {
-    incidents.repeat(unixMillis);
+    if (shared == null) {
+      incidents.repeat(unixMillis);
+    } else {
+      shared.repeat(unixMillis);
+    }
   }
 
   /** The name of a silence that covers labels; empty if what has them is told. */

@@ -51,12 +51,29 @@ record ToldAlert(
         : "/alerts";
   }
 
+  /** The same with those external labels that it has none of the name for. */
+  ToldAlert with(SortedMap<String, String> externalLabels) {
+    SortedMap<String, String> all = new TreeMap<>(externalLabels);
+    all.putAll(labels);
+    return new ToldAlert(all, annotations, startsAt, resolvedAt, generatorUrl);
+  }
+
+  /** The same when it is over. */
+  ToldAlert resolved(long unixMillis) {
+    return new ToldAlert(labels, annotations, startsAt, unixMillis, generatorUrl);
+  }
+
   boolean isResolved() {
     return resolvedAt > 0;
   }
 
   /** The hash of the labels by which an Alertmanager knows the alert. */
   String fingerprint() {
+    return fingerprint(labels);
+  }
+
+  /** The same of labels, in the order of their names. */
+  static String fingerprint(SortedMap<String, String> labels) {
     long hash = FNV_BASIS;
     for (Map.Entry<String, String> label : labels.entrySet()) {
       hash = hashed(hash, label.getKey().getBytes(UTF_8));

@@ -27,7 +27,7 @@ record WebhookMessage(
     URI externalUrl) {
 
   /** How often a message is repeated while nothing changes: Alertmanager's default. */
-  private static final Duration REPETITION = Duration.ofHours(4);
+  static final Duration REPETITION = Duration.ofHours(4);
 
   private static final int ALERTS_MAX = 1_000;
 
@@ -42,12 +42,28 @@ record WebhookMessage(
    */
   static WebhookMessage of(ToldAlert alert, String key, URI externalUrl) {
     String name = String.valueOf(alert.labels().get(Alert.NAME_LABEL));
+    return of(groupKey(name, key), name, List.of(alert), externalUrl);
+  }
+
+  /** A message with as many of these alerts as it can have. */
+  static WebhookMessage of(String groupKey, String name, List<ToldAlert> alerts, URI externalUrl) {
     return new WebhookMessage(
-        "{}/{%s=\"%s\"}:{id=\"%s\"}".formatted(Alert.NAME_LABEL, name, key),
+        groupKey,
         new TreeMap<>(Map.of(Alert.NAME_LABEL, name)),
-        List.of(alert),
-        0,
+        alerts.subList(0, Math.min(alerts.size(), ALERTS_MAX)),
+        Math.max(0, alerts.size() - ALERTS_MAX),
         externalUrl);
+  }
+
+  /** Of the messages about something that is no rule's. */
+  static String groupKey(String name, String key) {
+    return "{}/{%s=\"%s\"}:{id=\"%s\"}".formatted(Alert.NAME_LABEL, name, key);
+  }
+
+  /** Of the messages about a rule. */
+  static String groupKey(RuleAlerts alerts) {
+    return "{}/{group=\"%s\"}:{%s=\"%s\"}"
+        .formatted(alerts.group().key(), Alert.NAME_LABEL, alerts.rule().name());
   }
 
   /** The message after an evaluation; empty if there is nothing new. */
@@ -60,7 +76,7 @@ record WebhookMessage(
     String name = alerts.rule().name();
     return Optional.of(
         new WebhookMessage(
-            "{}/{group=\"%s\"}:{%s=\"%s\"}".formatted(alerts.group().key(), Alert.NAME_LABEL, name),
+            groupKey(alerts),
             new TreeMap<>(Map.of(Alert.NAME_LABEL, name)),
             told.stream()
                 .limit(ALERTS_MAX)

@@ -114,7 +114,12 @@ public final class DetectionAnswers implements Detection {
         learning
             .get()
             .betweenSteps((detector, next) ->
-                effects.decide(tenant, incident, label.getVerdict(), label.getPrincipal(), next));
+                effects.decide(
+                    tenant,
+                    incident,
+                    label.getVerdict(),
+                    label.getPrincipal(),
+                    learning.get().decidedFrom()));
     return String.join("; ", sentences);
   }
 

@@ -7,6 +7,7 @@ import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.detection.Incident;
 import io.heliograph.server.incident.Incidents;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps what a detector finds in a tenant, and has people told. What is found again, as after a
- * restart, changes nothing that is known already. Confined to one thread.
+ * restart, changes nothing that is known already. Among several servers the holder of the lease
+ * writes; on the others it waits until the documents say the same. Confined to one thread.
  */
 final class FoundIncidents {
 
@@ -27,19 +29,29 @@ final class FoundIncidents {
   /** How often numbers of an open incident are brought up to date: each time is a new version. */
   private static final int REFRESH_SECONDS = 300;
 
+  /** What no holder has written while the log went on for so long, no holder has found. */
+  private static final int UNKEPT_SECONDS = 3_600;
+
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
 
   private final String tenant;
   private final Incidents incidents;
   private final Telling telling;
+  private final Sharing sharing;
+  private final IncidentNames names;
 
   /** By ID: the newest that is not kept yet. */
   private final Map<String, Found> waiting = new LinkedHashMap<>();
 
+  /** By ID: the end of the stored steps when it began to wait for another server. */
+  private final Map<String, Long> waitingSince = new HashMap<>();
+
   /** An incident after a step. */
   private record Found(Incident incident, long unixSeconds) {}
 
-  FoundIncidents(String tenant, Incidents incidents, Telling telling) {
+  FoundIncidents(String tenant, Incidents incidents, Telling telling, Sharing sharing) {
+    this.sharing = sharing;
+    this.names = new IncidentNames(tenant, incidents);
     this.tenant = tenant;
     this.incidents = incidents;
     this.telling = telling;
@@ -52,6 +64,44 @@ final class FoundIncidents {
    */
   void found(List<Incident> changed, long endUnixSeconds) {
     changed.forEach(incident -> waiting.put(incident.id(), new Found(incident, endUnixSeconds)));
+    changed.forEach(incident -> waitingSince.remove(incident.id()));
+    own(changed);
+  }
+
+  /** Notes incidents as those of this server's detector. */
+  void own(List<Incident> known) {
+    if (sharing.isShared()) {
+      known.forEach(incident -> names.own(incident.id()));
+    }
+  }
+
+  /**
+   * Gives up what has waited too long for another server.
+   *
+   * @param endUnixSeconds of the stored steps
+   */
+  void expire(long endUnixSeconds) {
+    waitingSince.keySet().retainAll(waiting.keySet());
+    if (!sharing.isHolder()) {
+      waiting
+          .keySet()
+          .removeIf(id ->
+              endUnixSeconds - waitingSince.computeIfAbsent(id, absent -> endUnixSeconds)
+                  > UNKEPT_SECONDS);
+    }
+  }
+
+  /** The ID of its document. */
+  private String name(Incident incident) {
+    return sharing.isShared() ? names.of(IncidentMessages.incident(incident)) : incident.id();
+  }
+
+  private boolean isKept(Found found) {
+    String id = name(found.incident);
+    return incidents
+        .find(tenant, id)
+        .filter(known -> changed(known, id, found).equals(known))
+        .isPresent();
   }
 
   /**
@@ -61,23 +111,29 @@ final class FoundIncidents {
    * @return whether everything is kept
    */
   boolean keep(boolean isNow) throws InterruptedException {
+    if (!sharing.isHolder()) {
+      waiting.values().removeIf(this::isKept);
+      return waiting.isEmpty();
+    }
     while (!waiting.isEmpty()) {
       Map.Entry<String, Found> next = waiting.entrySet().iterator().next();
-      String id = next.getKey();
       Found found = next.getValue();
+      String id = name(found.incident);
       try {
         GetIncidentResponse before =
             incidents.find(tenant, id).orElse(GetIncidentResponse.getDefaultInstance());
         GetIncidentResponse after =
-            incidents.change(tenant, id, "", known -> changed(known, found));
+            incidents.change(tenant, id, "", known -> changed(known, id, found));
         if (isNow && !after.equals(before)) {
           telling.tell(tenant, after.getIncident());
         }
       } catch (StatusRuntimeException e) {
-        log.warn("incidents of tenant {} are kept later: {}", tenant, e.getMessage());
+        if (sharing.isHolder()) {
+          log.warn("incidents of tenant {} are kept later: {}", tenant, e.getMessage());
+        }
         return false;
       }
-      waiting.remove(id);
+      waiting.remove(next.getKey());
     }
     return true;
   }
@@ -100,7 +156,7 @@ final class FoundIncidents {
    * @param known that are open
    */
   void endOthers(List<Incident> known, long unixSeconds) throws InterruptedException {
-    Set<String> ids = known.stream().map(Incident::id).collect(Collectors.toSet());
+    Set<String> ids = known.stream().map(this::name).collect(Collectors.toSet());
     Instant at = Instant.ofEpochSecond(unixSeconds);
     for (io.heliograph.api.v1.Incident incident : open()) {
       if (!ids.contains(incident.getId())) {
@@ -117,10 +173,10 @@ final class FoundIncidents {
     return with(old, closed, at, "over: no longer unusual");
   }
 
-  private static GetIncidentResponse changed(GetIncidentResponse known, Found found) {
+  private static GetIncidentResponse changed(GetIncidentResponse known, String id, Found found) {
     io.heliograph.api.v1.Incident old = known.getIncident();
     io.heliograph.api.v1.Incident.Builder merged =
-        IncidentMessages.incident(found.incident).toBuilder();
+        IncidentMessages.incident(found.incident).toBuilder().setId(id);
     if (old.hasLabel()) {
       merged.setLabel(old.getLabel());
     }

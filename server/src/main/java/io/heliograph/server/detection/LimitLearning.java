@@ -6,14 +6,17 @@ import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.IncidentLabel.Verdict;
+import io.heliograph.api.v1.ServiceDecisions;
 import io.heliograph.detection.Decision;
 import io.heliograph.detection.Detector;
 import io.heliograph.detection.Problem;
 import io.heliograph.server.incident.Incidents;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,11 +38,16 @@ final class LimitLearning {
   private final Decisions decisions;
   private final Incidents incidents;
   private final Relearning relearning;
+  private final Sharing sharing;
 
   /** By tenant: the day when limits were learned last. */
   private final Map<String, Long> days = new HashMap<>();
 
-  LimitLearning(Decisions decisions, Incidents incidents, Relearning relearning) {
+  /** Tenants whose day began while this server did not hold the lease: perhaps nobody did. */
+  private final Set<String> owed = new HashSet<>();
+
+  LimitLearning(Decisions decisions, Incidents incidents, Relearning relearning, Sharing sharing) {
+    this.sharing = sharing;
     this.decisions = decisions;
     this.incidents = incidents;
     this.relearning = relearning;
@@ -50,6 +58,9 @@ final class LimitLearning {
     long day = detection.scoredUnixSeconds() / DAY_SECONDS;
     Long last = days.put(tenant, day);
     if (last != null && day > last) {
+      owed.add(tenant);
+    }
+    if (sharing.isHolder() && owed.remove(tenant)) {
       learn(tenant, detection);
       relearning.consider(tenant, detection);
     }
@@ -58,7 +69,9 @@ final class LimitLearning {
   /** Learns the limits of all services of a tenant. */
   void learn(String tenant, TenantDetection detection) throws InterruptedException {
     try {
-      int changed = detection.betweenSteps((detector, next) -> learn(tenant, detector, next));
+      int changed =
+          detection.betweenSteps(
+              (detector, next) -> learn(tenant, detector, detection.decidedFrom()));
       log.info("limits of the detection learned: tenant {}, {} changed", tenant, changed);
     } catch (StatusRuntimeException e) {
       log.warn("limits of the detection stay until tomorrow: {}: {}", tenant, e.getMessage());
@@ -70,8 +83,9 @@ final class LimitLearning {
     int changed = 0;
     for (Decision.Limit learned : detector.learnLimits(problems(tenant, nextUnixSeconds))) {
       long at = nextUnixSeconds * NANOS;
-      Limits known = Limits.of(decisions.of(tenant, learned.service()), at);
-      if (Math.abs(learned.limit() - known.learned()) >= LEAST_CHANGE) {
+      ServiceDecisions earlier = decisions.of(tenant, learned.service());
+      boolean isDone = sharing.isShared() && isLearnedOn(nextUnixSeconds / DAY_SECONDS, earlier);
+      if (!isDone && Math.abs(learned.limit() - Limits.of(earlier, at).learned()) >= LEAST_CHANGE) {
         DetectionDecision decision =
             DetectionDecision.newBuilder()
                 .setTimeUnixNano(at)
@@ -82,6 +96,12 @@ final class LimitLearning {
       }
     }
     return changed;
+  }
+
+  private static boolean isLearnedOn(long day, ServiceDecisions decisions) {
+    return decisions.getDecisionsList().stream()
+        .anyMatch(decision ->
+            decision.hasLearnedLimit() && decision.getTimeUnixNano() / NANOS / DAY_SECONDS == day);
   }
 
   /** Times in which people say that something was really wrong. */

@@ -35,7 +35,7 @@ final class ModelChanges {
       Model before = documents.of(tenant).getLast();
       ModelChoice choice =
           choice(tenant, detection, before, request).toBuilder()
-              .setTimeUnixNano(next * StoredSteps.NANOS_PER_SECOND)
+              .setTimeUnixNano(detection.decidedFrom() * StoredSteps.NANOS_PER_SECOND)
               .build();
       documents.add(tenant, choice, principal);
       Model after = Model.of(choice);

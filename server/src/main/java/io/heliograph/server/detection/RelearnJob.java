@@ -143,14 +143,15 @@ final class RelearnJob {
     long at =
         detection.betweenSteps((detector, next) -> {
           finish(next);
+          long from = detection.decidedFrom();
           DetectionDecision decision =
               DetectionDecision.newBuilder()
-                  .setTimeUnixNano(next * NANOS)
+                  .setTimeUnixNano(from * NANOS)
                   .setRelearnedFromUnixNano(fromUnixSeconds * NANOS)
                   .build();
           decisions.add(tenant, service, decision, "");
-          detection.relearned().put(new Relearned(next, service, fromUnixSeconds), learning);
-          return next;
+          detection.relearned().put(new Relearned(from, service, fromUnixSeconds), learning);
+          return from;
         });
     log.info(
         "service {} of tenant {} has learned anew from {} to {}",

@@ -53,6 +53,12 @@ final class Relearning {
     reasons.computeIfAbsent(tenant, name -> new ConcurrentSkipListMap<>()).putAll(found);
   }
 
+  /** Gives up all that waits or learns: that is now another server's to do. */
+  void abandon() {
+    reasons.clear();
+    job = null;
+  }
+
   /** Why a service learns anew, a sentence; empty if it doesn't. */
   String reason(String tenant, String service) {
     return reasons.getOrDefault(tenant, Map.of()).getOrDefault(service, "");

@@ -56,7 +56,9 @@ public final class ServerDetection implements AutoCloseable {
   /**
    * What it reads and writes. All of it stays open until it is closed.
    *
+   * @param changes of documents that people make
    * @param areDocumentsReady whether their store has all changes that were made before the start
+   * @param incidents changed as {@code sharing} has it
    */
   public record Surroundings(
       MetricStore metrics,
@@ -66,6 +68,7 @@ public final class ServerDetection implements AutoCloseable {
       BooleanSupplier areDocumentsReady,
       Incidents incidents,
       Telling telling,
+      Sharing sharing,
       InstantSource clock) {}
 
   private ServerDetection(Path directory, Surroundings surroundings) {
@@ -73,8 +76,10 @@ public final class ServerDetection implements AutoCloseable {
     this.surroundings = surroundings;
     this.decisions = new Decisions(surroundings.documents, surroundings.changes);
     this.models = new ModelDocuments(surroundings.documents, surroundings.changes);
-    this.relearning = new Relearning(decisions, surroundings.incidents);
-    this.learning = new LimitLearning(decisions, surroundings.incidents, relearning);
+    Decisions own = new Decisions(surroundings.documents, surroundings.sharing.changes());
+    this.relearning = new Relearning(own, surroundings.incidents);
+    this.learning =
+        new LimitLearning(own, surroundings.incidents, relearning, surroundings.sharing);
     this.thread =
         new YieldingThreads(Thread.ofPlatform().name("detection").daemon().factory())
             .newThread(this::run);
@@ -133,7 +138,11 @@ public final class ServerDetection implements AutoCloseable {
           isBehind = true;
         } else {
           learning.look(tenant, detection);
-          isBehind |= relearning.advance(tenant, detection);
+          if (surroundings.sharing.isHolder()) {
+            isBehind |= relearning.advance(tenant, detection);
+          } else {
+            relearning.abandon();
+          }
         }
         failing.remove(tenant);
       } catch (RuntimeException e) {
@@ -157,7 +166,9 @@ public final class ServerDetection implements AutoCloseable {
             memory,
             decisions,
             models,
-            new FoundIncidents(tenant, surroundings.incidents, surroundings.telling),
+            new FoundIncidents(
+                tenant, surroundings.incidents, surroundings.telling, surroundings.sharing),
+            surroundings.sharing,
             surroundings.clock));
   }
 

@@ -46,10 +46,12 @@ final class TenantDetection {
   private final Decisions decisions;
   private final ModelDocuments models;
   private final FoundIncidents found;
+  private final Sharing sharing;
   private final Path file;
   private final InstantSource clock;
   private final ReentrantLock lock = new ReentrantLock();
   private final StepSlice slice = new StepSlice();
+  private final LateDecisions late = new LateDecisions();
   private final RelearnedServices relearned;
 
   /** Guarded by the lock, as all below. */
@@ -63,8 +65,8 @@ final class TenantDetection {
   private long savedUnixSeconds;
   private long savedAtMillis;
 
-  /** Whether open incidents are those that the detector knows, since the start. */
-  private boolean isReconciled;
+  /** The epoch in which open incidents were made those that the detector knows; 0 if in none. */
+  private long reconciledEpoch;
 
   /** What a tenant's detection works with. */
   record Parts(
@@ -74,6 +76,7 @@ final class TenantDetection {
       Decisions decisions,
       ModelDocuments models,
       FoundIncidents found,
+      Sharing sharing,
       InstantSource clock) {}
 
   private TenantDetection(String tenant, Path file, Parts parts) {
@@ -85,6 +88,7 @@ final class TenantDetection {
     this.decisions = parts.decisions;
     this.models = parts.models;
     this.found = parts.found;
+    this.sharing = parts.sharing;
     this.clock = parts.clock;
     this.relearned = new RelearnedServices(tenant, decisions, steps, memory);
     this.savedAtMillis = clock.millis();
@@ -113,6 +117,7 @@ final class TenantDetection {
     entries = state.entries();
     scoredUnixSeconds = state.scoredUnixSeconds();
     savedUnixSeconds = scoredUnixSeconds;
+    found.own(detectors.present().incidents());
   }
 
   /**
@@ -125,6 +130,10 @@ final class TenantDetection {
     try {
       long end = spans.endUnixNanos(tenant) / NANOS;
       if (end <= scoredUnixSeconds) {
+        if (sharing.isShared() && sharing.isHolder() && end > 0) {
+          // The lease may have come since the last step.
+          var _ = keep(end, false);
+        }
         return false;
       }
       if (scoredUnixSeconds == 0) {
@@ -138,21 +147,33 @@ final class TenantDetection {
       }
       score(sliceEnd);
       boolean isBehind = sliceEnd < end;
-      boolean isNow = !isBehind && clock.instant().getEpochSecond() - end < NOW_SECONDS;
-      if (!isBehind || isSavingDue()) {
-        boolean isKept = found.keep(isNow);
-        if (isKept && !isBehind && !isReconciled) {
-          found.endOthers(detectors.present().incidents(), end);
-          isReconciled = true;
-        }
-        if (isKept && isSavingDue()) {
-          save();
-        }
+      if ((!isBehind || isSavingDue()) && keep(end, isBehind) && isSavingDue()) {
+        save();
       }
       return isBehind;
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Returns whether all that was found is kept. */
+  private boolean keep(long endUnixSeconds, boolean isBehind) throws InterruptedException {
+    long epoch = sharing.epoch().getAsLong();
+    boolean isNow = !isBehind && clock.instant().getEpochSecond() - endUnixSeconds < NOW_SECONDS;
+    found.expire(endUnixSeconds);
+    boolean isKept = found.keep(isNow);
+    if (isKept && !isBehind && epoch != 0 && epoch != reconciledEpoch) {
+      found.endOthers(detectors.present().incidents(), endUnixSeconds);
+      reconciledEpoch = epoch;
+    }
+    return isKept;
+  }
+
+  /**
+   * The step from which a decision counts that is made {@linkplain #betweenSteps between steps}.
+   */
+  long decidedFrom() {
+    return sharing.decidedFrom(scoredUnixSeconds(), spans.endUnixNanos(tenant) / NANOS);
   }
 
   /** What services learn anew. Confined to the thread that scores. */
@@ -166,8 +187,11 @@ final class TenantDetection {
     try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
       read = steps.read(start, endUnixSeconds, Filter.ALL, budget);
     }
-    List<Decision> due =
-        decisions.all(tenant).stream().filter(decision -> decision.unixSeconds() >= start).toList();
+    List<Decision> all = decisions.all(tenant);
+    if (sharing.isShared()) {
+      late.before(start, all).forEach(detectors::decide);
+    }
+    List<Decision> due = all.stream().filter(decision -> decision.unixSeconds() >= start).toList();
     List<Model> chosen = models.of(tenant);
     int decided = 0;
     for (SeenStep seen : read) {

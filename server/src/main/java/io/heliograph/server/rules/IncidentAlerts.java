@@ -53,7 +53,7 @@ final class IncidentAlerts implements AlertListener {
               if (alert.isFiring()) {
                 open.put(alert.labels(), id);
               }
-              return id.isEmpty() ? alert : linked(alert, id);
+              return id.isEmpty() ? alert : linked(alert, externalUrl, id);
             })
             .toList();
     if (open.isEmpty()) {
@@ -78,7 +78,8 @@ final class IncidentAlerts implements AlertListener {
         : known;
   }
 
-  private static FiredRule rule(RuleAlerts alerts, Alert alert) {
+  /** An alert as its incident has it. */
+  static FiredRule rule(RuleAlerts alerts, Alert alert) {
     String file = alerts.group().file();
     String documents = AlertDocuments.RULE + "/";
     return FiredRule.newBuilder()
@@ -92,7 +93,8 @@ final class IncidentAlerts implements AlertListener {
         .build();
   }
 
-  private Alert linked(Alert alert, String id) {
+  /** The alert with links to an incident. */
+  static Alert linked(Alert alert, URI externalUrl, String id) {
     SortedMap<String, String> annotations = new TreeMap<>(IncidentNotice.links(externalUrl, id));
     annotations.putAll(alert.annotations());
     return new Alert(alert.labels(), annotations, alert.value(), alert.activeAt(), alert.phase());

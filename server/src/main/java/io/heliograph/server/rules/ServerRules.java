@@ -3,7 +3,9 @@ package io.heliograph.server.rules;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.heliograph.alerting.RuleConfig;
 import io.heliograph.alerting.RuleService;
+import io.heliograph.alerting.evaluation.AlertListener;
 import io.heliograph.alerting.evaluation.GroupStatus;
+import io.heliograph.alerting.evaluation.ResultWriter;
 import io.heliograph.alerting.evaluation.RulePorts;
 import io.heliograph.alerting.evaluation.RuleSettings;
 import io.heliograph.alerting.evaluation.Watermark;
@@ -38,18 +40,23 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The rules of all tenants that have some, of files and of documents, and who is told of their
  * alerts. Thread-safe.
  */
 public final class ServerRules implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(ServerRules.class);
 
   /** Rules get this part of the memory that queries have, beside it. */
   private static final int MEMORY_SHARE = 2;
@@ -63,6 +70,8 @@ public final class ServerRules implements AutoCloseable {
   private final Semaphore turns = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
   private final SortedMap<String, TenantRules> tenants = new ConcurrentSkipListMap<>();
   private final List<AlertDocumentWatch> watches = new ArrayList<>();
+  private final List<Runnable> chores = new CopyOnWriteArrayList<>();
+  private final List<Runnable> lateWrites = new CopyOnWriteArrayList<>();
 
   private ServerRules(Settings settings, Surroundings surroundings) {
     this.settings = settings;
@@ -79,7 +88,7 @@ public final class ServerRules implements AutoCloseable {
    * @param watermark of the stores
    * @param areDocumentsReady whether their store has all changes that were made before the start
    * @param secrets puts the values of a tenant's secrets where a text names them
-   * @param incidents is told of alerts that fire
+   * @param servers keeps the alerts that fire
    */
   public record Surroundings(
       IngestLog log,
@@ -87,7 +96,7 @@ public final class ServerRules implements AutoCloseable {
       Watermark watermark,
       BooleanSupplier areDocumentsReady,
       BinaryOperator<String> secrets,
-      IncidentBook incidents,
+      Servers servers,
       InstantSource clock) {
 
     private AlertQueries queries() {
@@ -176,19 +185,37 @@ public final class ServerRules implements AutoCloseable {
   }
 
   private TenantRules open(String tenant, List<String> files) {
-    TenantNotifier told = new TenantNotifier(notifier, config);
-    RulePorts ports =
-        new RulePorts(
-            new RuleSeries(surroundings.stores.metrics(), queries, tenant, budgets, turns),
-            new RuleResults(surroundings.log, tenant, surroundings.clock),
-            surroundings.watermark,
-            new IncidentAlerts(tenant, surroundings.incidents, config.externalUrl(), told),
-            surroundings.clock);
-    RuleConfig rules =
-        new RuleConfig(
-            files,
-            settings.duration(ConfigKey.RULES_INTERVAL),
-            RuleSettings.of(config.externalLabels(), config.externalUrl()));
+    RuleSeries series =
+        new RuleSeries(surroundings.stores.metrics(), queries, tenant, budgets, turns);
+    RuleResults results = new RuleResults(surroundings.log, tenant, surroundings.clock);
+    RuleSettings common = RuleSettings.of(config.externalLabels(), config.externalUrl());
+    return switch (surroundings.servers) {
+      case Servers.One(IncidentBook incidents) -> {
+        TenantNotifier told = new TenantNotifier(notifier, config);
+        AlertListener alerts = new IncidentAlerts(tenant, incidents, config.externalUrl(), told);
+        yield open(tenant, files, common, ports(series, results, alerts), told);
+      }
+      case Servers.Several several -> {
+        SharedAlerts alerts = new SharedAlerts(tenant, several, notifier, config);
+        LeasedResults leased = new LeasedResults(results, series, several.lease());
+        lateWrites.add(leased::writeMissed);
+        yield open(
+            tenant, files, common.shared(), ports(series, leased, alerts), alerts.notifier());
+      }
+    };
+  }
+
+  private RulePorts ports(RuleSeries series, ResultWriter results, AlertListener alerts) {
+    return new RulePorts(series, results, surroundings.watermark, alerts, surroundings.clock);
+  }
+
+  private TenantRules open(
+      String tenant,
+      List<String> files,
+      RuleSettings common,
+      RulePorts ports,
+      TenantNotifier told) {
+    RuleConfig rules = new RuleConfig(files, settings.duration(ConfigKey.RULES_INTERVAL), common);
     TenantRules opened =
         new TenantRules(
             RuleService.open(rules, ports), told, text -> surroundings.secrets.apply(tenant, text));
@@ -236,8 +263,26 @@ public final class ServerRules implements AutoCloseable {
   }
 
   private void repeat() {
+    run(chores);
     long now = surroundings.clock.millis();
     tenants.values().forEach(tenant -> tenant.notifier().repeat(now));
+    run(lateWrites);
+  }
+
+  private static void run(List<Runnable> chores) {
+    for (Runnable chore : chores) {
+      try {
+        chore.run();
+      } catch (RuntimeException e) {
+        // The outermost loop of the thread: the next time may go well.
+        log.warn("not all that the lease's holder does is done", e);
+      }
+    }
+  }
+
+  /** Has something run every second, once receivers and silences are known. */
+  public void everySecond(Runnable chore) {
+    chores.add(chore);
   }
 
   /** Goes on with an incident that people were told of before a restart. */

@@ -34,6 +34,12 @@ final class DetectionFixture implements Telling, SpanSteps, AutoCloseable {
   final List<String> resumed = new ArrayList<>();
   final Incidents incidents;
   final DetectionAnswers answers;
+
+  /** In which it holds the lease, if it is one of several. */
+  long epoch;
+
+  private final List<DetectionFixture> servers;
+  private final Sharing sharing;
   private final MetricStore metrics;
   private final DocumentStore documents;
   private final Path directory;
@@ -43,26 +49,63 @@ final class DetectionFixture implements Telling, SpanSteps, AutoCloseable {
   private long changes;
 
   DetectionFixture(Path directory) {
+    this(directory, new ArrayList<>(), false);
+  }
+
+  /** One of several that have the same documents; it adds itself to them. */
+  DetectionFixture(Path directory, List<DetectionFixture> servers) {
+    this(directory, servers, true);
+  }
+
+  private DetectionFixture(Path directory, List<DetectionFixture> servers, boolean isShared) {
+    this.servers = servers;
+    this.sharing =
+        isShared
+            ? new Sharing(true, () -> epoch, this::changeAsHolder)
+            : Sharing.none(this::change);
     this.directory = directory;
     this.metrics = MetricStore.open(MetricStoreConfig.DEFAULT, directory.resolve("m"), this::now);
     this.documents = DocumentStore.open(directory.resolve("d"), () -> 0);
     this.incidents = new Incidents(documents, this::change);
     this.detection = open();
     this.answers = new DetectionAnswers(incidents, this, this::now, () -> Optional.of(detection));
+    servers.add(this);
   }
 
   private ServerDetection open() {
     return ServerDetection.open(
         directory.resolve("s"),
         new ServerDetection.Surroundings(
-            metrics, this, documents, this::change, () -> true, incidents, this, this::now));
+            metrics,
+            this,
+            documents,
+            this::change,
+            () -> true,
+            new Incidents(documents, sharing.changes()),
+            this,
+            sharing,
+            this::now));
   }
 
   private Instant now() {
     return Instant.ofEpochSecond(endUnixSeconds + 20);
   }
 
+  private Verdict changeAsHolder(String tenant, DocumentChange change, UUID requestId) {
+    if (epoch == 0) {
+      throw new AssertionError("changed without the lease: " + change.key());
+    }
+    return change(tenant, change, requestId);
+  }
+
   private Verdict change(String tenant, DocumentChange change, UUID requestId) {
+    return servers.stream()
+        .map(server -> server.apply(tenant, change, requestId))
+        .toList()
+        .getFirst();
+  }
+
+  private Verdict apply(String tenant, DocumentChange change, UUID requestId) {
     CompletableFuture<Verdict> verdict = documents.outcomes().await(requestId);
     documents
         .consumer()

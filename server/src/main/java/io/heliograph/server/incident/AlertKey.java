@@ -1,0 +1,21 @@
+package io.heliograph.server.incident;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.hash.Hashing;
+import io.heliograph.api.v1.FiredRule;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What there is one open incident for. */
+record AlertKey(String tenant, String group, String name, Map<String, String> labels) {
+  static AlertKey of(String tenant, FiredRule rule) {
+    return new AlertKey(tenant, rule.getGroup(), rule.getName(), rule.getLabelsMap());
+  }
+
+  String id(Instant at) {
+    String text = tenant + '\n' + group + '\n' + name + '\n' + new TreeMap<>(labels) + '\n' + at;
+    return Hashing.sha256().hashString(text, UTF_8).toString().substring(0, 16);
+  }
+}

@@ -1,0 +1,48 @@
+package io.heliograph.server.incident;
+
+import io.heliograph.api.v1.FiredRule;
+import io.heliograph.api.v1.GetIncidentResponse;
+import io.heliograph.api.v1.Incident;
+import java.time.Instant;
+
+/**
+ * What the incident of a rule is to become.
+ *
+ * @param closedAt {@link Instant#EPOCH} while it is open
+ */
+record RuleIncident(String tenant, String id, FiredRule rule, Instant at, Instant closedAt) {
+
+  /**
+   * Makes or changes its document, unless that says the same.
+   *
+   * @throws io.grpc.StatusRuntimeException if it can't be changed now
+   */
+  void write(Incidents incidents) throws InterruptedException {
+    var _ = incidents.change(tenant, id, "", this::changed);
+  }
+
+  private GetIncidentResponse changed(GetIncidentResponse known) {
+    boolean isNew = known.getIncident().getId().isEmpty();
+    boolean isClosed = closedAt.isAfter(Instant.EPOCH);
+    Incident.Builder incident =
+        known.getIncident().toBuilder().setId(id).setSummary(summary(rule)).setRule(rule);
+    if (isNew) {
+      incident.setStartUnixNano(Times.unixNanos(at)).setOpenedUnixNano(Times.unixNanos(at));
+    }
+    GetIncidentResponse result = known.toBuilder().setIncident(incident).build();
+    if (isNew) {
+      result = Incidents.with(result, incident.build(), at, rule.getName() + " fired", "");
+    }
+    if (isClosed && incident.getClosedUnixNano() == 0) {
+      incident.setClosedUnixNano(Times.unixNanos(closedAt));
+      result =
+          Incidents.with(result, incident.build(), closedAt, rule.getName() + " fires no more", "");
+    }
+    return result;
+  }
+
+  private static String summary(FiredRule rule) {
+    String text = rule.getAnnotationsOrDefault("summary", "");
+    return text.isBlank() ? rule.getName() : rule.getName() + ": " + text.strip();
+  }
+}

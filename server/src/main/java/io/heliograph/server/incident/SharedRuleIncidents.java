@@ -1,0 +1,239 @@
+package io.heliograph.server.incident;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.grpc.StatusRuntimeException;
+import io.heliograph.api.v1.FiredRule;
+import io.heliograph.api.v1.GetIncidentResponse;
+import io.heliograph.api.v1.Incident;
+import io.heliograph.cluster.Lease;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The incidents of rules on one of several servers. Each keeps when its alerts fired lately; a
+ * virtual thread of the lease's holder writes what the documents lack of that. Thread-safe.
+ */
+public final class SharedRuleIncidents implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(SharedRuleIncidents.class);
+
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  /** For so long what is over is kept for the time that this server takes the lease. */
+  private static final Duration RETENTION = Duration.ofMinutes(15);
+
+  private final Incidents incidents;
+  private final Lease lease;
+  private final InstantSource clock;
+  private final Upkeep upkeep;
+  private final CountDownLatch closing = new CountDownLatch(1);
+  private final Thread writer = Thread.ofVirtual().name("incidents").unstarted(this::run);
+
+  /** Open incidents whose alerts this server doesn't have, since when. Confined to the thread. */
+  private Map<String, Instant> unheardSince = Map.of();
+
+  private final Object lock = new Object();
+
+  /** The oldest first; all but the last are over. Guarded by the lock, as all below. */
+  private final Map<AlertKey, List<Episode>> episodes = new HashMap<>();
+
+  /** Until when alerts that fire count as firing without another evaluation. */
+  private final Map<AlertKey, Instant> deadlines = new HashMap<>();
+
+  private Map<AlertKey, List<Incident>> written = Map.of();
+
+  /** In which the documents were read last. */
+  private long readEpoch;
+
+  /**
+   * @param incidents changed through the lease's log
+   */
+  SharedRuleIncidents(Incidents incidents, Lease lease, InstantSource clock) {
+    this.incidents = incidents;
+    this.lease = lease;
+    this.clock = clock;
+    this.upkeep = new Upkeep(incidents, clock.instant());
+  }
+
+  /** Starts the thread. */
+  public static SharedRuleIncidents start(Incidents incidents, Lease lease, InstantSource clock) {
+    SharedRuleIncidents started = new SharedRuleIncidents(incidents, lease, clock);
+    started.writer.start();
+    return started;
+  }
+
+  /**
+   * An alert fires in an evaluation.
+   *
+   * @param interval until the next one
+   */
+  public void fires(
+      String tenant, FiredRule rule, Instant since, Instant evaluatedAt, Duration interval) {
+    AlertKey key = AlertKey.of(tenant, rule);
+    synchronized (lock) {
+      List<Episode> known = episodes.computeIfAbsent(key, absent -> new ArrayList<>());
+      if (known.isEmpty() || known.getLast().isOver()) {
+        boolean wasGivenUp = !known.isEmpty() && known.getLast().end().isAfter(since);
+        known.add(new Episode(rule, wasGivenUp ? evaluatedAt : since, evaluatedAt, false));
+      } else {
+        known.add(known.removeLast().until(evaluatedAt, rule));
+      }
+      deadlines.put(key, evaluatedAt.plus(interval).plus(RuleIncidents.PATIENCE));
+    }
+  }
+
+  /** An alert fires no more. */
+  public void resolved(String tenant, FiredRule rule, Instant at) {
+    AlertKey key = AlertKey.of(tenant, rule);
+    synchronized (lock) {
+      List<Episode> known = episodes.get(key);
+      if (deadlines.remove(key) != null && known != null) {
+        known.add(new Episode(rule, known.removeLast().start(), at, true));
+      }
+    }
+  }
+
+  /** The ID of an alert's latest incident, for the lease's holder; empty if it is long over. */
+  public Optional<String> id(String tenant, FiredRule rule) {
+    AlertKey key = AlertKey.of(tenant, rule);
+    synchronized (lock) {
+      if (readEpoch != lease.epoch()) {
+        read();
+      }
+      return Optional.ofNullable(episodes.get(key))
+          .map(known -> incident(key, known, known.size() - 1).id());
+    }
+  }
+
+  private RuleIncident incident(AlertKey key, List<Episode> known, int index) {
+    return known
+        .get(index)
+        .incident(key, written.getOrDefault(key, List.of()), known.subList(0, index));
+  }
+
+  private void read() {
+    readEpoch = lease.epoch();
+    written = new HashMap<>();
+    for (String tenant : incidents.tenants()) {
+      for (GetIncidentResponse known : incidents.all(tenant)) {
+        Incident incident = known.getIncident();
+        if (incident.hasRule()) {
+          written
+              .computeIfAbsent(AlertKey.of(tenant, incident.getRule()), absent -> new ArrayList<>())
+              .add(incident);
+        }
+      }
+    }
+  }
+
+  private void run() {
+    try {
+      while (!closing.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+        look();
+      }
+      look();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Forgets what is long over; the holder writes, ends what nobody tells of, deletes what is old.
+   */
+  void look() throws InterruptedException {
+    Instant now = clock.instant();
+    long epoch = lease.epoch();
+    List<RuleIncident> due = List.of();
+    synchronized (lock) {
+      endSilent(now);
+      if (epoch != 0) {
+        read();
+        due = due(now);
+      }
+    }
+    try {
+      for (RuleIncident incident : due) {
+        incident.write(incidents);
+      }
+    } catch (StatusRuntimeException e) {
+      if (lease.epoch() == epoch) {
+        log.warn("incidents are written later: {}", e.getMessage());
+      }
+      return;
+    }
+    forget(now);
+    if (epoch != 0) {
+      upkeep.look(now);
+    } else {
+      unheardSince = Map.of();
+    }
+  }
+
+  private void endSilent(Instant now) {
+    List<AlertKey> silent =
+        deadlines.entrySet().stream()
+            .filter(each -> each.getValue().isBefore(now))
+            .map(Map.Entry::getKey)
+            .toList();
+    for (AlertKey key : silent) {
+      resolved(key.tenant(), requireNonNull(episodes.get(key)).getLast().rule(), now);
+    }
+  }
+
+  /** What the documents are to say. Nothing is written for those that say it. */
+  private List<RuleIncident> due(Instant now) {
+    Map<String, RuleIncident> due = new LinkedHashMap<>();
+    episodes.forEach((key, known) -> {
+      for (int i = 0; i < known.size(); i++) {
+        RuleIncident incident = incident(key, known, i);
+        due.put(incident.id(), incident);
+      }
+    });
+    Map<String, Instant> unheard = new HashMap<>();
+    written.forEach((key, all) -> {
+      for (Incident incident : all) {
+        String id = incident.getId();
+        if (incident.getClosedUnixNano() != 0) {
+          due.remove(id);
+        } else if (!due.containsKey(id)) {
+          Instant since = unheardSince.getOrDefault(id, now);
+          unheard.put(id, since);
+          if (since.plus(RuleIncidents.PATIENCE).isBefore(now)) {
+            due.put(id, new RuleIncident(key.tenant(), id, incident.getRule(), since, now));
+          }
+        }
+      }
+    });
+    unheardSince = unheard;
+    return List.copyOf(due.values());
+  }
+
+  private void forget(Instant now) {
+    synchronized (lock) {
+      for (List<Episode> known : episodes.values()) {
+        known.removeIf(episode -> episode.isOver() && episode.end().plus(RETENTION).isBefore(now));
+      }
+      episodes.values().removeIf(List::isEmpty);
+    }
+  }
+
+  /** Writes what is still to be written. Idempotent. */
+  @Override
+  public void close() {
+    closing.countDown();
+    Uninterruptibles.joinUninterruptibly(writer);
+  }
+}

@@ -1,0 +1,58 @@
+package io.heliograph.server.incident;
+
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.time.Instant;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Labels incidents by the rules that fire, and deletes old ones. Confined to one thread. */
+final class Upkeep {
+
+  private static final Logger log = LoggerFactory.getLogger(Upkeep.class);
+
+  private static final Duration LABELLING = Duration.ofMinutes(1);
+  private static final Duration PRUNING = Duration.ofHours(1);
+
+  private final Incidents incidents;
+  private final RuleLabels labels;
+  private Instant labelled;
+  private Instant pruned;
+
+  Upkeep(Incidents incidents, Instant now) {
+    this.incidents = incidents;
+    this.labels = new RuleLabels(incidents);
+    this.labelled = now;
+    this.pruned = now;
+  }
+
+  /** Does what it is time for. */
+  void look(Instant now) throws InterruptedException {
+    if (!now.isBefore(labelled.plus(LABELLING))) {
+      labelled = now;
+      label(now);
+    }
+    if (!now.isBefore(pruned.plus(PRUNING))) {
+      pruned = now;
+      prune(now);
+    }
+  }
+
+  private void label(Instant now) throws InterruptedException {
+    try {
+      for (String tenant : incidents.tenants()) {
+        labels.give(tenant, now);
+      }
+    } catch (StatusRuntimeException e) {
+      log.warn("incidents are labelled later: {}", e.getMessage());
+    }
+  }
+
+  private void prune(Instant now) throws InterruptedException {
+    try {
+      incidents.prune(now);
+    } catch (StatusRuntimeException e) {
+      log.warn("old incidents stay for now: {}", e.getMessage());
+    }
+  }
+}

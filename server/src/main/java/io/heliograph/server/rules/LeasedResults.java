@@ -1,0 +1,123 @@
+package io.heliograph.server.rules;
+
+import io.heliograph.alerting.evaluation.ResultWriter;
+import io.heliograph.alerting.evaluation.RuleSample;
+import io.heliograph.alerting.query.SeriesAccess;
+import io.heliograph.cluster.Lease;
+import io.heliograph.promql.syntax.LabelMatcher;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The results of a tenant's rules on one of several servers: the holder of the lease writes them.
+ * The others keep theirs for a while, and on taking the lease write those that nobody has.
+ * Thread-safe.
+ */
+final class LeasedResults implements ResultWriter {
+
+  /** Well above the time that the lease is without a holder. */
+  private static final Duration KEPT = Duration.ofMinutes(2);
+
+  /** Some tens of megabytes. */
+  private static final int SAMPLES_MAX = 100_000;
+
+  private final ResultWriter log;
+  private final SeriesAccess series;
+  private final Lease lease;
+
+  private final Object lock = new Object();
+
+  /** The oldest first, none empty. Guarded by the lock, as the next one. */
+  private final Deque<List<RuleSample>> unwritten = new ArrayDeque<>();
+
+  private int unwrittenSamples;
+
+  /**
+   * @param log writes to the lease's log
+   */
+  LeasedResults(ResultWriter log, SeriesAccess series, Lease lease) {
+    this.log = log;
+    this.series = series;
+    this.lease = lease;
+  }
+
+  @Override
+  public Optional<String> defect(RuleSample sample) {
+    return log.defect(sample);
+  }
+
+  @Override
+  public Optional<String> write(List<RuleSample> samples) {
+    long epoch = lease.epoch();
+    if (epoch != 0) {
+      Optional<String> failure = log.write(samples);
+      if (failure.isEmpty() || lease.epoch() == epoch) {
+        return failure;
+      }
+    }
+    if (!samples.isEmpty()) {
+      keep(List.copyOf(samples));
+    }
+    return Optional.empty();
+  }
+
+  private void keep(List<RuleSample> samples) {
+    long oldest = samples.getFirst().unixMillis() - KEPT.toMillis();
+    synchronized (lock) {
+      unwritten.addLast(samples);
+      unwrittenSamples += samples.size();
+      while (!unwritten.isEmpty()
+          && (unwrittenSamples > SAMPLES_MAX
+              || unwritten.getFirst().getFirst().unixMillis() < oldest)) {
+        unwrittenSamples -= unwritten.removeFirst().size();
+      }
+    }
+  }
+
+  /** Writes what no holder has, if this server is one now. What can't be written is given up. */
+  void writeMissed() {
+    if (!lease.isHeld()) {
+      return;
+    }
+    List<List<RuleSample>> kept;
+    synchronized (lock) {
+      kept = List.copyOf(unwritten);
+      unwritten.clear();
+      unwrittenSamples = 0;
+    }
+    for (List<RuleSample> samples : kept) {
+      if (!isStored(samples.getFirst()) && write(samples).isPresent()) {
+        return;
+      }
+    }
+  }
+
+  /** Whether its series has a sample of the same time: results of an evaluation go together. */
+  private boolean isStored(RuleSample sample) {
+    List<LabelMatcher> matchers =
+        sample.labels().toMap().entrySet().stream()
+            .map(label ->
+                new LabelMatcher(label.getKey(), LabelMatcher.Kind.EQUAL, label.getValue()))
+            .toList();
+    long time = sample.unixMillis();
+    AtomicBoolean isFound = new AtomicBoolean();
+    try (SeriesAccess.Reading reading = series.begin()) {
+      reading
+          .series()
+          .select(
+              matchers,
+              time,
+              time,
+              stored -> {
+                if (stored.floats().size() > 0) {
+                  isFound.set(true);
+                }
+              });
+    }
+    return isFound.get();
+  }
+}

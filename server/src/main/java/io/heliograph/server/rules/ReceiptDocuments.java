@@ -1,0 +1,189 @@
+package io.heliograph.server.rules;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.heliograph.alerting.notification.Receipts;
+import io.heliograph.cluster.Lease;
+import io.heliograph.documentstore.Document;
+import io.heliograph.documentstore.DocumentChange;
+import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.documentstore.DocumentVersion;
+import io.heliograph.documentstore.Verdict;
+import io.heliograph.query.document.DocumentChanges;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What webhooks have taken, of all tenants: documents of the kind {@code alert-receipt}. A virtual
+ * thread writes the newest of each, and deletes those that are long unchanged. Thread-safe.
+ */
+public final class ReceiptDocuments implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(ReceiptDocuments.class);
+
+  /** The documents' kind. */
+  public static final String KIND = "alert-receipt";
+
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration PRUNING = Duration.ofHours(1);
+
+  /** Longer than a day, so that the rarest rule has come back to it. */
+  private static final Duration KEPT = Duration.ofDays(7);
+
+  /** A fifth of the documents that a tenant may have. */
+  private static final int RECEIPTS_MAX = 2_000;
+
+  private final DocumentStore documents;
+  private final DocumentChanges changes;
+  private final Lease lease;
+  private final InstantSource clock;
+  private final Map<Name, Waiting> waiting = new ConcurrentHashMap<>();
+  private final Semaphore work = new Semaphore(0);
+  private final Thread writer = Thread.ofVirtual().name("alert-receipts").unstarted(this::run);
+  private volatile boolean isClosing;
+
+  /** Confined to the thread, as the next one. */
+  private Instant pruned = Instant.EPOCH;
+
+  private boolean isFailing;
+
+  private record Name(String tenant, DocumentKey key) {}
+
+  private record Waiting(String json, long epoch) {}
+
+  private ReceiptDocuments(
+      DocumentStore documents, DocumentChanges changes, Lease lease, InstantSource clock) {
+    this.documents = documents;
+    this.changes = changes;
+    this.lease = lease;
+    this.clock = clock;
+  }
+
+  /**
+   * Starts the thread.
+   *
+   * @param changes through the lease's log
+   */
+  public static ReceiptDocuments start(
+      DocumentStore documents, DocumentChanges changes, Lease lease, InstantSource clock) {
+    ReceiptDocuments started = new ReceiptDocuments(documents, changes, lease, clock);
+    started.writer.start();
+    return started;
+  }
+
+  /** Those of a tenant. */
+  Receipts of(String tenant) {
+    return new Receipts() {
+      @Override
+      public long epoch() {
+        return lease.epoch();
+      }
+
+      @Override
+      public Optional<String> find(String name) {
+        DocumentKey key = new DocumentKey(KIND, name, "");
+        return documents
+            .newest(tenant, key)
+            .filter(newest -> !newest.isDeleted())
+            .flatMap(newest -> documents.read(tenant, key, newest.version()))
+            .map(Document::json);
+      }
+
+      @Override
+      public void put(String name, String json, long epoch) {
+        waiting.put(new Name(tenant, new DocumentKey(KIND, name, "")), new Waiting(json, epoch));
+        work.release();
+      }
+    };
+  }
+
+  private void run() {
+    try {
+      for (boolean isLast = false; !isLast; ) {
+        var _ = work.tryAcquire(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        work.drainPermits();
+        isLast = isClosing;
+        look();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void look() throws InterruptedException {
+    try {
+      for (Map.Entry<Name, Waiting> each : Map.copyOf(waiting).entrySet()) {
+        if (each.getValue().epoch == lease.epoch()) {
+          write(each.getKey(), each.getValue().json);
+        }
+        waiting.remove(each.getKey(), each.getValue());
+      }
+      Instant now = clock.instant();
+      if (lease.isHeld() && !isClosing && !now.isBefore(pruned.plus(PRUNING))) {
+        pruned = now;
+        for (String tenant : documents.tenants()) {
+          prune(tenant, now.minus(KEPT));
+        }
+      }
+      isFailing = false;
+    } catch (StatusRuntimeException e) {
+      if (!isFailing && lease.isHeld()) {
+        log.warn("receipts of messages are written later: {}", e.getMessage());
+      }
+      isFailing = true;
+    }
+  }
+
+  private void write(Name name, @Nullable String json) throws InterruptedException {
+    long base = documents.newest(name.tenant, name.key).map(DocumentVersion::version).orElse(0L);
+    Verdict verdict =
+        changes.change(
+            name.tenant, new DocumentChange(name.key, base, "", json), UUID.randomUUID());
+    if (verdict instanceof Verdict.Conflict) {
+      // An earlier attempt has got through late.
+      throw Status.ABORTED.withDescription(name.key + ": " + verdict).asRuntimeException();
+    }
+    if (!(verdict instanceof Verdict.Done)) {
+      log.warn(
+          "receipt not kept, another server may tell the same again: {}: {}", name.tenant, verdict);
+    }
+  }
+
+  private void prune(String tenant, Instant before) throws InterruptedException {
+    List<DocumentVersion> newestFirst =
+        documents
+            .all(tenant)
+            .filter(document -> document.key().kind().equals(KIND))
+            .sorted(Comparator.comparingLong(DocumentVersion::changedUnixNanos).reversed())
+            .toList();
+    for (int i = 0; i < newestFirst.size(); i++) {
+      DocumentVersion receipt = newestFirst.get(i);
+      if (i >= RECEIPTS_MAX
+          || Instant.EPOCH.plusNanos(receipt.changedUnixNanos()).isBefore(before)) {
+        write(new Name(tenant, receipt.key()), null);
+      }
+    }
+  }
+
+  /** Writes what is still to be written. Idempotent. */
+  @Override
+  public void close() {
+    isClosing = true;
+    work.release();
+    Uninterruptibles.joinUninterruptibly(writer);
+  }
+}

@@ -1,0 +1,16 @@
+package io.heliograph.server.rules;
+
+import io.heliograph.cluster.Lease;
+import io.heliograph.server.incident.IncidentBook;
+import io.heliograph.server.incident.SharedRuleIncidents;
+
+/** How many servers evaluate the rules, with where their alerts are kept. */
+public sealed interface Servers {
+
+  /** This one has its log to itself. */
+  record One(IncidentBook incidents) implements Servers {}
+
+  /** All evaluate; the holder of the lease writes and tells. */
+  record Several(Lease lease, SharedRuleIncidents incidents, ReceiptDocuments receipts)
+      implements Servers {}
+}

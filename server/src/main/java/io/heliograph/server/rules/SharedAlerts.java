@@ -1,0 +1,66 @@
+package io.heliograph.server.rules;
+
+import io.heliograph.alerting.evaluation.Alert;
+import io.heliograph.alerting.evaluation.AlertListener;
+import io.heliograph.alerting.evaluation.RuleAlerts;
+import io.heliograph.alerting.notification.Notifier;
+import io.heliograph.alerting.notification.NotifierConfig;
+import io.heliograph.alerting.notification.TenantNotifier;
+import io.heliograph.server.incident.SharedRuleIncidents;
+import java.time.Instant;
+
+/**
+ * Makes incidents of a tenant's alerts on one of several servers. Which incident an alert is may be
+ * another server's to say, so links are made when it is told. Thread-safe.
+ */
+final class SharedAlerts implements AlertListener {
+
+  private final String tenant;
+  private final SharedRuleIncidents incidents;
+  private final TenantNotifier notifier;
+
+  SharedAlerts(String tenant, Servers.Several servers, Notifier common, NotifierConfig config) {
+    this.tenant = tenant;
+    this.incidents = servers.incidents();
+    this.notifier =
+        new TenantNotifier(
+            common,
+            config,
+            servers.receipts().of(tenant),
+            (alerts, alert) ->
+                servers
+                    .incidents()
+                    .id(tenant, IncidentAlerts.rule(alerts, alert))
+                    .map(id -> IncidentAlerts.linked(alert, config.externalUrl(), id))
+                    .orElse(alert));
+  }
+
+  /** Tells of the alerts; the caller closes it. */
+  TenantNotifier notifier() {
+    return notifier;
+  }
+
+  @Override
+  public void onAlerts(RuleAlerts alerts) {
+    Instant evaluatedAt = Instant.ofEpochMilli(alerts.unixMillis());
+    for (Alert alert : alerts.alerts()) {
+      Instant since = Instant.ofEpochMilli(alert.phase().since());
+      if (alert.isFiring()) {
+        incidents.fires(
+            tenant,
+            IncidentAlerts.rule(alerts, alert),
+            since,
+            evaluatedAt,
+            alerts.group().interval());
+      } else if (alerts.isNew(alert)) {
+        incidents.resolved(tenant, IncidentAlerts.rule(alerts, alert), since);
+      }
+    }
+    notifier.onAlerts(alerts);
+  }
+
+  @Override
+  public void onQuiet(RuleAlerts none) {
+    notifier.onQuiet(none);
+  }
+}

@@ -1,0 +1,120 @@
+package io.heliograph.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.heliograph.api.v1.GetIncidentResponse;
+import io.heliograph.api.v1.Incident;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.documentstore.DocumentVersion;
+import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.ingestlog.aside.SetAsideDirectory;
+import io.heliograph.server.config.Settings;
+import io.heliograph.server.document.LoggedDocuments;
+import io.heliograph.server.document.Secrets;
+import io.heliograph.server.incident.Incidents;
+import io.heliograph.server.rules.ReceiptDocuments;
+import io.heliograph.server.telemetry.SelfTelemetry;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+
+/** One of several servers as far as alerts go: stores of its own on a log that all have. */
+final class AlertingServer implements AutoCloseable {
+
+  static final String TENANT = "default";
+
+  private static final InstantSource CLOCK = InstantSource.system();
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  final SwitchedLease lease;
+  final Storage storage;
+  final LoggedDocuments documents;
+  final Incidents incidents;
+
+  private final Closeables open = new Closeables();
+  private final ConsumerAgents agents;
+  private final SelfTelemetry telemetry;
+
+  AlertingServer(Path directory, IngestLog log, Map<String, String> options) {
+    Settings settings = Settings.resolve(Optional.empty(), Map.of(), options);
+    storage =
+        open.add(
+            Storage.open(
+                StoreConfigs.storage(settings),
+                directory,
+                new Storage.Environment(
+                    CLOCK,
+                    System::nanoTime,
+                    new SplittableRandom(1),
+                    Runnable::run,
+                    Runnable::run,
+                    1)));
+    agents =
+        open.add(
+            ConsumerAgents.start(
+                log,
+                storage.consumers(),
+                SetAsideDirectory.open(
+                    directory.resolve(DataDirectory.SET_ASIDE), log.incarnation(), "test"),
+                System::nanoTime));
+    telemetry = open.add(SelfTelemetry.start(log, CLOCK, "test", false));
+    lease = new SwitchedLease(log);
+    documents = new LoggedDocuments(log, storage.documents(), CLOCK, PATIENCE);
+    incidents = new Incidents(storage.documents(), documents);
+    BooleanSupplier isReady = () -> !agents.behind().containsKey(DocumentStore.NAME);
+    Secrets secrets = new Secrets(directory.resolve("key"), storage.documents(), true);
+    var _ =
+        Alerting.open(
+            settings,
+            new Alerting.Surroundings(storage, agents, documents, isReady, secrets, lease, CLOCK),
+            telemetry.api().getMeter("test"),
+            open);
+  }
+
+  /** Takes the lease as a real server does: when its stores have all that was written. */
+  void take(long epoch) throws InterruptedException {
+    assertThat(agents.awaitApplied(PATIENCE)).isTrue();
+    lease.hold(epoch);
+  }
+
+  /** Waits until a rule has been evaluated that began after the call. */
+  void awaitEvaluation() {
+    double before = metric("heliograph_rules_evaluations");
+    await().atMost(PATIENCE).until(() -> metric("heliograph_rules_evaluations") >= before + 2);
+  }
+
+  /** The sum of a metric's series. */
+  double metric(String name) {
+    return telemetry
+        .prometheusText()
+        .lines()
+        .filter(line -> line.startsWith(name))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+        .sum();
+  }
+
+  List<Incident> incidents() {
+    return incidents.all(TENANT).stream().map(GetIncidentResponse::getIncident).toList();
+  }
+
+  /** How many versions of receipts were written. */
+  long receipts() {
+    return storage
+        .documents()
+        .all(TENANT)
+        .filter(document -> document.key().kind().equals(ReceiptDocuments.KIND))
+        .mapToLong(DocumentVersion::version)
+        .sum();
+  }
+
+  @Override
+  public void close() {
+    open.close();
+  }
+}

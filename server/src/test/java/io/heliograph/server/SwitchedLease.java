@@ -1,0 +1,49 @@
+package io.heliograph.server;
+
+import io.heliograph.cluster.Lease;
+import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.IngestLog;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** A lease that a test gives and takes. Its log refuses as a real one's does. Thread-safe. */
+final class SwitchedLease implements Lease {
+
+  private final IngestLog fenced;
+  private volatile long epoch;
+
+  SwitchedLease(IngestLog log) {
+    fenced =
+        (IngestLog)
+            Proxy.newProxyInstance(
+                IngestLog.class.getClassLoader(),
+                new Class<?>[] {IngestLog.class},
+                (proxy, method, arguments) -> {
+                  if (method.getName().equals("equals")) {
+                    return false;
+                  }
+                  if (!method.getName().equals("append") || isHeld()) {
+                    return method.invoke(log, arguments);
+                  }
+                  AppendResult refused =
+                      new AppendResult.Refused(AppendResult.Reason.NO_LEASE, Duration.ZERO);
+                  return CompletableFuture.completedFuture(refused);
+                });
+  }
+
+  /** 0 takes it away. */
+  void hold(long next) {
+    epoch = next;
+  }
+
+  @Override
+  public long epoch() {
+    return epoch;
+  }
+
+  @Override
+  public IngestLog log() {
+    return fenced;
+  }
+}
