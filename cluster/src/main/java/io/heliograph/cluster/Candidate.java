@@ -24,7 +24,6 @@ final class Candidate {
   private record Holding(long epoch, long sentNanos) {}
 
   private final Roster roster;
-  private final String name;
   private final LongSupplier nanoTime;
 
   /** The epoch of this server's last claim; 0 before the first. */
@@ -35,9 +34,8 @@ final class Candidate {
 
   private volatile @Nullable Holding holding;
 
-  Candidate(Roster roster, String name, LongSupplier nanoTime) {
+  Candidate(Roster roster, LongSupplier nanoTime) {
     this.roster = roster;
-    this.name = name;
     this.nanoTime = nanoTime;
   }
 
@@ -59,7 +57,7 @@ final class Candidate {
     // Read before the state: a change between the two makes the claim fail, as it should.
     long seenOffset = roster.appliedOffset();
     LeaseState lease = roster.lease();
-    boolean isFit = !isLast && (report.isReady() || !isAnotherReady());
+    boolean isFit = !isLast && (report.isReady() || !isAnotherReady(report.identity().name()));
     // After an outage of the log the holder, too, needs a heartbeat's time to be heard again.
     boolean isSilent = roster.leaseSilence().compareTo(SILENCE) >= 0;
     boolean isOpen = lease.isFree() || (isSilent && wasSilent);
@@ -77,7 +75,7 @@ final class Candidate {
         : new Heartbeat(Heartbeat.Wish.NONE, 0, isLast, report);
   }
 
-  private boolean isAnotherReady() {
+  private boolean isAnotherReady(String name) {
     return roster.members().stream()
         .anyMatch(member -> member.state() == Member.State.READY && !member.name().equals(name));
   }

@@ -5,12 +5,16 @@ import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.storage.LogPosition;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,19 +39,17 @@ public final class Membership implements Lease, AutoCloseable {
   private final Thread thread = Thread.ofVirtual().name("heartbeats").unstarted(this::run);
 
   /** Known when the query port is open. */
-  private volatile String address = "";
+  private volatile ServerReport.Identity identity;
 
   private long toldEpoch;
 
   /**
-   * Who the server is.
+   * What a server is given.
    *
-   * @param name is no other server's
    * @param lagMax with more, the server says that it should not be asked
    * @param nanoTime monotonic clock
    */
   public record Options(
-      String name,
       String version,
       long startUnixNanos,
       Duration lagMax,
@@ -59,7 +61,8 @@ public final class Membership implements Lease, AutoCloseable {
     this.roster = roster;
     this.stores = stores;
     this.options = options;
-    this.candidate = new Candidate(roster, options.name(), options.nanoTime());
+    this.candidate = new Candidate(roster, options.nanoTime());
+    this.identity = identity("", "");
     this.lag = new Lag(options.nanoTime());
     this.holderLog = new HolderLog(roster.log(), this);
   }
@@ -67,11 +70,25 @@ public final class Membership implements Lease, AutoCloseable {
   /**
    * Begins to append heartbeats.
    *
-   * @param queryAddress where others reach this server, as {@code http://HOST:PORT}
+   * @param name is no other server's
+   * @param address where others reach the query port, as {@code http://HOST:PORT}
    */
-  public void start(String queryAddress) {
-    address = queryAddress;
+  public void start(String name, String address) {
+    introduce(name, address);
     thread.start();
+  }
+
+  void introduce(String name, String address) {
+    identity = identity(name, address);
+  }
+
+  private ServerReport.Identity identity(String name, String address) {
+    return new ServerReport.Identity(name, address, options.version(), options.startUnixNanos());
+  }
+
+  /** Empty before the start. */
+  public String name() {
+    return identity.name();
   }
 
   @Override
@@ -84,17 +101,35 @@ public final class Membership implements Lease, AutoCloseable {
     return holderLog;
   }
 
-  /** How this server is now. */
-  public ServerReport report() {
+  /** The servers on the log by name: the others as they were heard, this one as it is now. */
+  public List<Member> members() {
+    ServerReport report = report();
+    Member self =
+        new Member(
+            report,
+            ChronoUnit.NANOS.between(Instant.EPOCH, options.clock().instant()),
+            report.isReady() ? Member.State.READY : Member.State.BEHIND);
+    return Stream.concat(
+            Stream.of(self),
+            roster.members().stream().filter(other -> !other.name().equals(name())))
+        .sorted(Comparator.comparing(Member::name))
+        .toList();
+  }
+
+  /** Says so if the stores are too far behind, or the log has not been reached for too long. */
+  public Optional<String> lagTrouble() {
+    return troubleOf(lagOf(stores.progress()));
+  }
+
+  ServerReport report() {
     List<ServerReport.Store> progress = stores.progress();
-    Duration behind =
-        lag.at(progress.stream().mapToLong(ServerReport.Store::appliedOffset).min().orElse(0));
-    return new ServerReport(
-        new ServerReport.Identity(
-            options.name(), address, options.version(), options.startUnixNanos()),
-        behind,
-        stores.trouble().or(() -> troubleOf(behind)).orElse(""),
-        progress);
+    Duration behind = lagOf(progress);
+    String trouble = stores.trouble().or(() -> troubleOf(behind)).orElse("");
+    return new ServerReport(identity, behind, trouble, progress);
+  }
+
+  private Duration lagOf(List<ServerReport.Store> progress) {
+    return lag.at(progress.stream().mapToLong(ServerReport.Store::appliedOffset).min().orElse(0));
   }
 
   private Optional<String> troubleOf(Duration behind) {
@@ -168,7 +203,9 @@ public final class Membership implements Lease, AutoCloseable {
   public void close() {
     thread.interrupt();
     Uninterruptibles.joinUninterruptibly(thread);
-    // Closing the log waits for it.
-    var _ = append(candidate.next(report(), true));
+    if (!name().isEmpty()) {
+      // Closing the log waits for it.
+      var _ = append(candidate.next(report(), true));
+    }
   }
 }

@@ -62,7 +62,7 @@ public final class Roster implements AutoCloseable {
   }
 
   /** By name. */
-  public List<Member> members() {
+  List<Member> members() {
     return consumer.members();
   }
 

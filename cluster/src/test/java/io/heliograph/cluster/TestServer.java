@@ -31,7 +31,8 @@ final class TestServer implements LocalStores, AutoCloseable {
     this.roster = Roster.follow(log, directory.resolve(name), clock::nanoTime);
     this.membership =
         new Membership(
-            roster, this, new Membership.Options(name, "1", 0, LAG_MAX, clock, clock::nanoTime));
+            roster, this, new Membership.Options("1", 0, LAG_MAX, clock, clock::nanoTime));
+    membership.introduce(name, "http://" + name);
   }
 
   /** Reads what the others have said. */

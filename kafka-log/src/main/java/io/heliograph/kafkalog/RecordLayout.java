@@ -5,9 +5,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.DamagedBytesException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -45,11 +44,11 @@ final class RecordLayout {
   private RecordLayout() {}
 
   static byte[] mark(Origin origin) {
-    return begin(ORIGIN_END, MARK_KIND, 0, 0, origin).array();
+    return begin(ORIGIN_END, MARK_KIND, 0, 0, origin).toByteArray();
   }
 
   static byte[] claim(Origin origin) {
-    return begin(ORIGIN_END, CLAIM_KIND, 0, 0, origin).array();
+    return begin(ORIGIN_END, CLAIM_KIND, 0, 0, origin).toByteArray();
   }
 
   /**
@@ -64,25 +63,36 @@ final class RecordLayout {
             + tenant.length
             + (compressed == null ? frame.payloadLength() : compressed.length);
     int flags = (compressed == null ? 0 : COMPRESSED) | (request == null ? 0 : HAS_REQUEST_ID);
-    ByteBuffer out = begin(length, frame.kind().code(), flags, tenant.length, origin);
-    out.putLong(frame.receivedUnixNanos()).putInt(frame.payloadLength());
-    out.putShort((short) frame.formatVersion());
+    ByteOutput out = begin(length, frame.kind().code(), flags, tenant.length, origin);
+    out.u64(frame.receivedUnixNanos());
+    out.u32(frame.payloadLength());
+    out.u8(frame.formatVersion() & 0xFF);
+    out.u8(frame.formatVersion() >>> Byte.SIZE);
     if (request != null) {
-      out.putLong(request.getMostSignificantBits()).putLong(request.getLeastSignificantBits());
+      out.u64(request.getMostSignificantBits());
+      out.u64(request.getLeastSignificantBits());
     }
-    out.put(tenant);
-    return compressed == null
-        ? out.put(frame.payload(), frame.payloadOffset(), frame.payloadLength()).array()
-        : out.put(compressed).array();
+    out.bytes(tenant);
+    if (compressed == null) {
+      out.bytes(frame.payload(), frame.payloadOffset(), frame.payloadLength());
+    } else {
+      out.bytes(compressed);
+    }
+    return out.array().length == length ? out.array() : out.toByteArray();
   }
 
-  private static ByteBuffer begin(
+  private static ByteOutput begin(
       int length, int kind, int flags, int tenantLength, Origin origin) {
-    ByteBuffer out = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN).putInt(MAGIC);
-    out.put((byte) VERSION).put((byte) kind).put((byte) flags).put((byte) tenantLength);
-    return out.putLong(origin.topicTag())
-        .putLong(origin.baseOffset())
-        .putLong(origin.continuedOffset());
+    ByteOutput out = new ByteOutput(length);
+    out.u32(MAGIC);
+    out.u8(VERSION);
+    out.u8(kind);
+    out.u8(flags);
+    out.u8(tenantLength);
+    out.u64(origin.topicTag());
+    out.u64(origin.baseOffset());
+    out.u64(origin.continuedOffset());
+    return out;
   }
 
   /** What any bytes are to the log of the topic with {@code topicTag}. */
