@@ -2,6 +2,7 @@ package io.heliograph.server;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,21 @@ import org.jspecify.annotations.Nullable;
 final class Closeables implements AutoCloseable {
 
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+  /** Returns what {@code opening} makes; if that throws, what it has opened is closed again. */
+  static <T> T opening(Function<Closeables, T> opening) {
+    Closeables open = new Closeables();
+    boolean all = false;
+    try {
+      T opened = opening.apply(open);
+      all = true;
+      return opened;
+    } finally {
+      if (!all) {
+        open.close();
+      }
+    }
+  }
 
   /** Remembers {@code resource} and returns it. */
   <T extends AutoCloseable> T add(T resource) {

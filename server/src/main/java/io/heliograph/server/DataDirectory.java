@@ -6,9 +6,12 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.storage.file.DurableFiles;
+import io.heliograph.storage.file.FileLinks;
+import io.heliograph.storage.file.StorageUnavailableException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -23,6 +26,9 @@ final class DataDirectory implements AutoCloseable {
 
   /** What the detection has learned, by tenant. */
   static final String DETECTION = "detection";
+
+  /** What a server notes of the log that it shares with others. */
+  static final String CLUSTER = "cluster";
 
   private static final String LOCK_FILE = "LOCK";
 
@@ -94,6 +100,31 @@ final class DataDirectory implements AutoCloseable {
   /** Frames that broke a store. */
   Path setAside() {
     return root.resolve(SET_ASIDE);
+  }
+
+  Path cluster() {
+    return root.resolve(CLUSTER);
+  }
+
+  /** Which topic the directory follows; there is none while its log is local. */
+  Path bookmark() {
+    return cluster().resolve("bookmark");
+  }
+
+  Path roster() {
+    return cluster().resolve("roster");
+  }
+
+  /** Deletes a part that may be there, durably. */
+  void delete(Path part) {
+    try {
+      if (Files.exists(part)) {
+        FileLinks.deleteTree(part);
+        DurableFiles.forceDirectory(root);
+      }
+    } catch (IOException e) {
+      throw new StorageUnavailableException("cannot delete: " + part, e);
+    }
   }
 
   Path traces() {

@@ -27,12 +27,12 @@ final class DataSnapshots {
   static final String DOCUMENTS = "documents";
 
   private static final String SPAN_HISTORY = "span-history";
-  private static final String CLUSTER = "cluster";
   private static final String INGEST_LOG = "ingest-log";
 
   /** Files that are replaced as a whole. They come after the stores: none is older than those. */
   private static final List<String> PUBLISHED =
-      List.of(DataDirectory.SET_ASIDE, DataDirectory.DETECTION, SPAN_HISTORY, CLUSTER);
+      List.of(
+          DataDirectory.SET_ASIDE, DataDirectory.DETECTION, SPAN_HISTORY, DataDirectory.CLUSTER);
 
   private static final SnapshotFetcher.Content CONTENT =
       new SnapshotFetcher.Content(
@@ -43,7 +43,7 @@ final class DataSnapshots {
               DOCUMENTS,
               DataDirectory.SET_ASIDE,
               DataDirectory.DETECTION,
-              CLUSTER),
+              DataDirectory.CLUSTER),
           Set.of(SPAN_HISTORY),
           Verify::verifySnapshot);
 

@@ -6,7 +6,6 @@ import io.heliograph.gateway.Gateway;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.TimeFrames;
-import io.heliograph.ingestlog.aside.SetAsideDirectory;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.query.QueryService;
 import io.heliograph.receiver.OtlpReceiver;
@@ -107,35 +106,24 @@ public final class HeliographServer implements AutoCloseable {
             Executors.newFixedThreadPool(
                 MetricStore.BACKGROUND_THREADS,
                 Thread.ofPlatform().name("metric-blocks-", 0).daemon().factory()));
-    Storage storage =
-        open.add(
-            Storage.open(
-                StoreConfigs.storage(settings),
-                Path.of(settings.text(ConfigKey.DATA_DIR)),
-                new Storage.Environment(
-                    CLOCK,
-                    System::nanoTime,
-                    new SecureRandom(),
-                    maintenance,
-                    compaction,
-                    Runtime.getRuntime().availableProcessors())));
+    Storage.Environment environment =
+        new Storage.Environment(
+            CLOCK,
+            System::nanoTime,
+            new SecureRandom(),
+            maintenance,
+            compaction,
+            Runtime.getRuntime().availableProcessors());
+    Node node = Node.open(settings, environment, open);
+    Storage storage = node.storage();
     IngestLog ingestLog = storage.ingestLog();
     SelfTelemetry telemetry =
         open.add(
             SelfTelemetry.start(
                 ingestLog, CLOCK, Version.TEXT, settings.enabled(ConfigKey.SELF_TELEMETRY)));
-    ConsumerAgents agents =
-        open.add(
-            ConsumerAgents.start(
-                ingestLog,
-                consumers.apply(storage.consumers()),
-                SetAsideDirectory.open(
-                    storage.root().resolve(DataDirectory.SET_ASIDE),
-                    ingestLog.incarnation(),
-                    Version.build()),
-                System::nanoTime));
+    Node.Running running = node.follow(consumers.apply(storage.consumers()), open);
+    ConsumerAgents agents = running.agents();
     open.add(TimeFrames.start(ingestLog, CLOCK, System::nanoTime));
-    open.add(() -> awaitApplied(agents, drainPatience));
     if (settings.enabled(ConfigKey.METRICS_SPAN_METRICS)) {
       open.add(SpanHistory.open(storage.traces(), ingestLog, storage.root(), CLOCK));
     }
@@ -156,7 +144,7 @@ public final class HeliographServer implements AutoCloseable {
                 drainPatience));
     QueryService.Stores stores = storage.stores();
     StatusReport status =
-        new StatusReport(settings, unixNanos(startTime), ingestLog, stores, agents, receiver);
+        new StatusReport(settings, unixNanos(startTime), ingestLog, stores, running, receiver);
     LoggedDocuments documents =
         new LoggedDocuments(
             ingestLog,
@@ -165,10 +153,12 @@ public final class HeliographServer implements AutoCloseable {
             settings.duration(ConfigKey.STRONG_READ_TIMEOUT));
     Secrets secrets =
         new Secrets(
-            storage.root().resolve(settings.text(ConfigKey.SECRETS_KEY_FILE)), storage.documents());
+            storage.root().resolve(settings.text(ConfigKey.SECRETS_KEY_FILE)),
+            storage.documents(),
+            node instanceof ClusterNode);
     LoggedChanges deletions = new LoggedChanges(ingestLog, storage, CLOCK);
     BooleanSupplier areDocumentsReady = () -> !agents.behind().containsKey(DocumentStore.NAME);
-    Lease lease = Lease.ofSingleServer(ingestLog);
+    Lease lease = running.lease();
     Alerting alerting =
         Alerting.open(
             settings,
@@ -202,6 +192,7 @@ public final class HeliographServer implements AutoCloseable {
                   queries.install(builder, gateway.grpcServices());
                   gateway.install(builder);
                   receiver.mount(builder);
+                  running.install(builder);
                 },
                 status,
                 telemetry::prometheusText,
@@ -209,12 +200,13 @@ public final class HeliographServer implements AutoCloseable {
                 longestQuery(settings),
                 drainPatience));
     status.queryPort(queryPort.port());
+    running.announce(queryPort.port());
     open.add(
         DashboardFiles.open(
             settings.list(ConfigKey.DASHBOARDS_FILES),
             storage.documents(),
-            documents,
-            areDocumentsReady));
+            documents.through(lease.log()),
+            () -> areDocumentsReady.getAsBoolean() && lease.isHeld()));
     log.atInfo()
         .addKeyValue("otlp_grpc", receiver.grpcPort())
         .addKeyValue("otlp_http", receiver.httpPort())
@@ -264,16 +256,5 @@ public final class HeliographServer implements AutoCloseable {
   @Override
   public void close() {
     open.close();
-  }
-
-  private static void awaitApplied(ConsumerAgents agents, Duration patience) {
-    try {
-      if (!agents.awaitApplied(patience)) {
-        log.warn(
-            "stopping before the stores have caught up; the rest is applied at the next start");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

@@ -31,6 +31,7 @@ final class StatusReport implements ServerStatus, Readiness {
   private final long startUnixNanos;
   private final IngestLog ingestLog;
   private final QueryService.Stores stores;
+  private final Node.Running node;
   private final ConsumerAgents agents;
   private final OtlpReceiver receiver;
 
@@ -42,13 +43,14 @@ final class StatusReport implements ServerStatus, Readiness {
       long startUnixNanos,
       IngestLog ingestLog,
       QueryService.Stores stores,
-      ConsumerAgents agents,
+      Node.Running node,
       OtlpReceiver receiver) {
     this.settings = settings;
     this.startUnixNanos = startUnixNanos;
     this.ingestLog = ingestLog;
     this.stores = stores;
-    this.agents = agents;
+    this.node = node;
+    this.agents = node.agents();
     this.receiver = receiver;
   }
 
@@ -59,7 +61,9 @@ final class StatusReport implements ServerStatus, Readiness {
   @Override
   public Map<String, String> troubles() {
     Map<String, String> troubles = new LinkedHashMap<>(agents.troubles());
-    trouble(ingestLog.statistics()).ifPresent(trouble -> troubles.put("ingest log", trouble));
+    node.logTrouble()
+        .or(() -> trouble(ingestLog.statistics()))
+        .ifPresent(trouble -> troubles.put("ingest log", trouble));
     return troubles;
   }
 
@@ -75,6 +79,7 @@ final class StatusReport implements ServerStatus, Readiness {
   public Map<String, String> queryTroubles() {
     Map<String, String> troubles = new LinkedHashMap<>(agents.behind());
     troubles.putAll(agents.troubles());
+    node.lagTrouble().ifPresent(trouble -> troubles.put("server", trouble));
     return troubles;
   }
 
@@ -101,7 +106,9 @@ final class StatusReport implements ServerStatus, Readiness {
   @Override
   public GetStatusResponse of(String tenant) {
     LogStatistics log = ingestLog.statistics();
-    return GetStatusResponse.newBuilder()
+    GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
+    node.cluster().ifPresent(status::setCluster);
+    return status
         .setVersion(Version.TEXT)
         .setStartUnixNano(startUnixNanos)
         .setDataDirectory(settings.text(ConfigKey.DATA_DIR))
@@ -111,7 +118,7 @@ final class StatusReport implements ServerStatus, Readiness {
         .setIngestLog(
             IngestLogStatus.newBuilder()
                 .setSizeBytes(log.bytes())
-                .setBudgetBytes(log.budgetBytes())
+                .setBudgetBytes(status.hasCluster() ? 0 : log.budgetBytes())
                 .setAccepting(trouble(log).isEmpty())
                 .setSyncP99Nanos(log.forceNanosP99()))
         .addStores(traces(tenant))

@@ -16,9 +16,12 @@ import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.TraceStoreConfig;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 
 /**
@@ -84,29 +87,50 @@ final class Storage implements AutoCloseable {
     this.ingestLog = ingestLog;
   }
 
+  /** Opens the log for stores that are open. */
+  interface LogOpener {
+    IngestLog open(List<LogConsumer> stores);
+  }
+
   /**
-   * Opens everything; what was opened is closed again if something cannot be.
+   * Opens everything, with a log in local files; what was opened is closed again if something
+   * cannot be.
    *
    * @throws io.heliograph.server.config.ConfigException when the directory is in use or cannot be
    *     written
    * @throws io.heliograph.storage.file.StorageException when its content cannot be read
    */
   static Storage open(Config config, Path root, Environment environment) {
-    Closeables open = new Closeables();
-    boolean all = false;
-    try {
-      Storage storage = open(config, open.add(DataDirectory.open(root)), environment, open);
-      all = true;
-      return storage;
-    } finally {
-      if (!all) {
-        open.close();
-      }
-    }
+    return Closeables.opening(open -> {
+      DataDirectory directory = open.add(DataDirectory.open(root));
+      return open(config, directory, environment, localLog(config, directory, environment), open);
+    });
+  }
+
+  /** The same with any log, in a directory that the caller closes afterwards. */
+  static Storage open(
+      Config config, DataDirectory directory, Environment environment, LogOpener log) {
+    return Closeables.opening(open -> open(config, directory, environment, log, open));
+  }
+
+  /** The log in the directory's own files. */
+  static LogOpener localLog(Config config, DataDirectory directory, Environment environment) {
+    // No new frame may get an offset that a store has already passed, whatever the disk lost.
+    return stores ->
+        FileIngestLog.open(
+            config.ingestLog(),
+            directory.ingestLog(),
+            stores.stream().mapToLong(store -> store.passedOffset(0)).max().orElse(0),
+            environment.random(),
+            environment.nanoTime());
   }
 
   private static Storage open(
-      Config config, DataDirectory directory, Environment environment, Closeables open) {
+      Config config,
+      DataDirectory directory,
+      Environment environment,
+      LogOpener log,
+      Closeables open) {
     InstantSource clock = environment.clock();
     LongSupplier nanoTime = environment.nanoTime();
     PageStoreEnvironment pages =
@@ -123,20 +147,7 @@ final class Storage implements AutoCloseable {
             MetricStore.open(
                 config.metrics(), directory.metrics(), clock, environment.compaction()));
     DocumentStore documents = open.add(DocumentStore.open(directory.documents(), nanoTime));
-    // No new frame may get an offset that a store has already passed, whatever the disk lost.
-    long nextOffset =
-        consumers(traces, logs, metrics, documents).stream()
-            .mapToLong(store -> store.passedOffset(0))
-            .max()
-            .orElse(0);
-    IngestLog ingestLog =
-        open.add(
-            FileIngestLog.open(
-                config.ingestLog(),
-                directory.ingestLog(),
-                nextOffset,
-                environment.random(),
-                nanoTime));
+    IngestLog ingestLog = open.add(log.open(consumers(traces, logs, metrics, documents)));
     return new Storage(open, directory.root(), traces, logs, metrics, documents, ingestLog);
   }
 
@@ -162,6 +173,23 @@ final class Storage implements AutoCloseable {
 
   DocumentStore documents() {
     return documents;
+  }
+
+  /** What each store takes on the disk, for all tenants, by its name as a consumer. */
+  Map<String, Long> sizesBytes() {
+    return Map.of(
+        traces.consumer().name(),
+        sum(traces.consumer().store().tenants(), tenant -> traces.holdings(tenant).sizeBytes()),
+        logs.consumer().name(),
+        sum(logs.consumer().store().tenants(), tenant -> logs.holdings(tenant).sizeBytes()),
+        metrics.consumer().name(),
+        metrics.statistics().blockBytes(),
+        documents.consumer().name(),
+        sum(documents.tenants(), tenant -> documents.statistics(tenant).sizeBytes()));
+  }
+
+  private static long sum(Collection<String> tenants, ToLongFunction<String> size) {
+    return tenants.stream().mapToLong(size).sum();
   }
 
   /** The stores as queries know them. */

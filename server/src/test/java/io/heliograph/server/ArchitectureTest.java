@@ -22,6 +22,9 @@ class ArchitectureTest {
   private static final String QUERY = "io.heliograph.query..";
   private static final String GATEWAY = "io.heliograph.gateway..";
   private static final String LOG = "io.heliograph.ingestlog..";
+  private static final String KAFKA_LOG = "io.heliograph.kafkalog..";
+  private static final String BROKERS = "io.heliograph.kafkabrokers..";
+  private static final String CLUSTER = "io.heliograph.cluster..";
   private static final String TRACES = "io.heliograph.tracestore..";
   private static final String LOGS = "io.heliograph.logindex..";
   private static final String METRICS = "io.heliograph.metricstore..";
@@ -54,6 +57,8 @@ class ArchitectureTest {
           "wire",
           "storage",
           "ingestlog",
+          "kafkalog",
+          "cluster",
           "receiver",
           "tracestore",
           "logindex",
@@ -109,6 +114,30 @@ class ArchitectureTest {
         DOCUMENTS,
         RECEIVER,
         QUERY);
+  }
+
+  @Test
+  void kafka_is_known_to_its_log_alone() {
+    forbid(
+        noClasses().that().resideOutsideOfPackages(KAFKA_LOG, BROKERS),
+        "org.apache.kafka..",
+        "kafka..");
+    forbid(noClasses().that().resideOutsideOfPackage(BROKERS), BROKERS);
+    forbid(noClasses().that().resideOutsideOfPackages(KAFKA_LOG, SERVER), KAFKA_LOG);
+  }
+
+  @Test
+  void kafka_log_and_cluster_know_the_log_and_no_store() {
+    forbid(
+        noClasses().that().resideInAnyPackage(KAFKA_LOG, CLUSTER),
+        TRACES,
+        LOGS,
+        METRICS,
+        DOCUMENTS,
+        RECEIVER,
+        QUERY,
+        ALERTING);
+    forbid(noClasses().that().resideOutsideOfPackages(CLUSTER, SERVER), CLUSTER);
   }
 
   @Test

@@ -30,7 +30,7 @@ class ReleasedDataIT {
       Path.of(System.getProperty("heliograph.shared", "../shared"), "released");
 
   /** The data is of one day, which is long ago some day. */
-  private static final Map<String, String> KEEP_ALL =
+  static final Map<String, String> KEEP_ALL =
       Map.of("traces.retention", "3650d", "logs.retention", "3650d", "metrics.retention", "3650d");
 
   private static final String TRACE =
@@ -99,8 +99,8 @@ class ReleasedDataIT {
     return difference.contains("no longer in the ingest log") || difference.contains("PARTIAL");
   }
 
-  private static List<String> answersThatDiffer(
-      Path release, ReleasedData data, HeliographServer server) throws Exception {
+  static List<String> answersThatDiffer(Path release, ReleasedData data, HeliographServer server)
+      throws Exception {
     return CorrectedAnswers.read()
         .unlisted(
             String.valueOf(release.getFileName()), data.answers(), data.ask(server.queryPort()));

@@ -21,7 +21,12 @@ final class Senders implements AutoCloseable {
   }
 
   static Senders start(ServerProcess process, ServedItems items, int count) {
-    Senders senders = new Senders(items, process.client());
+    return start(process.client(), items, count);
+  }
+
+  /** The same through a client, which is theirs from now on. */
+  static Senders start(ServerClient client, ServedItems items, int count) {
+    Senders senders = new Senders(items, client);
     for (int i = 0; i < count; i++) {
       senders.threads.add(
           Thread.ofPlatform().name("sender-" + i).start(() -> send(items, senders.client)));

@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A server in a process of its own, always on the same ports and data. Confined to one thread. */
@@ -21,12 +23,20 @@ final class ServerProcess implements AutoCloseable {
   private final QuickJava java;
   private final Path dataDirectory;
   private final Path output;
+  private final Map<String, String> settings;
   private final int grpcPort = freePort();
   private final int httpPort = freePort();
   private final int queryPort = freePort();
   private @Nullable Process process;
 
   ServerProcess(QuickJava java, Path dataDirectory, Path outputDirectory) {
+    this(java, dataDirectory, outputDirectory, Map.of());
+  }
+
+  /** With further settings. */
+  ServerProcess(
+      QuickJava java, Path dataDirectory, Path outputDirectory, Map<String, String> settings) {
+    this.settings = settings;
     this.java = java;
     this.dataDirectory = dataDirectory;
     this.output = outputDirectory.resolve("server.out");
@@ -71,16 +81,18 @@ final class ServerProcess implements AutoCloseable {
   }
 
   private String[] arguments() {
-    return new String[] {
-      "--data-dir=" + dataDirectory,
-      "--otlp-grpc-address=127.0.0.1:" + grpcPort,
-      "--otlp-http-address=127.0.0.1:" + httpPort,
-      "--query-address=127.0.0.1:" + queryPort,
-      "--set=self-telemetry=false",
-      // Segments are so small that the log is truncated by whatever was checkpointed.
-      "--set=ingest-log.segment-size=16KiB",
-      "--set=query.strong-read-timeout=30s"
-    };
+    Stream<String> own =
+        Stream.of(
+            "--data-dir=" + dataDirectory,
+            "--otlp-grpc-address=127.0.0.1:" + grpcPort,
+            "--otlp-http-address=127.0.0.1:" + httpPort,
+            "--query-address=127.0.0.1:" + queryPort,
+            "--set=self-telemetry=false",
+            // Segments are so small that the log is truncated by whatever was checkpointed.
+            "--set=ingest-log.segment-size=16KiB",
+            "--set=query.strong-read-timeout=30s");
+    return Stream.concat(own, settings.entrySet().stream().map(setting -> "--set=" + setting))
+        .toArray(String[]::new);
   }
 
   void awaitReady() {

@@ -124,12 +124,13 @@ public final class Settings {
     }
   }
 
+  /** Empty only if the key has no default either. */
   public String text(ConfigKey key) {
     String text = value(key).text();
-    if (text.isBlank()) {
+    if (text.isBlank() && !key.defaultValue().isEmpty()) {
       throw bad(key);
     }
-    return text;
+    return text.isBlank() ? "" : text;
   }
 
   /** Port 0 is allowed: the system chooses one. */

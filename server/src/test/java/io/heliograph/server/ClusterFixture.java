@@ -1,0 +1,71 @@
+package io.heliograph.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.heliograph.api.v1.ClusterServer;
+import io.heliograph.api.v1.ClusterStatus;
+import io.heliograph.kafkabrokers.LocalBrokers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
+
+/** What tests of several servers on a topic of their own share. */
+record ClusterFixture(LocalBrokers brokers, String topic, Path directory) {
+
+  static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  private static final AtomicInteger TOPICS = new AtomicInteger();
+
+  ClusterFixture(LocalBrokers brokers, Path directory) {
+    this(brokers, "log-" + TOPICS.incrementAndGet(), directory);
+  }
+
+  Map<String, String> settings(String name, Map<String, String> others) {
+    Map<String, String> settings = new HashMap<>(others);
+    settings.put("ingest-log.kafka.brokers", String.join(",", brokers.addresses()));
+    settings.put("ingest-log.kafka.topic", topic);
+    settings.put("cluster.server-name", name);
+    return settings;
+  }
+
+  /** A server in this process, whose data is in the directory of its name. */
+  HeliographServer start(String name, Map<String, String> others) {
+    return RunningServer.start(directory.resolve(name), settings(name, others));
+  }
+
+  /** Does what retention would, to all that the topic has now. */
+  void dropAllRecords() throws Exception {
+    try (Admin admin =
+        Admin.create(Map.of("bootstrap.servers", String.join(",", brokers.addresses())))) {
+      admin
+          .deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(-1)))
+          .all()
+          .get();
+    }
+  }
+
+  /** Waits until a server says this of the cluster, and returns what it says. */
+  static ClusterStatus awaitStatus(ServerClient client, Predicate<ClusterStatus> wanted) {
+    return await().atMost(PATIENCE).until(() -> client.status().getCluster(), wanted);
+  }
+
+  static Map<String, ClusterServer.State> states(ClusterStatus cluster) {
+    return cluster.getServersList().stream()
+        .collect(Collectors.toMap(ClusterServer::getName, ClusterServer::getState));
+  }
+
+  /** Sends requests that must all be acknowledged. */
+  static void send(ServedItems items, ServerClient client, int requests) {
+    for (int i = 0; i < requests; i++) {
+      assertThat(items.sendNext(client)).as("acknowledged").isTrue();
+    }
+  }
+}

@@ -1,0 +1,255 @@
+package io.heliograph.server;
+
+import static io.heliograph.server.ClusterFixture.PATIENCE;
+import static io.heliograph.server.ClusterFixture.awaitStatus;
+import static io.heliograph.server.ClusterFixture.send;
+import static io.heliograph.server.ClusterFixture.states;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import com.sun.net.httpserver.HttpServer;
+import io.heliograph.api.v1.ClusterServer;
+import io.heliograph.api.v1.ClusterStatus;
+import io.heliograph.api.v1.Filter;
+import io.heliograph.api.v1.GetSeriesRequest;
+import io.heliograph.api.v1.KafkaReplica;
+import io.heliograph.api.v1.SearchLogsRequest;
+import io.heliograph.api.v1.SearchLogsResponse;
+import io.heliograph.kafkabrokers.LocalBrokers;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Several servers on three real brokers. */
+@Timeout(400)
+class ClusterIT {
+
+  private static final String RULES =
+      """
+      groups:
+      - name: shop
+        interval: 500ms
+        rules:
+        - {record: 'queues:count', expr: count(queue_depth)}
+        - {alert: Queued, expr: count(queue_depth) > 0}
+      """;
+
+  private static LocalBrokers brokers;
+
+  @TempDir Path directory;
+
+  private ClusterFixture cluster;
+  private final ServedItems items = new ServedItems();
+
+  @BeforeAll
+  static void startBrokers(@TempDir Path data) {
+    brokers = LocalBrokers.start(data, 3);
+  }
+
+  @AfterAll
+  static void stopBrokers() {
+    brokers.close();
+  }
+
+  @BeforeEach
+  void chooseTopic() {
+    cluster = new ClusterFixture(brokers, directory);
+  }
+
+  @Test
+  void leader_stops_server_is_killed_and_starts_empty_and_nothing_is_lost_or_twice()
+      throws Exception {
+    QuickJava java = QuickJava.open(directory.resolve("java"));
+    Path data = directory.resolve("killed");
+    try (ServerProcess killed =
+        new ServerProcess(java, data, directory, cluster.settings("killed", Map.of()))) {
+      killed.start();
+      killed.awaitReady();
+      try (ServerClient first = killed.client()) {
+        awaitStatus(first, status -> status.getLeaseHolder().equals("killed"));
+      }
+      try (HeliographServer server = cluster.start("other", Map.of());
+          ServerClient other = ServerClient.of(server)) {
+        int leader = leaderOf(other);
+        try (Senders senders = Senders.start(killed, items, 1)) {
+          senders.awaitAcknowledged(30);
+          sendWhileStopping(leader, other);
+          senders.awaitAcknowledged(60);
+          killed.kill();
+        }
+        send(items, other, 12);
+        ClusterStatus alone = awaitStatus(other, status -> status.getLeaseHolder().equals("other"));
+        assertThat(alone.getLeaseEpoch()).isGreaterThan(items.acknowledgedCount() / 2);
+        awaitStatus(
+            other, status -> states(status).get("killed") == ClusterServer.State.STATE_SILENT);
+        brokers.start(leader);
+
+        restartAndCompare(killed, other);
+
+        killed.kill();
+        MoreFiles.deleteRecursively(data, RecursiveDeleteOption.ALLOW_INSECURE);
+        assertThat(other.postQuery("/api/heliograph/v1/AdminService/Flush", "{}").statusCode())
+            .isEqualTo(200);
+        cluster.dropAllRecords();
+        send(items, other, 12);
+        restartAndCompare(killed, other);
+      }
+    }
+  }
+
+  private static int leaderOf(ServerClient client) {
+    return awaitStatus(client, status -> status.getKafka().getReplicasCount() == 3)
+        .getKafka()
+        .getReplicasList()
+        .stream()
+        .filter(KafkaReplica::getIsLeader)
+        .findFirst()
+        .orElseThrow()
+        .getBrokerId();
+  }
+
+  private void sendWhileStopping(int broker, ServerClient client) {
+    CompletableFuture<Void> stopped =
+        CompletableFuture.runAsync(() -> brokers.stop(broker), Thread::startVirtualThread);
+    for (int i = 0; i < 200 && !stopped.isDone(); i++) {
+      send(items, client, 1);
+    }
+    stopped.join();
+    send(items, client, 12);
+  }
+
+  private void restartAndCompare(ServerProcess process, ServerClient other) throws Exception {
+    process.start();
+    process.awaitReady();
+    try (ServerClient again = process.client()) {
+      send(items, again, 6);
+      // Strong reads: each finds what the other has just acknowledged.
+      items.check(other);
+      send(items, other, 6);
+      items.check(again);
+      assertThat(answers(again)).isEqualTo(answers(other));
+      assertThat(again.get("/readyz/queries").body()).isEqualTo("ready\n");
+      assertThat(again.get("/api/heliograph/v1/logs?limit=1").body()).doesNotContain("ingest log");
+    }
+  }
+
+  private static List<Object> answers(ServerClient client) {
+    return List.of(
+        client.searchTraces(Filter.getDefaultInstance()),
+        client.searchLogs(SearchLogsRequest.newBuilder().setLimit(5_000).build()),
+        client.series(GetSeriesRequest.newBuilder().setMetric(NumberedRequests.METRIC).build()));
+  }
+
+  @Test
+  void cursor_goes_on_at_another_server() {
+    try (HeliographServer a = cluster.start("a", Map.of());
+        HeliographServer b = cluster.start("b", Map.of());
+        ServerClient first = ServerClient.of(a);
+        ServerClient second = ServerClient.of(b)) {
+      send(items, first, 30);
+      SearchLogsRequest.Builder search = SearchLogsRequest.newBuilder().setLimit(4);
+      List<Object> paged = new ArrayList<>();
+      int page = 0;
+      do {
+        Iterator<SearchLogsResponse> parts =
+            (page++ % 2 == 0 ? first : second).logs().searchLogs(search.build());
+        parts.forEachRemaining(part -> {
+          part.getBatch().getEntriesList().forEach(entry -> paged.add(entry.getBody()));
+          search.setCursor(part.getNextCursor());
+        });
+      } while (!search.getCursor().isEmpty());
+
+      assertThat(paged).hasSize(30).doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
+  void alert_is_told_once_and_its_end_by_the_next_holder() throws Exception {
+    List<String> messages = new CopyOnWriteArrayList<>();
+    HttpServer webhook =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    webhook.createContext(
+        "/",
+        exchange -> {
+          messages.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+        });
+    webhook.start();
+    Map<String, String> alerts =
+        Map.of(
+            "rules.files",
+            Files.writeString(directory.resolve("rules.yml"), RULES).toString(),
+            "alerts.webhooks",
+            "http://127.0.0.1:" + webhook.getAddress().getPort());
+    HeliographServer a = cluster.start("a", alerts);
+    try (a;
+        ServerClient first = ServerClient.of(a)) {
+      awaitStatus(first, status -> status.getLeaseHolder().equals("a"));
+      try (HeliographServer b = cluster.start("b", alerts);
+          ServerClient second = ServerClient.of(b)) {
+        send(items, second, NumberedRequests.ROUND);
+        await().atMost(PATIENCE).until(() -> !messages.isEmpty());
+        await()
+            .atMost(PATIENCE)
+            .until(() -> second.get("/prometheus/api/v1/alerts").body().contains("Queued"));
+
+        a.close();
+        awaitStatus(second, status -> status.getLeaseHolder().equals("b"));
+        String delete =
+            "{\"filter\":{\"condition\":{\"attribute\":\"queue\",\"comparison\":\"COMPARISON_EXISTS\"}}}";
+        assertThat(
+                second.postQuery("/api/heliograph/v1/AdminService/DeleteDataPoints", delete).body())
+            .contains("Count");
+        await().atMost(PATIENCE).until(() -> messages.getLast().contains("\"resolved\""));
+
+        assertThat(messages).hasSize(2);
+        assertThat(second.get("/api/heliograph/v1/incidents").body().split("\"id\"", -1))
+            .hasSize(2);
+      }
+    } finally {
+      webhook.stop(0);
+    }
+  }
+
+  @Test
+  void server_that_is_behind_is_left_out_of_queries_until_it_has_caught_up() throws Exception {
+    HeldStores held = new HeldStores();
+    Map<String, String> impatient = cluster.settings("slow", Map.of("cluster.max-lag", "3s"));
+    try (HeliographServer quick = cluster.start("quick", Map.of());
+        HeliographServer slow = RunningServer.start(directory.resolve("slow"), impatient, held);
+        ServerClient first = ServerClient.of(quick);
+        ServerClient second = ServerClient.of(slow)) {
+      try {
+        send(items, first, 6);
+        await()
+            .atMost(PATIENCE)
+            .until(() -> second.get("/readyz/queries").body().contains("behind the shared log"));
+        assertThat(second.get("/readyz/queries").statusCode()).isEqualTo(503);
+        assertThat(second.get("/readyz").statusCode()).isEqualTo(200);
+        awaitStatus(
+            first, status -> states(status).get("slow") == ClusterServer.State.STATE_BEHIND);
+      } finally {
+        held.release();
+      }
+      await().atMost(PATIENCE).until(() -> second.get("/readyz/queries").statusCode() == 200);
+      items.check(second);
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.heliograph.server;
+
+import static io.heliograph.server.ClusterFixture.send;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.heliograph.kafkabrokers.LocalBrokers;
+import io.heliograph.server.config.ConfigException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Data of a single server comes to a topic, and leaves it again. */
+@Timeout(300)
+class JoiningIT {
+
+  private static final Map<String, String> ONE_REPLICA = Map.of("ingest-log.kafka.replicas", "1");
+
+  private static LocalBrokers brokers;
+
+  @TempDir Path directory;
+
+  private ClusterFixture cluster;
+  private final ServedItems items = new ServedItems();
+
+  @BeforeAll
+  static void startBroker(@TempDir Path data) {
+    brokers = LocalBrokers.start(data, 1);
+  }
+
+  @AfterAll
+  static void stopBroker() {
+    brokers.close();
+  }
+
+  @BeforeEach
+  void chooseTopic() {
+    cluster = new ClusterFixture(brokers, directory);
+  }
+
+  /** Finds all that was sent so far, and sends more. */
+  private void checkAndSend(HeliographServer server) {
+    try (ServerClient client = ServerClient.of(server)) {
+      items.check(client);
+      send(items, client, 12);
+      items.check(client);
+    }
+  }
+
+  @Test
+  void single_server_joins_with_its_data_hands_it_on_and_goes_back() throws Exception {
+    Path data = directory.resolve("old");
+    try (HeliographServer single = RunningServer.start(data)) {
+      checkAndSend(single);
+    }
+    try (HeliographServer joined = cluster.start("old", ONE_REPLICA);
+        HeliographServer added = cluster.start("new", ONE_REPLICA);
+        ServerClient client = ServerClient.of(added)) {
+      checkAndSend(added);
+      checkAndSend(joined);
+      assertThat(client.get("/api/heliograph/v1/logs?limit=1").body()).doesNotContain("ingest log");
+      assertThat(data.resolve("ingest-log")).doesNotExist();
+    }
+    try (HeliographServer single = RunningServer.start(data)) {
+      checkAndSend(single);
+    }
+
+    assertThatThrownBy(() -> cluster.start("old", ONE_REPLICA))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining("begun without the data of this server");
+    try (HeliographServer single = RunningServer.start(data)) {
+      checkAndSend(single);
+    }
+  }
+
+  @Test
+  void server_that_was_away_for_longer_than_retention_says_what_it_lacks() throws Exception {
+    try (HeliographServer away = cluster.start("away", ONE_REPLICA)) {
+      checkAndSend(away);
+    }
+    try (HeliographServer other = cluster.start("other", ONE_REPLICA)) {
+      checkAndSend(other);
+    }
+    cluster.dropAllRecords();
+
+    try (HeliographServer back = cluster.start("away", ONE_REPLICA);
+        ServerClient client = ServerClient.of(back)) {
+      assertThat(client.get("/api/heliograph/v1/logs?limit=1").body())
+          .contains("no longer in the ingest log", "past the retention of topic");
+    }
+  }
+
+  /** The release was killed: some of its data is in its log alone. */
+  @Test
+  @SuppressWarnings("SystemOut") // a skipped test must say so
+  void released_data_joins_and_is_copied_with_every_answer_as_it_was() throws Exception {
+    Path release =
+        Path.of(System.getProperty("heliograph.shared", "../shared"), "released/48d3dc6");
+    if (!Files.isDirectory(release)) {
+      System.out.println("skipped: no " + release);
+    }
+    assumeTrue(Files.isDirectory(release), "no " + release);
+    ReleasedData data = new ReleasedData(release);
+    data.unpack(directory);
+    Map<String, String> settings = new HashMap<>(ReleasedDataIT.KEEP_ALL);
+    settings.putAll(ONE_REPLICA);
+
+    try (HeliographServer joined = cluster.start("data", settings);
+        HeliographServer copy = cluster.start("copy", settings)) {
+      assertThat(ReleasedDataIT.answersThatDiffer(release, data, joined)).isEmpty();
+      assertThat(ReleasedDataIT.answersThatDiffer(release, data, copy)).isEmpty();
+    }
+  }
+}
