@@ -83,10 +83,10 @@ final class AlertingServer implements AutoCloseable {
     lease.hold(epoch);
   }
 
-  /** Waits until a rule has been evaluated that began after the call. */
+  /** Waits for an evaluation at a time after the call: one may run, and the next be overdue. */
   void awaitEvaluation() {
     double before = metric("heliograph_rules_evaluations");
-    await().atMost(PATIENCE).until(() -> metric("heliograph_rules_evaluations") >= before + 2);
+    await().atMost(PATIENCE).until(() -> metric("heliograph_rules_evaluations") >= before + 3);
   }
 
   /** The sum of a metric's series. */

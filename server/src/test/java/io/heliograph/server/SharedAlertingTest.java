@@ -220,7 +220,10 @@ class SharedAlertingTest {
     eventually(() -> assertThat(second.incidents()).hasSize(1));
 
     first.lease.hold(0);
+    int before = refused.get();
     second.take(2);
+    // One request of the first may still be under way.
+    eventually(() -> assertThat(refused).hasValueGreaterThan(before + 1));
     isAway = false;
     awaitTaken(FIRING);
     heat(0);
