@@ -10,7 +10,8 @@ program_of() {
     verify) program=server:io.heliograph.server.Verify ;;
     load) program=demo:io.heliograph.demo.Demo ;;
     backtest | changes | compare | complete | completion | correlate | detection | documents | \
-      explain | incidents | logs | mcp | metrics | patterns | plan | rules | secrets | services | slow-queries | trace | traces)
+      explain | incidents | logs | mcp | metrics | patterns | plan | rules | secrets | servers | services | slow-queries | \
+      trace | traces)
       program=cli:io.heliograph.cli.HeliographCli
       subcommand=$1
       ;;

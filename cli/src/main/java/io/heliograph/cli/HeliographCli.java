@@ -74,6 +74,7 @@ public final class HeliographCli {
             .addSubcommand(new PatternsCommand(environment))
             .addSubcommand(new PlanCommand(environment))
             .addSubcommand(new SlowQueriesCommand(environment))
+            .addSubcommand(new ServersCommand(environment))
             .addSubcommand(new McpCommand(environment))
             .addSubcommand(DocumentsCommand.of(environment))
             .addSubcommand(new SecretsCommand(environment))

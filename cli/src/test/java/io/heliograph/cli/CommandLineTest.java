@@ -79,6 +79,7 @@ class CommandLineTest {
         "correlate",
         "patterns",
         "plan",
+        "servers",
         "slow-queries"
       })
   void help_of_a_command_names_its_options_and_fits_a_screen(String command) {

@@ -58,6 +58,8 @@ class HostileAnswersTest {
           "metrics up+1 --since 1h",
           "metrics up+1 -o json",
           "plan promql up",
+          "servers",
+          "servers -o json",
           "slow-queries",
           "slow-queries -o json",
           "complete services",

@@ -1,0 +1,45 @@
+package io.heliograph.cli;
+
+import io.heliograph.api.v1.ClusterStatus;
+import io.heliograph.api.v1.GetStatusResponse;
+import io.heliograph.cli.option.Environment;
+import io.heliograph.cli.option.ExitStatus;
+import io.heliograph.cli.option.OutputOptions;
+import io.heliograph.cli.option.ServerOptions;
+import io.heliograph.cli.view.ClusterView;
+import io.heliograph.client.HeliographClient;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code heliograph servers}. */
+@Command(
+    name = "servers",
+    description = "Shows the servers of a cluster: their lags, the lease, and what is where.")
+final class ServersCommand implements Callable<Integer> {
+
+  @Mixin private final ServerOptions server;
+  @Mixin private final OutputOptions output;
+
+  ServersCommand(Environment environment) {
+    this.server = new ServerOptions(environment);
+    this.output = OutputOptions.of(environment);
+  }
+
+  @Override
+  public Integer call() {
+    try (HeliographClient client = server.connect()) {
+      GetStatusResponse status = client.status();
+      ClusterStatus cluster = status.getCluster();
+      output.print(
+          status.hasCluster() ? List.of(cluster) : List.of(), new ClusterView(cluster)::show);
+      if (status.hasCluster()) {
+        new ClusterView(cluster).warnings().forEach(output.notices()::say);
+      } else {
+        output.notices().say("this server runs alone: its ingest log is on its own disk");
+      }
+      return ExitStatus.found(status.hasCluster());
+    }
+  }
+}

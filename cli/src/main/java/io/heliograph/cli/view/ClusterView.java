@@ -1,0 +1,196 @@
+package io.heliograph.cli.view;
+
+import io.heliograph.api.v1.ClusterServer;
+import io.heliograph.api.v1.ClusterStatus;
+import io.heliograph.api.v1.ClusterStore;
+import io.heliograph.api.v1.KafkaReplica;
+import io.heliograph.api.v1.KafkaStatus;
+import io.heliograph.cli.text.Page;
+import io.heliograph.cli.text.Table;
+import io.heliograph.cli.text.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The servers that share a log, their lease, their stores and Kafka. Immutable. */
+public record ClusterView(ClusterStatus cluster) {
+
+  /** Offsets jump by a multiple of 2^40 where data joins a new topic: that counts no frames. */
+  private static final long JUMP_FRAMES = 1L << 39;
+
+  private static final List<String> SIZE_UNITS = List.of("kB", "MB", "GB", "TB");
+
+  public void show(Page page) {
+    page.table(servers());
+    page.title("Lease");
+    page.line(lease());
+    page.title("Kafka");
+    page.line(topic());
+    if (cluster.getKafka().getReplicasCount() > 0) {
+      page.table(replicas());
+    }
+    page.title("What is where");
+    page.table(stores());
+  }
+
+  /** What stops writing or alerts, and each server's trouble in full; not yet printable. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    KafkaStatus kafka = cluster.getKafka();
+    if (kafka.getReplicasCount() == 0) {
+      warnings.add("Kafka does not answer this server: it acknowledges nothing");
+    } else if (kafka.getReplicasList().stream().noneMatch(KafkaReplica::getIsLeader)) {
+      warnings.add("Kafka's partition has no leader: nothing is acknowledged");
+    } else if (inSync() < kafka.getMinInSyncReplicas()) {
+      warnings.add(
+          "replicas in sync: "
+              + inSync()
+              + " (expected: >= "
+              + kafka.getMinInSyncReplicas()
+              + "): nothing is acknowledged");
+    }
+    if (cluster.getLeaseHolder().isEmpty()) {
+      warnings.add("no server holds the lease: no rule is evaluated and nobody is notified");
+    }
+    for (ClusterServer server : cluster.getServersList()) {
+      if (!server.getTrouble().isEmpty()) {
+        warnings.add(server.getName() + ": " + server.getTrouble());
+      }
+    }
+    return warnings;
+  }
+
+  private Table servers() {
+    Table table =
+        new Table("~SERVER", "STATE", ">LAG", "ROLE", "HEARD, UTC", "~VERSION", "~ADDRESS");
+    for (ClusterServer server : cluster.getServersList()) {
+      table.row(
+          Texts.printable(server.getName()),
+          state(server),
+          lag(server),
+          role(server),
+          seconds(server.getHeardUnixNano()).substring("yyyy-".length()),
+          Texts.printable(server.getVersion()),
+          Texts.printable(server.getAddress()));
+    }
+    return table;
+  }
+
+  private static String state(ClusterServer server) {
+    return switch (server.getState()) {
+      case STATE_READY -> "ready";
+      case STATE_BEHIND -> "behind";
+      case STATE_STOPPED -> "stopped";
+      case STATE_SILENT -> "silent";
+      case STATE_UNSPECIFIED, UNRECOGNIZED -> "unknown";
+    };
+  }
+
+  /** What a server that is not heard said last is not how it is now. */
+  private static boolean isHeard(ClusterServer server) {
+    return server.getState() != ClusterServer.State.STATE_SILENT
+        && server.getState() != ClusterServer.State.STATE_STOPPED;
+  }
+
+  private static String lag(ClusterServer server) {
+    if (!isHeard(server)) {
+      return "";
+    }
+    return server.getLagNanos() == 0 ? "none" : Texts.duration(server.getLagNanos());
+  }
+
+  private String role(ClusterServer server) {
+    List<String> roles = new ArrayList<>();
+    if (server.getName().equals(cluster.getLeaseHolder())) {
+      roles.add("lease");
+    }
+    if (server.getIsSelf()) {
+      roles.add("answers");
+    }
+    return String.join(", ", roles);
+  }
+
+  private static String seconds(long unixNanos) {
+    return Texts.time(unixNanos).substring(0, "yyyy-MM-dd HH:mm:ss".length());
+  }
+
+  private String lease() {
+    if (cluster.getLeaseHolder().isEmpty()) {
+      return "not held";
+    }
+    return String.format(
+        Locale.ROOT,
+        "held by %s since %s UTC, epoch %d",
+        Texts.printable(cluster.getLeaseHolder()),
+        seconds(cluster.getLeaseUnixNano()),
+        cluster.getLeaseEpoch());
+  }
+
+  private String topic() {
+    KafkaStatus kafka = cluster.getKafka();
+    String topic = "topic " + Texts.printable(kafka.getTopic());
+    if (kafka.getReplicasCount() == 0) {
+      return topic + ", no answer";
+    }
+    return String.format(
+        Locale.ROOT,
+        "%s, %s, %d of %d replicas in sync, %d needed",
+        topic,
+        kafka.getEndOffset() > kafka.getStartOffset()
+            ? "offsets " + kafka.getStartOffset() + " to " + (kafka.getEndOffset() - 1)
+            : "empty",
+        inSync(),
+        kafka.getReplicasCount(),
+        kafka.getMinInSyncReplicas());
+  }
+
+  private long inSync() {
+    return cluster.getKafka().getReplicasList().stream().filter(KafkaReplica::getIsInSync).count();
+  }
+
+  private Table replicas() {
+    Table table = new Table(">BROKER", "STATE", "~RACK", "~ADDRESS");
+    for (KafkaReplica replica : cluster.getKafka().getReplicasList()) {
+      table.row(
+          Integer.toString(replica.getBrokerId()),
+          replica.getIsLeader() ? "leader" : replica.getIsInSync() ? "in sync" : "out of sync",
+          Texts.printable(replica.getRack()),
+          replica.getAddress().isEmpty() ? "gone" : Texts.printable(replica.getAddress()));
+    }
+    return table;
+  }
+
+  private Table stores() {
+    Table table =
+        new Table("~SERVER", "~STORE", ">SEARCHABLE BELOW", ">ON DISK BELOW", ">BACKLOG", ">SIZE");
+    for (ClusterServer server : cluster.getServersList()) {
+      for (ClusterStore store : server.getStoresList()) {
+        table.row(
+            Texts.printable(server.getName()),
+            Texts.printable(store.getName()),
+            Long.toString(store.getAppliedOffset()),
+            Long.toString(store.getCheckpointedOffset()),
+            isHeard(server) ? backlog(store.getLagFrames()) : "",
+            size(store.getSizeBytes()));
+      }
+    }
+    return table;
+  }
+
+  private static String backlog(long frames) {
+    if (frames >= JUMP_FRAMES) {
+      return "catching up";
+    }
+    return frames == 0 ? "none" : Texts.count(frames, "frame");
+  }
+
+  private static String size(long bytes) {
+    String text = bytes + " B";
+    double amount = (double) bytes;
+    for (int unit = 0; amount >= 1_000 && unit < SIZE_UNITS.size(); unit++) {
+      amount /= 1_000;
+      text = String.format(Locale.ROOT, "%.1f %s", amount, SIZE_UNITS.get(unit));
+    }
+    return text;
+  }
+}

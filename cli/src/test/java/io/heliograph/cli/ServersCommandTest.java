@@ -1,0 +1,144 @@
+package io.heliograph.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.api.v1.AdminServiceGrpc;
+import io.heliograph.api.v1.ClusterServer;
+import io.heliograph.api.v1.ClusterStatus;
+import io.heliograph.api.v1.ClusterStore;
+import io.heliograph.api.v1.GetStatusResponse;
+import io.heliograph.api.v1.KafkaReplica;
+import io.heliograph.api.v1.KafkaStatus;
+import io.heliograph.cli.option.ExitStatus;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ServersCommandTest {
+
+  private static final long START = 1L << 40;
+  private static final long NOW_UNIX_NANOS = 1_700_000_000_000_000_000L;
+
+  private final Console console = new Console();
+
+  @AfterEach
+  void close() {
+    console.close();
+  }
+
+  private static ClusterServer.Builder server(
+      String name, ClusterServer.State state, long applied) {
+    return ClusterServer.newBuilder()
+        .setName(name)
+        .setAddress("http://" + name + ":4319")
+        .setVersion("0.1.0")
+        .setState(state)
+        .setHeardUnixNano(NOW_UNIX_NANOS)
+        .addStores(
+            ClusterStore.newBuilder()
+                .setName("logs")
+                .setAppliedOffset(applied)
+                .setCheckpointedOffset(applied - 10)
+                .setLagFrames(START + 500 - applied)
+                .setSizeBytes(1_500_000_000));
+  }
+
+  private static KafkaReplica.Builder replica(int broker) {
+    return KafkaReplica.newBuilder().setBrokerId(broker).setRack("z" + broker);
+  }
+
+  /** A zone is lost; one server has yet to cross the jump of the offsets. */
+  private static ClusterStatus.Builder cluster() {
+    return ClusterStatus.newBuilder()
+        .addServers(server("a", ClusterServer.State.STATE_READY, START + 498).setIsSelf(true))
+        .addServers(
+            server("b", ClusterServer.State.STATE_BEHIND, 70)
+                .setLagNanos(42_000_000_000L)
+                .setTrouble("disk full"))
+        .addServers(server("c", ClusterServer.State.STATE_SILENT, START + 100))
+        .setLeaseHolder("a")
+        .setLeaseEpoch(8)
+        .setLeaseUnixNano(NOW_UNIX_NANOS - 60_000_000_000L)
+        .setKafka(
+            KafkaStatus.newBuilder()
+                .setTopic("heliograph")
+                .setStartOffset(START)
+                .setEndOffset(START + 500)
+                .setMinInSyncReplicas(2)
+                .addReplicas(replica(1).setAddress("k1:9092").setIsLeader(true).setIsInSync(true))
+                .addReplicas(replica(2).setAddress("k2:9092").setIsInSync(true))
+                .addReplicas(replica(3)));
+  }
+
+  private int run(ClusterStatus.Builder cluster, String... arguments) {
+    console.api.answer(
+        AdminServiceGrpc.getGetStatusMethod(),
+        GetStatusResponse.newBuilder().setCluster(cluster).build());
+    return console.run(arguments);
+  }
+
+  @Test
+  void cluster_is_shown_as_servers_lease_kafka_and_stores() {
+    assertThat(run(cluster(), "servers")).isZero();
+
+    assertThat(console.out())
+        .isEqualTo(
+            """
+            SERVER  STATE       LAG  ROLE            HEARD, UTC      VERSION  ADDRESS
+            a       ready      none  lease, answers  11-14 22:13:20  0.1.0    http://a:4319
+            b       behind  42.00 s                  11-14 22:13:20  0.1.0    http://b:4319
+            c       silent                           11-14 22:13:20  0.1.0    http://c:4319
+
+            Lease
+            held by a since 2023-11-14 22:12:20 UTC, epoch 8
+
+            Kafka
+            topic heliograph, offsets 1099511627776 to 1099511628275, 2 of 3 replicas in sync, 2 needed
+            BROKER  STATE        RACK  ADDRESS
+                 1  leader       z1    k1:9092
+                 2  in sync      z2    k2:9092
+                 3  out of sync  z3    gone
+
+            What is where
+            SERVER  STORE  SEARCHABLE BELOW  ON DISK BELOW      BACKLOG    SIZE
+            a       logs      1099511628274  1099511628264     2 frames  1.5 GB
+            b       logs                 70             60  catching up  1.5 GB
+            c       logs      1099511627876  1099511627866               1.5 GB
+            """);
+    assertThat(console.err()).isEqualTo("b: disk full\n");
+  }
+
+  @Test
+  void what_stops_writing_and_alerts_is_said_beside_json_too() {
+    ClusterStatus.Builder cluster = cluster().clearLeaseHolder();
+    cluster.getKafkaBuilder().getReplicasBuilder(1).setIsInSync(false);
+
+    assertThat(run(cluster, "servers", "-o", "json")).isZero();
+
+    assertThat(console.outLines()).singleElement().asString().contains("\"leaseEpoch\":\"8\"");
+    assertThat(console.err())
+        .startsWith("replicas in sync: 1 (expected: >= 2): nothing is acknowledged\n")
+        .contains("no server holds the lease");
+  }
+
+  @Test
+  void kafka_that_does_not_answer_has_no_offsets_and_no_replicas() {
+    ClusterStatus.Builder cluster = cluster();
+    cluster.getKafkaBuilder().clearReplicas();
+
+    assertThat(run(cluster, "servers")).isZero();
+
+    assertThat(console.out()).contains("topic heliograph, no answer").doesNotContain("BROKER");
+    assertThat(console.err()).startsWith("Kafka does not answer");
+  }
+
+  @Test
+  void single_server_says_that_it_is_alone() {
+    console.api.answer(
+        AdminServiceGrpc.getGetStatusMethod(), GetStatusResponse.getDefaultInstance());
+
+    assertThat(console.run("servers")).isEqualTo(ExitStatus.NOT_FOUND);
+
+    assertThat(console.out()).isEmpty();
+    assertThat(console.err()).startsWith("this server runs alone");
+  }
+}
