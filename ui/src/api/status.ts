@@ -1,4 +1,5 @@
 import type { UnixNanos } from "../time/units";
+import { backlogOf, readCluster, type Backlog, type Cluster } from "./cluster";
 import type { GetStatusResponseJson, GetWatermarkResponseJson, IngestEventJson, LogPositionJson } from "./generated/heliograph/v1/admin_pb";
 import type { HttpClient } from "./http";
 import { readLimited, type LimitedMetric } from "./metrics";
@@ -32,6 +33,8 @@ export interface ServerStatus {
   readonly ingestLogBytes: number;
   readonly ingestLogBytesMax: number;
   readonly limitedMetrics: readonly LimitedMetric[];
+  /** Absent on a server that has its log to itself. With one, the ingest log is Kafka's and not on the server's disk. */
+  readonly cluster: Cluster | undefined;
 }
 
 export async function getStatus(http: HttpClient, signal?: AbortSignal): Promise<ServerStatus> {
@@ -62,6 +65,7 @@ export async function getStatus(http: HttpClient, signal?: AbortSignal): Promise
     ingestLogBytes: readCount(json.ingestLog?.sizeBytes),
     ingestLogBytesMax: readCount(json.ingestLog?.budgetBytes),
     limitedMetrics: readLimited(json.stores?.find((one) => one.signal === "metrics")?.limitedMetrics),
+    cluster: json.cluster && readCluster(json.cluster),
   };
 }
 
@@ -73,16 +77,16 @@ export function isEmpty(status: ServerStatus): boolean {
 /** How many acknowledged requests a store has still to take. */
 export interface StoreLag {
   readonly signal: string;
-  readonly toFind: number;
+  readonly toFind: Backlog;
 }
 
 export async function getStoreLags(http: HttpClient, signal?: AbortSignal): Promise<StoreLag[]> {
   const json = (await http.call("AdminService/GetWatermark", {}, signal)) as GetWatermarkResponseJson;
-  const sum = (positions: readonly LogPositionJson[] | undefined) => (positions ?? []).reduce((all, one) => all + readCount(one.offset), 0);
+  const sum = (positions: readonly LogPositionJson[] | undefined) => (positions ?? []).reduce((all, one) => all + BigInt(one.offset ?? 0), 0n);
   const acknowledged = sum(json.acknowledged);
   return (json.stores ?? []).map((one) => ({
     signal: readText(one.signal),
-    toFind: Math.max(0, acknowledged - sum(one.applied)),
+    toFind: backlogOf(acknowledged - sum(one.applied)),
   }));
 }
 

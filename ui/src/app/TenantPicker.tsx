@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useNavigate, useSearch } from "@tanstack/react-router";
 import { ChevronDown } from "lucide-react";
 import { Popover } from "radix-ui";
-import { useState, type FormEvent } from "react";
+import { lazy, Suspense, useState, type FormEvent } from "react";
 import { getStatus } from "../api/status";
 import { Button } from "../controls/Button";
 import controls from "../controls/controls.module.css";
@@ -10,7 +10,10 @@ import type { SharedSearch } from "./search";
 import { useSession } from "./session";
 import css from "./shell.module.css";
 
-/** Which tenant's data the page shows; the dot says whether the server answers. */
+/** A single server's pages never load it. */
+const ServersLink = lazy(() => import("../servers/ServersLink"));
+
+/** Which tenant's data the page shows; the dot says whether the server answers. Beside it, how a cluster is. */
 export function TenantPicker() {
   const { http } = useSession();
   const search: SharedSearch = useSearch({ strict: false });
@@ -47,6 +50,7 @@ export function TenantPicker() {
           <Button look="primary" type="submit">Switch</Button>
         </form>
       </Popover.Content>
+      {status.data?.cluster && !status.isError && <Suspense><ServersLink cluster={status.data.cluster} /></Suspense>}
     </Popover.Root>
   );
 }

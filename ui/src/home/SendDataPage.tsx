@@ -48,7 +48,7 @@ export function SendDataPage() {
         <span><i className={`${controls.dot} ${status?.accepting ? controls.dotOk : controls.dotWarn}`} /> {status === undefined ? "Asking the receiver" : status.accepting ? "Receiver ready" : "Receiver refuses new data"}</span>
         {status && <span>data <b>{status.dataDirectory}</b>, {formatShort(Object.values(status.stores).reduce((sum, one) => sum + one.itemCount, 0))} items</span>}
         {status && status.stores.traces.retentionNanos > 0 && <span>retention <b>{formatDuration(status.stores.traces.retentionNanos)}</b></span>}
-        {status && status.syncP99Nanos > 0 && <span>acknowledged after fsync, p99 <b>{formatDuration(status.syncP99Nanos)}</b></span>}
+        {status && status.syncP99Nanos > 0 && <span>acknowledged {status.cluster ? "by Kafka" : "after fsync"}, p99 <b>{formatDuration(status.syncP99Nanos)}</b></span>}
       </StatusBar>
     </>
   );

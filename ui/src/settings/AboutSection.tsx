@@ -6,7 +6,7 @@ import { endpointUrl } from "../home/languages";
 import { useLiveStatus } from "../home/Lamps";
 import { formatDuration, formatWall } from "../time/format";
 import { nanosBetween, unixNanosOfMillis } from "../time/units";
-import { Fact } from "./IngestSection";
+import { Fact } from "./Fact";
 import css from "./settings.module.css";
 
 /** Addresses that other programs' clients take as those of their own server. */

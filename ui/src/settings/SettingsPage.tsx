@@ -1,7 +1,9 @@
 import { Link, useParams, useSearch } from "@tanstack/react-router";
 import { keepShared, type SharedSearch } from "../app/search";
 import { Message } from "../controls/states";
+import { useLiveStatus } from "../home/Lamps";
 import { SendDataPage } from "../home/SendDataPage";
+import { ServersSection } from "../servers/ServersSection";
 import { AboutSection } from "./AboutSection";
 import { IngestSection } from "./IngestSection";
 import { QueriesSection } from "./QueriesSection";
@@ -13,6 +15,7 @@ const SECTIONS = [
   { id: "send", name: "Send data", show: SendDataPage },
   { id: "ingest", name: "Ingest", show: IngestSection },
   { id: "storage", name: "Storage and retention", show: StorageSection },
+  { id: "servers", name: "Servers", show: ServersSection },
   { id: "queries", name: "Slow queries here", show: QueriesSection },
   { id: "you", name: "You", show: YouSection },
   { id: "about", name: "About", show: AboutSection },
@@ -23,10 +26,12 @@ export function SettingsPage() {
   const { section = "send" } = useParams({ strict: false }) as { readonly section?: string };
   const shared = keepShared(useSearch({ strict: false }) as SharedSearch);
   const chosen = SECTIONS.find((one) => one.id === section);
+  const isCluster = useLiveStatus().data?.cluster !== undefined;
+  const listed = SECTIONS.filter((one) => one.id !== "servers" || isCluster || one === chosen);
   return (
     <div className={css.page}>
       <nav className={css.sections} aria-label="Settings">
-        {SECTIONS.map((one) => (
+        {listed.map((one) => (
           <Link key={one.id} to="/settings/$section" params={{ section: one.id }} search={shared} aria-current={one === chosen ? "page" : undefined}>{one.name}</Link>
         ))}
       </nav>

@@ -67,8 +67,8 @@ export function formatOffset(nanos: number): string {
 }
 
 /** `12 500`, parted by thin spaces. */
-export function formatCount(count: number): string {
-  return String(Math.round(count)).replace(/\B(?=(\d{3})+(?!\d))/g, THIN_SPACE);
+export function formatCount(count: number | bigint): string {
+  return String(typeof count === "bigint" ? count : Math.round(count)).replace(/\B(?=(\d{3})+(?!\d))/g, THIN_SPACE);
 }
 
 /** `811`, `16.5 K`, `1.42 M`: for columns where the size matters and the last digit does not. */

@@ -1,0 +1,13 @@
+import { Link, useSearch } from "@tanstack/react-router";
+import type { Cluster } from "../api/cluster";
+import { keepShared, type SharedSearch } from "../app/search";
+import { Dot } from "./Dot";
+import { summaryOf } from "./health";
+import css from "./servers.module.css";
+
+/** In the top bar of a cluster: how it is, and the way to its page. */
+export default function ServersLink({ cluster }: { readonly cluster: Cluster }) {
+  const shared = keepShared(useSearch({ strict: false }) as SharedSearch);
+  const { tone, text } = summaryOf(cluster);
+  return <Link to="/settings/$section" params={{ section: "servers" }} search={shared} className={css.link}><Dot tone={tone} />{text}</Link>;
+}

@@ -1,0 +1,82 @@
+import type { Cluster } from "../api/cluster";
+import { plainText } from "../controls/plainText";
+import { Failure, LoadingBar, Message, StaleStrip, Strip } from "../controls/states";
+import { StatusBar } from "../controls/StatusBar";
+import { useLiveStatus } from "../home/Lamps";
+import { Fact } from "../settings/Fact";
+import settings from "../settings/settings.module.css";
+import { formatAge, formatCount, formatWall } from "../time/format";
+import { nanosBetween, unixNanosOfMillis, type UnixNanos } from "../time/units";
+import { inSyncCount, problemsOf } from "./health";
+import { ReplicaTable, ServerTable, StoreTable } from "./tables";
+import css from "./servers.module.css";
+
+/** The servers that share a log: how far each is, which holds the lease, and where the data is. */
+export function ServersSection() {
+  const result = useLiveStatus();
+  const retry = () => void result.refetch();
+  if (result.data === undefined) {
+    return result.error ? <Failure what="The servers' state is unknown" error={result.error} retry={retry} /> : <LoadingBar on />;
+  }
+  const { cluster } = result.data;
+  if (cluster === undefined) {
+    return (
+      <>
+        <h1 className="hidden">Servers</h1>
+        <Message title="This server runs alone">
+          <p>Its ingest log is on its own disk. Servers that are given one Kafka topic by <code>ingest-log.kafka</code> each have all data, and are listed here.</p>
+        </Message>
+      </>
+    );
+  }
+  const now = unixNanosOfMillis(result.dataUpdatedAt);
+  const self = cluster.servers.find((one) => one.isSelf);
+  return (
+    <>
+      {result.error && <StaleStrip error={result.error} retry={retry} />}
+      <div className={css.problems}>{problemsOf(cluster).map(({ text }) => <Strip key={text}>{plainText(text)}</Strip>)}</div>
+      <div className={settings.text} tabIndex={0} role="region" aria-label="Servers">
+        <h1>Servers</h1>
+        <ServerTable cluster={cluster} now={now} />
+        <p>Each has all data and answers alone. The lag is how far its answers are behind the log.</p>
+        <Lease lease={cluster.lease} now={now} />
+        <KafkaLog cluster={cluster} />
+        <h2>What is where</h2>
+        <p>For all tenants, as of each server’s last heartbeat. After a crash a server reads from Kafka again what is not on its own disk.</p>
+        <StoreTable servers={cluster.servers} />
+      </div>
+      <StatusBar>{self && <span>As <b>{plainText(self.name)}</b> has heard of them</span>}<span>Refreshes by itself</span></StatusBar>
+    </>
+  );
+}
+
+function Lease({ lease, now }: { readonly lease: Cluster["lease"]; readonly now: UnixNanos }) {
+  return (
+    <>
+      <h2>Lease</h2>
+      <p>Its holder evaluates rules, finds incidents and notifies people, for all servers.</p>
+      <dl className={settings.facts}>
+        <Fact name="Holder" value={lease ? plainText(lease.holder) : "none"} />
+        {lease && <Fact name="Epoch" value={formatCount(lease.epoch)} />}
+        {lease && <Fact name="Since" value={formatWall(lease.since)} note={formatAge(nanosBetween(lease.since, now))} />}
+      </dl>
+    </>
+  );
+}
+
+function KafkaLog({ cluster: { kafka } }: { readonly cluster: Cluster }) {
+  const inSync = inSyncCount(kafka);
+  const answers = kafka.replicas.length > 0;
+  const offsets = kafka.endOffset > kafka.startOffset ? `${formatCount(kafka.startOffset)} to ${formatCount(kafka.endOffset - 1n)}` : answers ? "none" : "unknown";
+  return (
+    <>
+      <h2>Kafka</h2>
+      <dl className={settings.facts}>
+        <Fact name="Topic" value={plainText(kafka.topic)} />
+        <Fact name="Offsets" value={offsets} />
+        <Fact name="Replicas in sync" value={answers ? `${inSync} of ${kafka.replicas.length}` : "unknown"} note={kafka.minInSync > 0 ? `${kafka.minInSync} needed` : ""} tone={answers && inSync === kafka.replicas.length && inSync >= kafka.minInSync ? "ok" : "warn"} />
+      </dl>
+      {answers && <ReplicaTable replicas={kafka.replicas} />}
+    </>
+  );
+}

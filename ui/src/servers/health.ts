@@ -1,0 +1,67 @@
+import type { Backlog, Cluster, ClusterServer, Kafka } from "../api/cluster";
+import { formatCount } from "../time/format";
+
+export type Tone = "ok" | "warn" | "error";
+
+/** What is wrong with a cluster, and what follows from it. */
+export interface Problem {
+  readonly tone: "warn" | "error";
+  readonly text: string;
+}
+
+/** The worst first: what stops writing, what stops alerts, then what costs a reserve. */
+export function problemsOf(cluster: Cluster): Problem[] {
+  const all = [...kafkaProblems(cluster.kafka), ...leaseProblems(cluster), ...cluster.servers.flatMap(serverProblems)];
+  return [...all.filter((one) => one.tone === "error"), ...all.filter((one) => one.tone === "warn")];
+}
+
+export function inSyncCount(kafka: Kafka): number {
+  return kafka.replicas.filter((one) => one.isInSync).length;
+}
+
+function kafkaProblems(kafka: Kafka): Problem[] {
+  const inSync = inSyncCount(kafka);
+  const share = `${inSync} of ${kafka.replicas.length} replicas ${inSync === 1 ? "is" : "are"} in sync`;
+  if (kafka.replicas.length === 0) {
+    return [{ tone: "error", text: "Kafka does not answer this server: it acknowledges nothing, and its answers lack what is new." }];
+  } else if (!kafka.replicas.some((one) => one.isLeader)) {
+    return [{ tone: "error", text: "Kafka's partition has no leader: nothing is acknowledged." }];
+  } else if (inSync < kafka.minInSync) {
+    return [{ tone: "error", text: `Only ${share}, and Kafka needs ${kafka.minInSync}: nothing is acknowledged.` }];
+  } else if (inSync < kafka.replicas.length) {
+    return [{ tone: "warn", text: inSync === kafka.minInSync ? `${share}: with one fewer, nothing is acknowledged.` : `${share}.` }];
+  }
+  return [];
+}
+
+function leaseProblems({ lease, servers }: Cluster): Problem[] {
+  const state = servers.find((one) => one.name === lease?.holder)?.state;
+  if (lease === undefined) {
+    return [{ tone: "warn", text: "No server holds the lease: no rule is evaluated and nobody is notified until one takes it." }];
+  }
+  return state === "silent" || state === "stopped" ? [{ tone: "warn", text: `The holder of the lease is ${state}: rules wait until another server takes it.` }] : [];
+}
+
+/** One that was stopped is no problem: somebody wanted that. */
+function serverProblems({ name, state, trouble }: ClusterServer): Problem[] {
+  if (state === "silent") {
+    return [{ tone: "warn", text: `${name} is silent: it is down, or does not reach Kafka.` }];
+  } else if (state === "behind") {
+    return [{ tone: "warn", text: `${name} is behind${trouble === "" ? "." : `: ${trouble}`}` }];
+  }
+  return state === "stopped" || trouble === "" ? [] : [{ tone: "warn", text: `${name}: ${trouble}` }];
+}
+
+/** The whole cluster in a dot and a few words. */
+export function summaryOf(cluster: Cluster): { readonly tone: Tone; readonly text: string } {
+  const tone = problemsOf(cluster)[0]?.tone ?? "ok";
+  const all = cluster.servers.length;
+  const ready = cluster.servers.filter((one) => one.state === "ready").length;
+  const servers = `${ready === all ? all : `${ready} of ${all}`} ${all === 1 ? "server" : "servers"}`;
+  return { tone, text: tone === "error" ? `${servers}, no writes` : tone === "warn" && ready === all ? `${servers}, warning` : servers };
+}
+
+/** @param unit what one frame is called */
+export function backlogText(backlog: Backlog, unit: "frame" | "request"): string {
+  return backlog === "unknown" ? "catching up" : backlog === 0 ? "none" : `${formatCount(backlog)} ${unit}${backlog === 1 ? "" : "s"}`;
+}

@@ -1,0 +1,106 @@
+import type { Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { cluster } from "./fixture/cluster";
+import { FixtureServer } from "./fixture/server";
+import { tradingStore } from "./fixture/store";
+import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
+import { testLooks } from "./support/look";
+
+/** The servers of a cluster, and what other pages say differently with one. */
+describe.skipIf(!hasChromium)("servers", () => {
+  let server: FixtureServer;
+  let browser: OpenBrowser;
+
+  beforeAll(async () => {
+    server = await FixtureServer.start(tradingStore(Date.now(), 20), DIST);
+    browser = await openBrowser({ width: 1280, height: 1000 });
+  });
+  afterAll(async () => {
+    await browser?.close();
+    await server?.close();
+  });
+
+  async function open(path: string, status: object | undefined): Promise<Page> {
+    server.store.cluster = status;
+    const page = await browser.context.newPage();
+    await page.goto(server.url + path);
+    return page;
+  }
+
+  const row = (page: Page, name: string) => page.getByRole("group", { name: "State of each server" }).getByRole("row", { name }).innerText();
+
+  test("a single server has no link to them, and their page says that it is alone", async () => {
+    const page = await open("/settings/ingest", undefined);
+    await page.getByText("Acknowledged after fsync").waitFor();
+    await page.getByText(/% of 100/).waitFor();
+    expect(await page.getByRole("link", { name: /servers/i }).count()).toBe(0);
+    await page.goto(`${server.url}/settings/servers`);
+    await page.getByText("This server runs alone").waitFor();
+    await page.close();
+  });
+
+  test("the keyboard leads from the top bar to them, and the page follows the loss of a zone", async () => {
+    const page = await open("/settings/about", cluster(false));
+    await page.getByRole("link", { name: "3 servers" }).waitFor();
+    await page.getByTitle("Tenant").focus();
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    expect(await row(page, "heliograph-a")).toMatch(/answers you\s+ready\s+none/);
+    expect(await row(page, "heliograph-c")).toMatch(/lease\s+ready/);
+    await page.getByText(/1.099.511.627.776 to 1.099.516.440.152/).waitFor();
+    expect(await page.getByText(/nothing is acknowledged/).count()).toBe(0);
+
+    server.store.cluster = cluster(true);
+    await page.getByText("Only 1 of 3 replicas is in sync, and Kafka needs 2: nothing is acknowledged.").waitFor();
+    await page.getByRole("link", { name: "1 of 3 servers, no writes" }).waitFor();
+    expect(await row(page, "heliograph-a")).toContain("lease");
+    expect(await row(page, "heliograph-b")).toMatch(/behind\s+42.0 s/);
+    expect(await row(page, "heliograph-c")).toMatch(/silent\s+2 min ago/);
+
+    await page.setViewportSize({ width: 390, height: 844 });
+    await screenshot(page, "phone-servers");
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+    await page.close();
+  });
+
+  test("with a cluster the ingest log has no size and no budget", async () => {
+    const page = await open("/settings/ingest", cluster(false));
+    await page.getByText("topic heliograph").waitFor();
+    expect(await page.getByRole("complementary", { name: "Pace" }).innerText()).not.toMatch(/fsync|% of/);
+    await page.close();
+  });
+
+  const url = () => {
+    server.store.cluster = cluster(true);
+    return `${server.url}/settings/servers`;
+  };
+  testLooks(() => browser, { name: "servers", url, ready: "text=What is where" });
+
+  test("a live tail that loses its server goes on from its cursor", async () => {
+    const page = await open("/logs", cluster(false));
+    const cursors: string[] = [];
+    const answers = [
+      { status: 200, body: part("before the loss", "here") },
+      { status: 503, body: JSON.stringify({ error: { message: "this server is behind" } }) },
+      { status: 200, body: part("while it was lost", "further") },
+    ];
+    await browser.context.route("**/LogService/TailLogs", (route) => {
+      const answer = answers[cursors.push(route.request().postDataJSON().cursor) - 1];
+      return answer ? route.fulfill(answer) : route.continue();
+    });
+    await page.locator("[data-record]").first().waitFor();
+    await page.keyboard.press("l");
+    await page.getByText("while it was lost").waitFor();
+    await page.getByText(/records\/s, lag/).waitFor();
+    await expect.poll(() => cursors, { timeout: 20_000 }).toEqual(["", "here", "here", "further"]);
+    expect(await page.getByText("before the loss").count()).toBe(1);
+    await page.close();
+  });
+
+  test("no page complained but of the server that was behind", () => expect(browser.complaints.filter((one) => !one.includes("503"))).toEqual([]));
+});
+
+function part(text: string, cursor: string): string {
+  const entry = { id: cursor, orderUnixNano: String(BigInt(Date.now()) * 1_000_000n), body: { stringValue: text } };
+  return `${JSON.stringify({ batch: { entries: [entry], resources: [{}], scopes: [{}] }, cursor })}\n`;
+}
