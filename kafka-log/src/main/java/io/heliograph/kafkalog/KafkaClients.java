@@ -40,10 +40,15 @@ final class KafkaClients {
   private static final Map<String, String> CONSUMER =
       Map.of("max.partition.fetch.bytes", Integer.toString(2 << 20), "receive.buffer.bytes", "-1");
 
+  /**
+   * One request at a time keeps the answers in the order of the offsets. With more, a new leader
+   * acknowledges a later batch before the earlier one that is sent again, which looks like a loss.
+   */
   private static final Map<String, String> PRODUCER_FIXED =
       Map.of(
           "acks", "all",
           "enable.idempotence", "true",
+          "max.in.flight.requests.per.connection", "1",
           "compression.type", "none",
           "max.block.ms", "0",
           "max.request.size", Integer.toString(BATCH_BYTES_MAX));
