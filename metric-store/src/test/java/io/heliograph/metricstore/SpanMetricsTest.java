@@ -82,6 +82,20 @@ class SpanMetricsTest {
   }
 
   @Test
+  void name_thatIsLong_isCutBeforeACharacter() {
+    String kept = "x".repeat(1_023);
+    send(
+        Spans.span(kept + "\u00e4" + "y".repeat(100_000), start, MILLI),
+        Spans.span(kept + "\u00f6", start, MILLI));
+    harness.pass(Duration.ofSeconds(30));
+    assertThat(points())
+        .filteredOn(point -> point.startsWith("traces_spanmetrics_calls"))
+        .singleElement()
+        .asString()
+        .endsWith("span_name=" + kept + " status_code=STATUS_CODE_UNSET } @10 2");
+  }
+
+  @Test
   void spans_ofAClosedStep_areCountedByOperationStatusAndVersion() {
     harness.clock.advance(Duration.ofSeconds(9));
     send(

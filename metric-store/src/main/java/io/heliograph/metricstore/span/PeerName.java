@@ -48,7 +48,7 @@ final class PeerName {
           noteConnection(rank);
           if (rank < best) {
             best = rank;
-            name = Bytes.copyOf(value.array(), value.offset(), value.length());
+            name = StepKey.kept(value);
           }
         }
       }

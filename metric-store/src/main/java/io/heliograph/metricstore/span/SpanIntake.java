@@ -63,8 +63,7 @@ final class SpanIntake implements TraceVisitor {
   public void resource(ResourceView resource) {
     AttributesView attributes = resource.attributes();
     Slice name = text(attributes, SERVICE_NAME);
-    service =
-        name.isEmpty() ? UNKNOWN_SERVICE : Bytes.copyOf(name.array(), name.offset(), name.length());
+    service = name.isEmpty() ? UNKNOWN_SERVICE : StepKey.kept(name);
     operation.first(service.unsafeArray(), 0, service.length());
     version.first(service.unsafeArray(), 0, service.length());
     versionText.wrap(text(attributes, SERVICE_VERSION));

@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.span;
 
+import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.Slice;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -16,6 +17,9 @@ final class StepKey {
    *   u8 number | u32 length of the first text | first text | second text
    */
 
+  /** Each text becomes a label of several series, in every step. Real ones are far shorter. */
+  static final int TEXT_BYTES_MAX = 1024;
+
   private static final int HEADER_BYTES = 5;
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
@@ -25,7 +29,8 @@ final class StepKey {
   private int length = HEADER_BYTES;
 
   /** Sets the first text. */
-  void first(byte[] text, int offset, int textLength) {
+  void first(byte[] text, int offset, int wholeLength) {
+    int textLength = keptLength(text, offset, wholeLength);
     firstEnd = HEADER_BYTES + textLength;
     ensure(firstEnd);
     INT.set(bytes, 1, textLength);
@@ -35,11 +40,27 @@ final class StepKey {
 
   /** Sets the number and the second text. */
   StepKey with(int number, Slice second) {
-    length = firstEnd + second.length();
+    int textLength = keptLength(second.array(), second.offset(), second.length());
+    length = firstEnd + textLength;
     ensure(length);
     bytes[0] = (byte) number;
-    System.arraycopy(second.array(), second.offset(), bytes, firstEnd, second.length());
+    System.arraycopy(second.array(), second.offset(), bytes, firstEnd, textLength);
     return this;
+  }
+
+  /** A copy of as much of a text as a key keeps. */
+  static Bytes kept(Slice text) {
+    return Bytes.copyOf(
+        text.array(), text.offset(), keptLength(text.array(), text.offset(), text.length()));
+  }
+
+  /** A long text is cut before a character of UTF-8. */
+  private static int keptLength(byte[] text, int offset, int length) {
+    int kept = Math.min(length, TEXT_BYTES_MAX);
+    while (kept < length && kept > 0 && (text[offset + kept] & 0xC0) == 0x80) {
+      kept--;
+    }
+    return kept;
   }
 
   private void ensure(int needed) {
