@@ -1,13 +1,20 @@
 package io.heliograph.receiver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.requests.LargeRequest;
+import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
+import io.opentelemetry.proto.collector.trace.v1.TraceServiceGrpc;
+import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import java.net.http.HttpResponse;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -44,6 +51,26 @@ final class LargeRequestTest {
               .isEqualTo(200);
         }
       }
+    }
+  }
+
+  /** A channel ends when its streams have, and one that still has bytes to send has not. */
+  @Test
+  void grpcClient_thatIsRefusedHalfWay_keepsNothingOfItsRequest() throws InterruptedException {
+    ExportTraceServiceRequest request =
+        ExportTraceServiceRequest.newBuilder()
+            .addResourceSpans(ResourceSpans.newBuilder().setSchemaUrl("x".repeat(8 << 20)))
+            .build();
+    Metadata refused = new Metadata();
+    refused.put(Metadata.Key.of("x-scope-orgid", Metadata.ASCII_STRING_MARSHALLER), "a/b");
+    try (OpenReceiver open = OpenReceiver.open()) {
+      TraceServiceGrpc.TraceServiceBlockingStub traces =
+          TraceServiceGrpc.newBlockingStub(open.channel)
+              .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(refused));
+
+      assertThatThrownBy(() -> traces.export(request)).hasMessageStartingWith("INVALID_ARGUMENT");
+
+      assertThat(open.channel.shutdown().awaitTermination(30, TimeUnit.SECONDS)).isTrue();
     }
   }
 

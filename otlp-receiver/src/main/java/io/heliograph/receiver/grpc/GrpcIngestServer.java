@@ -86,7 +86,7 @@ public final class GrpcIngestServer implements AutoCloseable {
         NettyServerBuilder.forAddress(address)
             .bossEventLoopGroup(acceptors)
             .workerEventLoopGroup(loops)
-            .channelFactory(() -> listeningChannel(connections))
+            .channelFactory(() -> listeningChannel(connections, ingestion.limits().maxBytes()))
             .directExecutor()
             .callExecutor(new DecompressingCalls(workers))
             .decompressorRegistry(
@@ -120,9 +120,11 @@ public final class GrpcIngestServer implements AutoCloseable {
     return new GrpcIngestServer(server, health);
   }
 
-  private static ServerChannel listeningChannel(ConnectionLimits limits) {
+  private static ServerChannel listeningChannel(ConnectionLimits limits, int requestBytesMax) {
     ServerChannel channel = EventLoops.newServerChannel();
-    channel.pipeline().addLast(new ConnectionGate(limits));
+    channel
+        .pipeline()
+        .addLast(new ConnectionGate(limits), EarlyAnswers.forEachConnection(requestBytesMax));
     return channel;
   }
 

@@ -1,0 +1,76 @@
+package io.heliograph.receiver.grpc;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Stream;
+
+/**
+ * Lets a client finish sending a request that was answered before it had arrived. The bytes are
+ * thrown away.
+ *
+ * <p>grpc-java neither resets such a stream nor opens its window again, and its own client does not
+ * give up either: it would keep the rest of each refused request in memory, and the stream open,
+ * for as long as the connection lives. A reset would make the frames that are still under way look
+ * like a flood. Confined to the connection's event loop.
+ */
+final class EarlyAnswers extends ChannelInboundHandlerAdapter {
+
+  private final int requestBytesMax;
+
+  private EarlyAnswers(int requestBytesMax) {
+    this.requestBytesMax = requestBytesMax;
+  }
+
+  /** For the pipeline of a listening channel. */
+  static ChannelHandler forEachConnection(int requestBytesMax) {
+    return new ChannelInboundHandlerAdapter() {
+      @Override
+      public void channelRead(ChannelHandlerContext context, Object connection) {
+        ((Channel) connection).pipeline().addFirst(new EarlyAnswers(requestBytesMax));
+        context.fireChannelRead(connection);
+      }
+    };
+  }
+
+  /** gRPC's handler is not in the pipeline before the connection is active. */
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    Http2ConnectionHandler http2 = context.pipeline().get(Http2ConnectionHandler.class);
+    if (http2 != null) {
+      watch(http2.connection(), context.channel());
+      context.pipeline().remove(this);
+    }
+    context.fireChannelRead(message);
+  }
+
+  private void watch(Http2Connection connection, Channel channel) {
+    connection.addListener(
+        new Http2ConnectionAdapter() {
+          @Override
+          public void onStreamHalfClosed(Http2Stream stream) {
+            if (stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) {
+              // Not in the middle of the write that has ended the answer.
+              channel.eventLoop().execute(() -> openWindow(connection, stream, channel));
+            }
+          }
+        });
+  }
+
+  private void openWindow(Http2Connection connection, Http2Stream stream, Channel channel) {
+    if (stream.state() != Http2Stream.State.HALF_CLOSED_LOCAL) {
+      return;
+    }
+    try {
+      connection.local().flowController().incrementWindowSize(stream, requestBytesMax);
+      channel.flush();
+    } catch (Http2Exception e) {
+      channel.pipeline().fireExceptionCaught(e);
+    }
+  }
+}
