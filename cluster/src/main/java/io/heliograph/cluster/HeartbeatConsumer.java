@@ -6,7 +6,7 @@ import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.file.CheckedFile;
+import io.heliograph.storage.encoding.CheckedFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

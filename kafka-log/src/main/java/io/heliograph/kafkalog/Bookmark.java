@@ -1,7 +1,7 @@
 package io.heliograph.kafkalog;
 
 import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.file.CheckedFile;
+import io.heliograph.storage.encoding.CheckedFile;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,12 +1,13 @@
-package io.heliograph.storage.file;
+package io.heliograph.storage.encoding;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.encoding.DamagedBytesException;
+import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.storage.file.DurableFiles;
+import io.heliograph.storage.file.StorageException;
+import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.storage.file.UnknownVersionException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

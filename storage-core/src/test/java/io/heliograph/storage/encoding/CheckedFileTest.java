@@ -1,10 +1,10 @@
-package io.heliograph.storage.file;
+package io.heliograph.storage.encoding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.storage.file.UnknownVersionException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
