@@ -35,11 +35,19 @@ public final class InFlightBytes {
     long before;
     do {
       before = reservedBytes.get();
-      if (bytes > limitBytes - before && before - own > limitBytes / OTHERS_PART) {
+      if (bytes > limitBytes - before && !mayPassLimit(own, before - own)) {
         return false;
       }
     } while (!reservedBytes.compareAndSet(before, before + bytes));
     return true;
+  }
+
+  /**
+   * One that has more than all others together may, too: else large requests that arrive side by
+   * side could each be refused shortly before its end, for ever.
+   */
+  private boolean mayPassLimit(long own, long others) {
+    return others <= limitBytes / OTHERS_PART || own > others;
   }
 
   /** Returns what a successful {@link #tryReserve} took. */
