@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
       MicroCommand.class,
       ReceiveCommand.class,
       IngestCommand.class,
+      KafkaCommand.class,
       StartCommand.class,
       SeriesCommand.class,
       TraceCommand.class,

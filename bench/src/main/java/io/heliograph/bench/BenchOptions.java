@@ -100,11 +100,16 @@ final class BenchOptions {
 
   /** Makes the data set; it is as old as the run. */
   DataSet dataSet() throws IOException, InterruptedException {
+    return dataSet(DataSetSize.FULL);
+  }
+
+  /** The same in another size, unless the run is a quick one. */
+  DataSet dataSet(DataSetSize full) throws IOException, InterruptedException {
     Optional<Path> otlpload = isBuiltIn ? Optional.empty() : Otlpload.find(shared());
     if (otlpload.isEmpty() && !isBuiltIn) {
       System.err.println("skipped: no otlpload with Go; the built-in generator makes the data");
     }
-    DataSetSize size = isQuick ? DataSetSize.QUICK : DataSetSize.FULL;
+    DataSetSize size = isQuick ? DataSetSize.QUICK : full;
     return DataSet.make(workDirectory("data"), size, seed, otlpload);
   }
 

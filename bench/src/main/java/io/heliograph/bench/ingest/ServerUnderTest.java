@@ -23,6 +23,10 @@ import java.util.Optional;
 /** Heliograph in a process of its own. Confined to one thread. */
 final class ServerUnderTest implements AutoCloseable {
 
+  /** A strong read is how the driver waits for the stores, however far behind they are. */
+  static final List<String> PATIENT =
+      List.of("--set=query.strong-read-timeout=30m", "--set=query.timeout=30m");
+
   private final MeasuredProcess process;
   private final Path dataDirectory;
   private final int grpcPort;
@@ -45,11 +49,7 @@ final class ServerUnderTest implements AutoCloseable {
    */
   static ServerUnderTest start(ServerCommand command, Path directory)
       throws IOException, InterruptedException {
-    // A strong read is how the driver waits for the stores, however far behind they are.
-    return start(
-        command,
-        directory,
-        List.of("--set=query.strong-read-timeout=30m", "--set=query.timeout=30m"));
+    return start(command, directory, PATIENT);
   }
 
   /**
@@ -121,11 +121,15 @@ final class ServerUnderTest implements AutoCloseable {
     return HeliographClient.connect(queryAddress, HeliographClient.Options.DEFAULT);
   }
 
+  /** One whose reads find all that was acknowledged. The caller closes it. */
+  HeliographClient strongClient() {
+    return HeliographClient.connect(
+        queryAddress, new HeliographClient.Options(Optional.empty(), true));
+  }
+
   /** Waits until everything acknowledged is found. */
   void awaitApplied(Signal signal) {
-    try (HeliographClient strong =
-        HeliographClient.connect(
-            queryAddress, new HeliographClient.Options(Optional.empty(), true))) {
+    try (HeliographClient strong = strongClient()) {
       switch (signal) {
         case TRACES -> {
           var _ = strong.services(ListServicesRequest.getDefaultInstance());

@@ -7,6 +7,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -36,6 +38,12 @@ public final class Ports {
   public static void awaitOk(MeasuredProcess process, int port, String path)
       throws IOException, InterruptedException {
     await(process, () -> isOk(port, path));
+  }
+
+  /** Waits for the file in which a process tells its ports. */
+  public static void awaitFile(MeasuredProcess process, Path file)
+      throws IOException, InterruptedException {
+    await(process, () -> Files.exists(file));
   }
 
   /** Something that is so, or not yet. */

@@ -1,0 +1,125 @@
+package io.heliograph.bench.ingest;
+
+import io.heliograph.api.v1.ListMetricsRequest;
+import io.heliograph.api.v1.TimeRange;
+import io.heliograph.bench.data.Traffic;
+import io.heliograph.bench.load.Load;
+import io.heliograph.bench.load.LoadOptions;
+import io.heliograph.bench.load.LoadReport;
+import io.heliograph.bench.load.OtlpTarget;
+import io.heliograph.client.HeliographClient;
+import java.io.IOException;
+import java.time.Duration;
+import org.HdrHistogram.Histogram;
+
+/**
+ * One of the servers that take turns, with what it was sent and has used since counting began. Its
+ * CPU counts while it is another's turn too: merges go on then. Confined to one thread.
+ */
+final class ComparedServer implements AutoCloseable {
+
+  private static final int CONNECTIONS = 2;
+  private static final int SIGNIFICANT_DIGITS = 3;
+
+  /** Of a time without data, so that little but the way there and the wait for the log is timed. */
+  private static final ListMetricsRequest EMPTY_READ =
+      ListMetricsRequest.newBuilder()
+          .setRange(TimeRange.newBuilder().setStartUnixNano(1).setEndUnixNano(2))
+          .build();
+
+  private final ServerUnderTest server;
+  private final OtlpTarget target;
+  private final Histogram ackNanos = new Histogram(SIGNIFICANT_DIGITS);
+  private long items;
+  private long pushedBack;
+  private long busyNanos;
+  private long cpuNanosBefore;
+  private long compilingNanosBefore;
+
+  /**
+   * What was counted.
+   *
+   * @param busyNanos from the first request of each turn until all of it was found
+   * @param compilingNanos the part of {@code cpuNanos} that the JVM's compilers took
+   */
+  record Count(
+      long items,
+      long pushedBack,
+      long busyNanos,
+      long cpuNanos,
+      long compilingNanos,
+      Histogram ackNanos) {
+
+    /** CPU of an item without the compilers', in microseconds. */
+    double itemMicros() {
+      return (cpuNanos - compilingNanos) / 1e3 / items;
+    }
+
+    double itemMicrosWithCompiling() {
+      return cpuNanos / 1e3 / items;
+    }
+  }
+
+  /**
+   * @param server is this one's from now on
+   */
+  ComparedServer(ServerUnderTest server) {
+    this.server = server;
+    this.target = server.grpcTarget(CONNECTIONS);
+  }
+
+  ServerUnderTest server() {
+    return server;
+  }
+
+  void beginCount() {
+    items = 0;
+    pushedBack = 0;
+    busyNanos = 0;
+    ackNanos.reset();
+    cpuNanosBefore = server.process().cpuTime().nanos();
+    compilingNanosBefore = server.process().threadTimes().compiling().nanos();
+  }
+
+  /** Sends the next pass, and waits until it is found. */
+  void takeTurn(Traffic traffic, LoadOptions options) throws IOException, InterruptedException {
+    long startNanos = System.nanoTime();
+    LoadReport report = Load.run(traffic.next(), target, options);
+    server.awaitApplied(traffic.signal());
+    busyNanos += System.nanoTime() - startNanos;
+    items += report.items();
+    pushedBack += report.pushedBack();
+    ackNanos.add(report.ackNanos());
+  }
+
+  Count count() throws IOException {
+    server.process().requireAlive();
+    return new Count(
+        items,
+        pushedBack,
+        busyNanos,
+        server.process().cpuTime().nanos() - cpuNanosBefore,
+        server.process().threadTimes().compiling().nanos() - compilingNanosBefore,
+        ackNanos.copy());
+  }
+
+  /** Times in nanoseconds of reads that find nothing, one after the other for a while. */
+  Histogram timeReads(boolean isStrong, Duration length) {
+    Histogram nanos = new Histogram(SIGNIFICANT_DIGITS);
+    try (HeliographClient client = isStrong ? server.strongClient() : server.client()) {
+      long endNanos = System.nanoTime() + length.toNanos();
+      do {
+        long startNanos = System.nanoTime();
+        var _ = client.listMetrics(EMPTY_READ);
+        nanos.recordValue(System.nanoTime() - startNanos);
+      } while (System.nanoTime() - endNanos < 0);
+    }
+    return nanos;
+  }
+
+  @Override
+  public void close() {
+    target.close();
+    server.close();
+  }
+}

@@ -1,0 +1,232 @@
+package io.heliograph.bench.ingest;
+
+import io.heliograph.bench.data.DataSet;
+import io.heliograph.bench.data.RequestFile;
+import io.heliograph.bench.data.Traffic;
+import io.heliograph.bench.ingest.ComparedServer.Count;
+import io.heliograph.bench.kafka.Brokers;
+import io.heliograph.bench.load.LoadOptions;
+import io.heliograph.bench.process.ServerCommand;
+import io.heliograph.bench.result.Figure;
+import io.heliograph.bench.result.Section;
+import io.heliograph.ingestlog.Signal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
+import org.HdrHistogram.Histogram;
+
+/**
+ * A server whose log is local files beside one whose log is in Kafka. Both run all the time, and
+ * get the same bytes by turns, one signal after the other. Confined to one thread.
+ */
+public final class KafkaServerBench {
+
+  private static final String FILES = "local files";
+  private static final String KAFKA = "Kafka";
+  private static final String RATIO = "Kafka / local files";
+  private static final String RATIO_TARGET = "ratio <= 1.3";
+  private static final int SENDERS = 8;
+
+  /** So few that Kafka's client gets them one by one, and nothing queues. */
+  private static final int MODERATE_REQUESTS_PER_SECOND = 100;
+
+  /**
+   * How long each part takes, for both servers together.
+   *
+   * @param warmUp of a signal, and until both have had as many turns
+   * @param highest the same of the turns that count
+   * @param moderate one turn each
+   * @param idle in which nothing is sent or asked
+   * @param reads of each kind at each server, after as long a warm-up
+   */
+  public record Phases(
+      Duration warmUp, Duration highest, Duration moderate, Duration idle, Duration reads) {
+
+    public static final Phases FULL = ofSeconds(40, 24, 14, 10, 2);
+    public static final Phases QUICK = ofSeconds(4, 4, 4, 2, 1);
+
+    private static Phases ofSeconds(int warmUp, int highest, int moderate, int idle, int reads) {
+      return new Phases(
+          Duration.ofSeconds(warmUp),
+          Duration.ofSeconds(highest),
+          Duration.ofSeconds(moderate),
+          Duration.ofSeconds(idle),
+          Duration.ofSeconds(reads));
+    }
+  }
+
+  private final ServerCommand command;
+  private final Brokers brokers;
+  private final Path work;
+  private final Phases phases;
+
+  /**
+   * @param work an empty directory for the servers' data
+   */
+  public KafkaServerBench(ServerCommand command, Brokers brokers, Path work, Phases phases) {
+    this.command = command;
+    this.brokers = brokers;
+    this.work = work;
+    this.phases = phases;
+  }
+
+  /** A section for each signal, and one of reads and memory. */
+  public List<Section> run(DataSet data, List<Signal> signals)
+      throws IOException, InterruptedException {
+    String kafka = "--set=ingest-log.kafka.brokers=" + String.join(",", brokers.addresses());
+    try (ComparedServer local = start("files", List.of());
+        ComparedServer shared = start("kafka", List.of(kafka))) {
+      List<ComparedServer> servers = List.of(local, shared);
+      List<Section> sections = new ArrayList<>();
+      for (Signal signal : signals) {
+        sections.add(measure(servers, data.open(signal)));
+      }
+      sections.add(atRest(servers));
+      return sections;
+    }
+  }
+
+  private ComparedServer start(String directory, List<String> more)
+      throws IOException, InterruptedException {
+    List<String> settings = new ArrayList<>(ServerUnderTest.PATIENT);
+    settings.addAll(more);
+    return new ComparedServer(ServerUnderTest.start(command, work.resolve(directory), settings));
+  }
+
+  private Section measure(List<ComparedServer> servers, RequestFile file)
+      throws IOException, InterruptedException {
+    String signal = DataSet.nameOf(file.signal());
+    System.err.println("kafka: " + signal + " into both servers");
+    List<Traffic> traffic = servers.stream().map(server -> new Traffic(file)).toList();
+    int warmUps = takeTurns(servers, traffic, phases.warmUp());
+    flush(servers);
+    servers.forEach(ComparedServer::beginCount);
+    int turns = takeTurns(servers, traffic, phases.highest());
+    flush(servers);
+    List<Count> highest = List.of(servers.getFirst().count(), servers.getLast().count());
+
+    double rate = (double) MODERATE_REQUESTS_PER_SECOND * file.items() / file.size();
+    LoadOptions paced = new LoadOptions(SENDERS, rate, phases.moderate().dividedBy(2));
+    List<Count> moderate = new ArrayList<>();
+    brokers.force();
+    for (int i = 0; i < servers.size(); i++) {
+      servers.get(i).beginCount();
+      servers.get(i).takeTurn(traffic.get(i), paced);
+      moderate.add(servers.get(i).count());
+    }
+    String note =
+        String.format(
+            Locale.ROOT,
+            "A turn is %,d items in %,d requests, %,d bytes, from %d senders; each server had %d"
+                + " to warm up and %d that count. The moderate rate is %d requests, %,.0f items a"
+                + " second.",
+            file.items(),
+            file.size(),
+            file.payloadBytes(),
+            SENDERS,
+            warmUps,
+            turns,
+            MODERATE_REQUESTS_PER_SECOND,
+            rate);
+    return new Section(signal, figures(highest, moderate), List.of(note));
+  }
+
+  /** Returns how many each has had. Who begins changes from round to round. */
+  private static int takeTurns(List<ComparedServer> servers, List<Traffic> traffic, Duration least)
+      throws IOException, InterruptedException {
+    long startNanos = System.nanoTime();
+    int rounds = 0;
+    for (; System.nanoTime() - startNanos < least.toNanos(); rounds++) {
+      for (int i = 0; i < servers.size(); i++) {
+        int next = (rounds + i) % servers.size();
+        servers.get(next).takeTurn(traffic.get(next), LoadOptions.once(SENDERS));
+      }
+    }
+    return rounds;
+  }
+
+  private static void flush(List<ComparedServer> servers) {
+    servers.forEach(server -> server.server().flush());
+  }
+
+  private static List<Figure> figures(List<Count> highest, List<Count> moderate) {
+    List<Figure> all = new ArrayList<>();
+    row(highest, "CPU of an item, highest rate", "µs", Count::itemMicros)
+        .forEach(figure -> all.add(figure.withTarget(RATIO_TARGET)));
+    all.addAll(row(highest, "the same with compiling", "µs", Count::itemMicrosWithCompiling));
+    all.addAll(row(highest, "found", "items/s", count -> count.items() * 1e9 / count.busyNanos()));
+    all.addAll(row(highest, "pushed back", "requests", Count::pushedBack).subList(0, 2));
+    all.addAll(percentiles(acks(highest), "ack %s, highest rate"));
+    all.addAll(row(moderate, "CPU of an item, moderate rate", "µs", Count::itemMicros));
+    all.addAll(percentiles(acks(moderate), "ack %s, moderate rate"));
+    return all;
+  }
+
+  private static List<Histogram> acks(List<Count> counts) {
+    return counts.stream().map(Count::ackNanos).toList();
+  }
+
+  private Section atRest(List<ComparedServer> servers) throws IOException, InterruptedException {
+    System.err.println("kafka: reads, and nothing");
+    flush(servers);
+    List<Figure> all = new ArrayList<>();
+    for (boolean isStrong : List.of(false, true)) {
+      servers.forEach(server -> server.timeReads(isStrong, phases.reads()));
+      List<Histogram> nanos =
+          servers.stream().map(server -> server.timeReads(isStrong, phases.reads())).toList();
+      all.addAll(percentiles(nanos, isStrong ? "strong read %s" : "ordinary read %s"));
+    }
+    servers.forEach(ComparedServer::beginCount);
+    TimeUnit.NANOSECONDS.sleep(phases.idle().toNanos());
+    List<Count> idle = List.of(servers.getFirst().count(), servers.getLast().count());
+    all.addAll(row(idle, "idle CPU", "% of a core", this::percentOfIdleTime).subList(0, 2));
+    all.addAll(row(servers, "peak RSS", "MB", KafkaServerBench::peakMegabytes));
+    return new Section(
+        "After the load",
+        all,
+        List.of(
+            "The read finds nothing; with Kafka a strong one first writes a record to the topic.",
+            "Both servers have the launcher's heap, and end when it is exhausted.",
+            "In all tables CPU is the server's alone, without the JVM's compilers unless it says"
+                + " so. The topic has three replicas, whose brokers share the cores with the"
+                + " servers and the driver: that is in every rate and time.",
+            "The local log acknowledges what is forced to disk, Kafka what the replicas have"
+                + " written without forcing it."));
+  }
+
+  private double percentOfIdleTime(Count count) {
+    return 100.0 * (count.cpuNanos() - count.compilingNanos()) / phases.idle().toNanos();
+  }
+
+  private static double peakMegabytes(ComparedServer server) {
+    return server.server().process().peakResidentBytes().stream()
+        .mapToDouble(bytes -> bytes / 1e6)
+        .findFirst()
+        .orElse(Double.NaN);
+  }
+
+  private static List<Figure> percentiles(List<Histogram> nanos, String measure) {
+    List<Figure> all = new ArrayList<>();
+    for (int percentile : List.of(50, 99)) {
+      String name = measure.replace("%s", "p" + percentile);
+      all.addAll(row(nanos, name, "ms", times -> times.getValueAtPercentile(percentile) / 1e6));
+    }
+    return all;
+  }
+
+  /** A measure with local files, with Kafka, and their ratio. */
+  private static <T> List<Figure> row(
+      List<T> both, String measure, String unit, ToDoubleFunction<T> value) {
+    double files = value.applyAsDouble(both.getFirst());
+    double kafka = value.applyAsDouble(both.getLast());
+    return List.of(
+        Figure.of(FILES, measure, files, unit),
+        Figure.of(KAFKA, measure, kafka, unit),
+        Figure.of(RATIO, measure, kafka / files, unit));
+  }
+}

@@ -1,0 +1,74 @@
+package io.heliograph.bench.kafka;
+
+import io.heliograph.bench.process.CpuTime;
+import io.heliograph.bench.process.DirectoryTree;
+import io.heliograph.bench.process.MeasuredProcess;
+import io.heliograph.bench.process.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Three brokers and their controller in one process, on loopback. Confined to one thread. */
+public final class Brokers implements AutoCloseable {
+
+  static final int COUNT = 3;
+
+  private final MeasuredProcess process;
+  private final Path data;
+  private final List<String> addresses;
+
+  private Brokers(MeasuredProcess process, Path data, List<String> addresses) {
+    this.process = process;
+    this.data = data;
+    this.addresses = List.copyOf(addresses);
+  }
+
+  /** Starts them in an empty directory, and waits until they serve. */
+  public static Brokers start(Path directory) throws IOException, InterruptedException {
+    Path data = directory.resolve("data");
+    Path addresses = directory.resolve("addresses");
+    MeasuredProcess process =
+        MeasuredProcess.start(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-Xms1g",
+                "-Xmx1g",
+                "-cp",
+                System.getProperty("java.class.path"),
+                BrokersMain.class.getName(),
+                data.toString(),
+                addresses.toString()),
+            directory.resolve("brokers.out"));
+    try {
+      Ports.awaitFile(process, addresses);
+      return new Brokers(process, data, Files.readAllLines(addresses));
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      process.close();
+      throw e;
+    }
+  }
+
+  /** HOST:PORT of each. */
+  public List<String> addresses() {
+    return addresses;
+  }
+
+  /** Of all together. */
+  public CpuTime cpuTime() {
+    return process.cpuTime();
+  }
+
+  /** Puts on the disk what they have written, so that it is in nobody's way later. */
+  public void force() throws IOException {
+    DirectoryTree.force(data);
+  }
+
+  /** Stops them and deletes their data, which is many gigabytes. */
+  @Override
+  public void close() throws IOException {
+    process.close();
+    DirectoryTree.delete(data);
+  }
+}
