@@ -9,19 +9,28 @@ import io.heliograph.ingestlog.LogContents;
 import io.heliograph.ingestlog.TestFrames;
 import io.heliograph.kafkabrokers.LocalBrokers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +41,7 @@ class BrokerLossIT {
 
   private static LocalBrokers brokers;
 
-  private final KafkaLogConfig config = Topics.newTopic(brokers);
+  private KafkaLogConfig config;
 
   @TempDir private Path directory;
 
@@ -44,6 +53,11 @@ class BrokerLossIT {
   @AfterAll
   static void stopBrokers() {
     brokers.close();
+  }
+
+  @BeforeEach
+  void chooseTopic() {
+    config = Topics.newTopic(brokers);
   }
 
   private KafkaIngestLog open(Progress progress) {
@@ -89,6 +103,55 @@ class BrokerLossIT {
     open(progress).close();
   }
 
+  /** Batches are under way at the old leader while later ones can go to the new one. */
+  @Test
+  void leader_movesUnderLoad_acknowledgementsStayInOrder() throws Exception {
+    try (KafkaIngestLog log = open(Progress.NONE);
+        Admin admin = KafkaClients.admin(config)) {
+      List<Integer> replicas = new ArrayList<>(replicas(log));
+      List<AppendResult> results = Collections.synchronizedList(new ArrayList<>());
+      AtomicLong sent = new AtomicLong();
+      try (ScheduledExecutorService sender = Executors.newSingleThreadScheduledExecutor()) {
+        var _ =
+            sender.scheduleWithFixedDelay(
+                () -> log.append(TestFrames.frame(sent.getAndIncrement()), results::add),
+                0,
+                1,
+                TimeUnit.MILLISECONDS);
+        for (int move = 0; move < 15; move++) {
+          Collections.rotate(replicas, 1);
+          moveLeader(admin, replicas);
+          long before = sent.get();
+          await()
+              .pollInterval(Duration.ofMillis(10))
+              .atMost(Topics.PATIENCE)
+              .until(() -> results.size() > before);
+        }
+      }
+      await().atMost(Topics.PATIENCE).until(() -> results.size() == sent.get());
+
+      assertThat(log.trouble()).isEmpty();
+      assertThat(results)
+          .map(result -> ((AppendResult.Appended) result).position().offset())
+          .isSorted();
+    }
+  }
+
+  private void moveLeader(Admin admin, List<Integer> replicas) throws Exception {
+    TopicPartition partition = Topics.partition(config);
+    admin
+        .alterPartitionReassignments(
+            Map.of(partition, Optional.of(new NewPartitionReassignment(replicas))))
+        .all()
+        .get();
+    // A broker that another test has stopped may not be in sync yet.
+    await()
+        .pollInterval(Duration.ofMillis(10))
+        .atMost(Topics.PATIENCE)
+        .ignoreExceptions()
+        .until(() -> elect(admin, ElectionType.PREFERRED));
+  }
+
   @Test
   void uncleanElection_isNamed_whileRunningAndAtTheNextStart() throws Exception {
     Progress progress;
@@ -103,7 +166,10 @@ class BrokerLossIT {
       brokers.stop(replicas.get(1));
       brokers.stop(replicas.get(0));
       brokers.start(stale);
-      await().atMost(Topics.PATIENCE).ignoreExceptions().until(() -> electUncleanly(admin));
+      await()
+          .atMost(Topics.PATIENCE)
+          .ignoreExceptions()
+          .until(() -> elect(admin, ElectionType.UNCLEAN));
       brokers.start(replicas.get(0));
       brokers.start(replicas.get(1));
 
@@ -123,14 +189,14 @@ class BrokerLossIT {
     assertThatThrownBy(() -> open(progress)).hasMessageContaining("unclean leader");
   }
 
-  private boolean electUncleanly(Admin admin) throws Exception {
+  private boolean elect(Admin admin, ElectionType type) throws Exception {
     TopicPartition partition = Topics.partition(config);
     Optional<Throwable> error =
         admin
-            .electLeaders(ElectionType.UNCLEAN, Set.of(partition))
+            .electLeaders(type, Set.of(partition))
             .partitions()
             .get()
-            .get(partition);
+            .getOrDefault(partition, Optional.empty());
     return error.isEmpty() || error.get() instanceof ElectionNotNeededException;
   }
 }
