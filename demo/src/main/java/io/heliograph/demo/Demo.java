@@ -6,12 +6,15 @@ import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -46,6 +49,12 @@ public final class Demo implements Callable<Integer> {
       defaultValue = "http://127.0.0.1:4318",
       description = "OTLP/HTTP endpoint (default: ${DEFAULT-VALUE})")
   private URI endpoint = URI.create("http://127.0.0.1:4318");
+
+  @Option(
+      names = "--fallback",
+      paramLabel = "URL",
+      description = "another endpoint, at which the live load goes on when one fails; repeatable")
+  private List<URI> fallbacks = new ArrayList<>();
 
   @Option(
       names = "--rate",
@@ -141,13 +150,17 @@ public final class Demo implements Callable<Integer> {
       out.println("demo: the fault scenario is " + switches.describe(scenarios.fault()));
       out.println("demo: the burst is " + switches.describe(scenarios.burst()));
       out.flush();
-      return run(new Load(endpoint, tracesPerSecond, usedSeed, scenarios), out, err);
+      return run(new Load(endpoints(), tracesPerSecond, usedSeed, scenarios), out, err);
     } catch (IOException e) {
       err.println(
           "demo: --control %s: %s (expected: a free local address)"
               .formatted(controlAddress(), e.getMessage()));
       return 1;
     }
+  }
+
+  private List<URI> endpoints() {
+    return Stream.concat(Stream.of(endpoint), fallbacks.stream()).toList();
   }
 
   private int run(Load load, PrintWriter out, PrintWriter err) throws InterruptedException {

@@ -11,11 +11,13 @@ import io.heliograph.demo.trading.TradingSystem;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The trading system in real time, sending to one endpoint.
+ * The trading system in real time, sending to the first endpoint until that fails, then to the
+ * next.
  *
  * <p>Run by one thread; any thread may stop it.
  */
@@ -24,14 +26,14 @@ final class Load {
   private static final Duration DRAIN_MAX = Duration.ofSeconds(2);
   private static final Duration REFUSAL_PATIENCE = Duration.ofSeconds(30);
 
-  private final URI endpoint;
+  private final List<URI> endpoints;
   private final double tracesPerSecond;
   private final long seed;
   private final Scenarios scenarios;
   private volatile boolean isStopped;
 
-  Load(URI endpoint, double tracesPerSecond, long seed, Scenarios scenarios) {
-    this.endpoint = endpoint;
+  Load(List<URI> endpoints, double tracesPerSecond, long seed, Scenarios scenarios) {
+    this.endpoints = List.copyOf(endpoints);
     this.tracesPerSecond = tracesPerSecond;
     this.seed = seed;
     this.scenarios = scenarios;
@@ -48,7 +50,7 @@ final class Load {
    * @return spans sent
    */
   long sendHistory(Duration length) {
-    return new History(endpoint, tracesPerSecond, ~seed, () -> unixNanos(Instant.now()))
+    return new History(endpoints.getFirst(), tracesPerSecond, ~seed, () -> unixNanos(Instant.now()))
         .send(length, () -> isStopped);
   }
 
@@ -61,7 +63,7 @@ final class Load {
     Simulation simulation =
         new Simulation(startUnixNanos, new RealTimePace(startUnixNanos, System::nanoTime));
 
-    try (OtlpDestination destination = new OtlpDestination(endpoint, watch);
+    try (OtlpDestination destination = new OtlpDestination(endpoints, watch);
         Platform platform = new Platform(simulation, destination, seed, 1)) {
 
       TradingSystem system =
@@ -84,7 +86,7 @@ final class Load {
     if (reason.isPresent()) {
       throw new EndpointRefusedException(
           "%s: nothing accepted for %d s, %s (expected: an OTLP/HTTP receiver; ./heliograph run"
-                  .formatted(endpoint, REFUSAL_PATIENCE.toSeconds(), reason.get())
+                  .formatted(endpoints.getFirst(), REFUSAL_PATIENCE.toSeconds(), reason.get())
               + " starts one)");
     }
   }

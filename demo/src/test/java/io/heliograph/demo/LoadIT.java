@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +38,26 @@ class LoadIT {
   void run_shortly_sendsEverySignalBeforeItReturns() throws Exception {
     URI uri = URI.create("http://127.0.0.1:" + endpoint.getAddress().getPort());
 
-    new Load(uri, 50, 1, Scenarios.of(false, false)).run(Duration.ofMillis(500));
+    new Load(List.of(uri), 50, 1, Scenarios.of(false, false)).run(Duration.ofMillis(500));
+
+    assertThat(received)
+        .containsExactlyInAnyOrder("POST /v1/traces", "POST /v1/logs", "POST /v1/metrics");
+  }
+
+  @Test
+  void run_firstEndpointFails_goesOnAtTheNext() throws Exception {
+    URI uri = URI.create("http://127.0.0.1:" + endpoint.getAddress().getPort());
+    endpoint.createContext(
+        "/failing",
+        exchange -> {
+          try (exchange) {
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(500, -1);
+          }
+        });
+
+    new Load(List.of(uri.resolve("/failing"), uri), 50, 1, Scenarios.of(false, false))
+        .run(Duration.ofMillis(500));
 
     assertThat(received)
         .containsExactlyInAnyOrder("POST /v1/traces", "POST /v1/logs", "POST /v1/metrics");

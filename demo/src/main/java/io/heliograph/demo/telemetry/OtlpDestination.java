@@ -22,8 +22,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends everything to one OTLP/HTTP endpoint as protobuf with gzip, in batches, a second or so
- * after it happened.
+ * Sends everything to one of some OTLP/HTTP endpoints as protobuf with gzip, in batches, a second
+ * or so after it happened.
  *
  * <p>Thread-safe.
  */
@@ -38,32 +38,42 @@ public final class OtlpDestination implements Destination, AutoCloseable {
   /** Threads for the requests under way: at most one per service and signal. */
   private final ExecutorService requests = Executors.newVirtualThreadPerTaskExecutor();
 
-  private final SpanExporter spans;
-  private final LogRecordExporter logRecords;
-  private final MetricExporter metrics;
+  private final Failover<SpanExporter> spans;
+  private final Failover<LogRecordExporter> logRecords;
+  private final Failover<MetricExporter> metrics;
   private final ExportWatch watch;
 
   /** Connects when the first batch is sent. */
-  public OtlpDestination(URI endpoint, ExportWatch watch) {
-    String base = endpoint.toString().replaceFirst("/+$", "");
+  public OtlpDestination(List<URI> endpoints, ExportWatch watch) {
+    List<String> bases =
+        endpoints.stream().map(endpoint -> endpoint.toString().replaceFirst("/+$", "")).toList();
     this.spans =
-        OtlpHttpSpanExporter.builder()
-            .setEndpoint(base + "/v1/traces")
-            .setCompression("gzip")
-            .setExecutorService(requests)
-            .build();
+        new Failover<>(
+            bases,
+            base ->
+                OtlpHttpSpanExporter.builder()
+                    .setEndpoint(base + "/v1/traces")
+                    .setCompression("gzip")
+                    .setExecutorService(requests)
+                    .build());
     this.logRecords =
-        OtlpHttpLogRecordExporter.builder()
-            .setEndpoint(base + "/v1/logs")
-            .setCompression("gzip")
-            .setExecutorService(requests)
-            .build();
+        new Failover<>(
+            bases,
+            base ->
+                OtlpHttpLogRecordExporter.builder()
+                    .setEndpoint(base + "/v1/logs")
+                    .setCompression("gzip")
+                    .setExecutorService(requests)
+                    .build());
     this.metrics =
-        OtlpHttpMetricExporter.builder()
-            .setEndpoint(base + "/v1/metrics")
-            .setCompression("gzip")
-            .setExecutorService(requests)
-            .build();
+        new Failover<>(
+            bases,
+            base ->
+                OtlpHttpMetricExporter.builder()
+                    .setEndpoint(base + "/v1/metrics")
+                    .setCompression("gzip")
+                    .setExecutorService(requests)
+                    .build());
     this.watch = watch;
   }
 
@@ -95,7 +105,10 @@ public final class OtlpDestination implements Destination, AutoCloseable {
   @Override
   public void close() {
     CompletableResultCode.ofAll(
-            List.of(metrics.shutdown(), logRecords.shutdown(), spans.shutdown()))
+            List.of(
+                metrics.toAll(MetricExporter::shutdown),
+                logRecords.toAll(LogRecordExporter::shutdown),
+                spans.toAll(SpanExporter::shutdown)))
         .join(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
     requests.shutdownNow();
   }

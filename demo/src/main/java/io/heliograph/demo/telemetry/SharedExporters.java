@@ -18,59 +18,60 @@ import java.util.Collection;
 final class SharedExporters {
   private SharedExporters() {}
 
-  record Spans(SpanExporter exporter, ExportWatch watch) implements SpanExporter {
+  record Spans(Failover<SpanExporter> exporters, ExportWatch watch) implements SpanExporter {
     @Override
     public CompletableResultCode export(Collection<SpanData> spans) {
-      return watch.observe(exporter.export(spans));
+      return watch.observe(exporters.export(exporter -> exporter.export(spans)));
     }
 
     @Override
     public CompletableResultCode flush() {
-      return exporter.flush();
+      return exporters.current().flush();
     }
 
     @Override
     public CompletableResultCode shutdown() {
-      return exporter.flush();
+      return exporters.current().flush();
     }
   }
 
-  record LogRecords(LogRecordExporter exporter, ExportWatch watch) implements LogRecordExporter {
+  record LogRecords(Failover<LogRecordExporter> exporters, ExportWatch watch)
+      implements LogRecordExporter {
     @Override
     public CompletableResultCode export(Collection<LogRecordData> logRecords) {
-      return watch.observe(exporter.export(logRecords));
+      return watch.observe(exporters.export(exporter -> exporter.export(logRecords)));
     }
 
     @Override
     public CompletableResultCode flush() {
-      return exporter.flush();
+      return exporters.current().flush();
     }
 
     @Override
     public CompletableResultCode shutdown() {
-      return exporter.flush();
+      return exporters.current().flush();
     }
   }
 
-  record Metrics(MetricExporter exporter, ExportWatch watch) implements MetricExporter {
+  record Metrics(Failover<MetricExporter> exporters, ExportWatch watch) implements MetricExporter {
     @Override
     public AggregationTemporality getAggregationTemporality(InstrumentType instrumentType) {
-      return exporter.getAggregationTemporality(instrumentType);
+      return exporters.current().getAggregationTemporality(instrumentType);
     }
 
     @Override
     public CompletableResultCode export(Collection<MetricData> metrics) {
-      return watch.observe(exporter.export(metrics));
+      return watch.observe(exporters.export(exporter -> exporter.export(metrics)));
     }
 
     @Override
     public CompletableResultCode flush() {
-      return exporter.flush();
+      return exporters.current().flush();
     }
 
     @Override
     public CompletableResultCode shutdown() {
-      return exporter.flush();
+      return exporters.current().flush();
     }
   }
 }

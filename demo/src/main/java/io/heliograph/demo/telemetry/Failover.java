@@ -1,0 +1,52 @@
+package io.heliograph.demo.telemetry;
+
+import io.opentelemetry.sdk.common.CompletableResultCode;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/**
+ * Exporters of one signal to several endpoints. One is used until an export fails; that batch and
+ * the later ones go to the next. Thread-safe.
+ */
+final class Failover<E> {
+  private final List<E> exporters;
+  private final AtomicInteger current = new AtomicInteger();
+
+  Failover(List<String> endpoints, Function<String, E> exporterTo) {
+    this.exporters = endpoints.stream().map(exporterTo).toList();
+  }
+
+  E current() {
+    return exporters.get(current.get());
+  }
+
+  /** Fails, as the last one did, when each exporter has been tried once. */
+  CompletableResultCode export(Function<E, CompletableResultCode> export) {
+    CompletableResultCode outcome = new CompletableResultCode();
+    attempt(export, current.get(), exporters.size(), outcome);
+    return outcome;
+  }
+
+  private void attempt(
+      Function<E, CompletableResultCode> export,
+      int index,
+      int left,
+      CompletableResultCode outcome) {
+    CompletableResultCode result = export.apply(exporters.get(index));
+    result.whenComplete(() -> {
+      if (result.isSuccess()) {
+        current.set(index);
+        outcome.succeed();
+      } else if (left > 1) {
+        attempt(export, (index + 1) % exporters.size(), left - 1, outcome);
+      } else {
+        outcome.failExceptionally(result.getFailureThrowable());
+      }
+    });
+  }
+
+  CompletableResultCode toAll(Function<E, CompletableResultCode> action) {
+    return CompletableResultCode.ofAll(exporters.stream().map(action).toList());
+  }
+}
