@@ -38,12 +38,15 @@ java_sources() {
 }
 
 # Builds the programs and what they need, without the checks and tests, which are for test.sh.
+# Without tests nothing depends on Kafka's brokers. Takes what lists the sources, if not all.
 build_java() {
+  sources=${1:-java_sources}
   [ -z "$packaged" ] || return 0
-  is_stale "$stamps/java" java_sources || return 0
+  is_stale "$stamps/java" "$sources" || return 0
   say "building the Java modules (the first time downloads libraries, which can take minutes)"
-  begin_stamp "$stamps/java" java_sources
-  maven "$stamps/build.txt" -P unchecked -pl "$program_modules" -am package | show_progress >&2
+  begin_stamp "$stamps/java" "$sources"
+  maven "$stamps/build.txt" -P unchecked -Dmaven.test.skip=true -pl "$program_modules" -am package |
+    show_progress >&2
   if ! maven_has_passed "$stamps/build.txt"; then
     grep '^\[ERROR\]' "$stamps/build.txt" >&2 || tail -n 20 "$stamps/build.txt" >&2
     fail "the Java build failed, see above"
