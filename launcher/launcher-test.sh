@@ -22,7 +22,7 @@ stub_clone() {
   mkdir -p "$work/clone/proto/heliograph"
   cp -R "$repository/heliograph" "$repository/launcher" "$work/clone/"
   echo '  <version>1</version>' >"$work/clone/pom.xml"
-  for module in server demo cli bench; do
+  for module in server demo cli bench kafka-brokers; do
     mkdir -p "$work/clone/$module/src/main" "$work/clone/$module/target/unchecked"
     touch "$work/clone/$module/pom.xml" "$work/clone/$module/src/main/A.java"
   done
@@ -30,8 +30,9 @@ stub_clone() {
 #!/bin/sh
 here=$(dirname -- "$0")
 echo "$JAVA_HOME" >>"$here/builds"
+echo "$*" >"$here/last-build"
 touch "$here/lib.jar"
-for module in server demo cli bench; do
+for module in server demo cli bench kafka-brokers; do
   touch "$here/$module/target/unchecked/heliograph-$module-1.jar"
   echo "$here/lib.jar" >"$here/$module/target/classpath.txt"
 done
@@ -61,7 +62,7 @@ stub_clone
 
 help_lists_the_commands() {
   heliograph help >"$work/out"
-  for word in demo run test doctor package bench trace logs metrics services rules verify mcp; do
+  for word in demo run cluster servers test doctor package bench trace logs metrics services rules verify mcp; do
     grep -qw "$word" "$work/out" || return 1
   done
   [ "$(wc -l <"$work/out")" -le 24 ] && ! grep -q '.\{81\}' "$work/out"
@@ -304,7 +305,7 @@ END
 soak_adds_slices_up() {
   stub_crash_tests 6
   result=$work/clone/bench/results/soak.md
-  heliograph soak --restart --storage-kills 600 --kills 25 --power-losses 11000 &&
+  heliograph soak --zone-rounds 0 --restart --storage-kills 600 --kills 25 --power-losses 11000 &&
     grep -qF '| storage kills | 600 | 6000 | 0 | 0 |' "$result" &&
     grep -qF '| page cut | 300 |' "$result" &&
     grep -qF '| kills | 25 | 250 | 0 | 0 |' "$result" &&
@@ -315,11 +316,11 @@ test_that "soak runs slices until there are enough, and writes the result" soak_
 
 soak_goes_on() {
   stub_crash_tests 1
-  ! heliograph soak --restart --storage-kills 0 --kills 0 --power-losses 13000 || return 1
+  ! heliograph soak --zone-rounds 0 --restart --storage-kills 0 --kills 0 --power-losses 13000 || return 1
   grep -q 'failed.*target/soak/failed-[0-9a-f]\{16\}.log' "$work/stderr" &&
     grep -q 'mvnw .*-Dheliograph.test.seed=[0-9a-f]\{16\} ' "$work/stderr" || return 1
   stub_crash_tests 1
-  heliograph soak --storage-kills 0 --kills 0 --power-losses 13000 && grep -q '10000 of 13000' "$work/stderr" &&
+  heliograph soak --zone-rounds 0 --storage-kills 0 --kills 0 --power-losses 13000 && grep -q '10000 of 13000' "$work/stderr" &&
     [ ! -s "$work/slices-left" ]
 }
 test_that "soak tells the seed of a failed slice, and goes on after it" soak_goes_on
@@ -328,5 +329,124 @@ soak_wants_numbers() {
   ! heliograph soak --kills many && grep -q "kills: 'many' (expected: a number)" "$work/stderr"
 }
 test_that "soak refuses a count that is no number" soak_wants_numbers
+
+# Commands that are found first: id says $1, ip notes its calls and ends with $2 when it is to run Java.
+stub_namespaces() {
+  mkdir -p "$work/path"
+  : >"$work/ip-calls"
+  printf '#!/bin/sh\necho %s\n' "$1" >"$work/path/id"
+  printf '#!/bin/sh\necho "$*" >>"%s"\n[ "$2" != exec ] || exit %s\n' "$work/ip-calls" "$2" >"$work/path/ip"
+  chmod +x "$work/path/id" "$work/path/ip"
+  stub_clone
+  echo lib.jar >"$work/clone/server/target/test-classpath.txt"
+}
+
+soak_zones_only() (
+  PATH=$work/path:$PATH
+  heliograph soak --zones-only "$@" >"$work/out"
+)
+
+zones_are_skipped() {
+  stub_namespaces 1000 0
+  soak_zones_only && grep -qx 'skipped: zones: network namespaces need root' "$work/out" &&
+    [ ! -s "$work/ip-calls" ] && [ ! -e "$work/clone/builds" ] || return 1
+  stub_namespaces 0 0
+  printf '#!/bin/sh\necho not permitted >&2\nexit 1\n' >"$work/path/ip"
+  soak_zones_only && grep -qx 'skipped: zones: ip netns: not permitted' "$work/out"
+}
+test_that "soak says why it skips the zones" zones_are_skipped
+
+namespaces_are_removed() {
+  [ "$(grep -c '^netns add' "$work/ip-calls")" -ge 5 ] &&
+    [ "$(sed -n 's/^netns add //p' "$work/ip-calls")" = "$(sed -n 's/^netns delete //p' "$work/ip-calls")" ]
+}
+
+zones_stay_in_namespaces() {
+  stub_namespaces 0 0
+  soak_zones_only --zone-rounds 2 && grep -q 'ZoneSoak heliograph-[0-9]*- [^ ]*/target/zones 2 ' "$work/ip-calls" &&
+    namespaces_are_removed && ! grep -qv -e '^netns ' -e '^-n heliograph-' -e '^| ' "$work/ip-calls"
+}
+test_that "the zones are made in namespaces alone, which are removed" zones_stay_in_namespaces
+
+failed_zones_are_removed() {
+  stub_namespaces 0 1
+  ! soak_zones_only && grep -q 'the zones failed' "$work/stderr" && namespaces_are_removed
+}
+test_that "zones that fail are removed, too" failed_zones_are_removed
+
+brokers_are_not_for_run() {
+  stub_clone
+  heliograph package >"$work/out" && tar -tzf "$(cat "$work/out")" >"$work/files" &&
+    grep -q heliograph-server "$work/files" && ! grep -q brokers "$work/files" &&
+    grep -q -e '-Dmaven.test.skip=true -pl server,demo,cli -am' "$work/clone/last-build"
+}
+test_that "Kafka's brokers are neither built for the programs nor packaged" brokers_are_not_for_run
+
+# A clone whose programs say their arguments and that they are ready, then wait to be stopped; on its
+# machine only the ports in $work/taken are.
+stub_cluster() {
+  stub_clone
+  stub_java "$work/waiting-jdk" 25.0.1
+  printf 'echo "stub ready now"\nexec sleep 120\n' >>"$work/waiting-jdk/bin/java"
+  : >"$work/taken"
+  echo "is_listening() { grep -qx \"\$1\" '$work/taken'; }" >"$work/clone/launcher/doctor.sh"
+  echo 'train_later() { :; }' >"$work/clone/launcher/train.sh"
+  members=$work/clone/data/cluster
+}
+
+exec_cluster() {
+  cd "$work/clone"
+  JAVA_HOME="$work/waiting-jdk" exec ./heliograph cluster "$@"
+}
+
+# Waits until a file has a text.
+await_text() {
+  tenths=300
+  until grep -q -e "$1" "$2" 2>/dev/null; do
+    [ "$tenths" -gt 0 ] || return 1
+    tenths=$((tenths - 1))
+    sleep 0.1
+  done
+}
+
+cluster_names_a_taken_port() {
+  stub_cluster
+  echo 4342 >"$work/taken"
+  ! (exec_cluster) 2>"$work/stderr" && grep -q 'port 4342, for broker-2: in use' "$work/stderr" &&
+    [ ! -e "$members" ] && [ ! -e "$work/clone/builds" ]
+}
+test_that "cluster names a port that is taken, and starts nothing" cluster_names_a_taken_port
+
+cluster_starts_all() {
+  await_text '^stub ready' "$work/cluster" && grep -qx node.id=3 "$members/broker-3.log" &&
+    grep -qx 127.0.0.1:4329 "$members/server-2.log" && grep -qx -e --fault "$work/cluster" &&
+    grep -q "broker-2  process $(cat "$members/broker-2.pid") " "$work/cluster" &&
+    [ "$(cat "$members"/server-?.log | grep -cxF "secrets.key-file=$members/secrets.key")" = 2 ] &&
+    grep -qx '[0-9a-f]\{64\}' "$members/secrets.key"
+}
+
+cluster_outlives_a_member() {
+  kill -KILL "$(cat "$members/broker-2.pid")" && await_text 'broker-2 has ended' "$work/cluster" &&
+    (exec_cluster start broker-2) >/dev/null && await_text node.id=2 "$members/broker-2.log" &&
+    ! (exec_cluster start server-1) 2>"$work/stderr" && grep -q 'server-1 runs already' "$work/stderr" &&
+    ! (exec_cluster) 2>"$work/stderr" && grep -q 'a cluster runs on' "$work/stderr"
+}
+
+cluster_ends_together() {
+  processes=$(cat "$members"/*.pid)
+  kill "$launcher"
+  wait "$launcher" || true
+  [ "$(echo "$processes" | wc -l)" -eq 6 ] || return 1
+  for process in $processes; do
+    ! kill -0 "$process" 2>/dev/null || return 1
+  done
+}
+
+stub_cluster
+(exec_cluster --fault) >"$work/cluster" 2>&1 &
+launcher=$!
+test_that "cluster starts three brokers, two servers with one key, and the demo" cluster_starts_all
+test_that "a member of the cluster is killed and started again" cluster_outlives_a_member
+test_that "the cluster ends together" cluster_ends_together
 
 echo 'done'

@@ -4,16 +4,23 @@
 soak_usage() {
   cat <<'END'
 ./heliograph soak [--storage-kills N] [--kills N] [--power-losses N] [--restart]
+                  [--zone-rounds N] [--zones-only]
 
 Kills a process with the server's storage N times (2000), a whole server N times (200), and loses the
 power of a simulated machine N times (100000), and finds after each that what was acknowledged is there
 exactly once. What is done is kept in target/soak: a run that was stopped goes on there. The result is
 written to bench/results/soak.md.
 
+Then three zones, each with a Kafka broker and a server in a network namespace, are cut off, killed,
+paused and emptied in turn; how soon the others go on is written to bench/results/zones.md. That needs
+root and ip of iproute2, and is skipped without them.
+
   --storage-kills N  real SIGKILLs of log and stores, aimed at each stage in turn
   --kills N          real SIGKILLs of a server that is sent to
   --power-losses N   power losses of log and stores on a fault-injecting file system
   --restart          forget what earlier runs have done
+  --zone-rounds N    rounds of nine faults in the zones, some minutes each (1)
+  --zones-only       nothing but the zones
 END
 }
 
@@ -25,20 +32,27 @@ run_soak() {
   storage_kills=2000
   kills=200
   losses=100000
+  zone_rounds=1
+  zones_only=
   restart=
   while [ $# -gt 0 ]; do
     case $1 in
-      --storage-kills | --kills | --power-losses)
+      --storage-kills | --kills | --power-losses | --zone-rounds)
         is_count "${2:-}" || fail "$1: '${2:-}' (expected: a number)"
         case $1 in
           --storage-kills) storage_kills=$2 ;;
           --kills) kills=$2 ;;
+          --zone-rounds) zone_rounds=$2 ;;
           *) losses=$2 ;;
         esac
         shift 2
         ;;
       --restart)
         restart=yes
+        shift
+        ;;
+      --zones-only)
+        zones_only=yes
         shift
         ;;
       --help)
@@ -48,12 +62,23 @@ run_soak() {
       *) fail "unknown option: $1 (./heliograph soak --help lists them)" ;;
     esac
   done
+  require_java
+  [ -n "$zones_only" ] || soak_crashes
+  if [ "$zone_rounds" -gt 0 ]; then
+    # shellcheck source=launcher/brokers.sh
+    . "$parts/brokers.sh"
+    # shellcheck source=launcher/zones.sh
+    . "$parts/zones.sh"
+    soak_zones "$zone_rounds"
+  fi
+}
+
+soak_crashes() {
   state=$root/target/soak
   tally=$state/tally
   [ -z "$restart" ] || rm -rf "$state"
   mkdir -p "$state"
   touch "$tally"
-  require_java
   require_same_commit
   soak_all 'storage kills' "$storage_kills" "$storage_kills_of_slice"
   soak_all 'power losses' "$losses" "$losses_of_slice"
@@ -140,6 +165,16 @@ machine() {
   echo "$(uname -s) $(uname -r), $(getconf _NPROCESSORS_ONLN) x ${cpu:-$(uname -m)}"
 }
 
+# Rows of a table: when, on what, and which commit.
+describe_run() {
+  cat <<END
+| date | $(date -u +%Y-%m-%d) |
+| commit | $1 |
+| machine | $(machine) |
+| JDK | $("$java" -version 2>&1 | sed -n 2p) |
+END
+}
+
 write_soak_result() {
   mkdir -p "$(dirname -- "$1")"
   cat >"$1.tmp" <<END
@@ -152,10 +187,7 @@ not forced. After every one each acknowledged item must be found exactly once.
 
 | | |
 |---|---|
-| date | $(date -u +%Y-%m-%d) |
-| commit | $(cat "$state/commit") |
-| machine | $(machine) |
-| JDK | $("$java" -version 2>&1 | sed -n 2p) |
+$(describe_run "$(cat "$state/commit")")
 
 | | stops | items acknowledged | lost | found twice |
 |---|---|---|---|---|

@@ -64,6 +64,7 @@ final class ServerClient implements AutoCloseable {
   private static final long DEADLINE_SECONDS = 60;
   private static final int MAX_MESSAGE_BYTES = 64 << 20;
 
+  private final String host;
   private final int httpPort;
   private final int queryPort;
   private final String tenant;
@@ -72,11 +73,16 @@ final class ServerClient implements AutoCloseable {
   private final HttpClient http = HttpClient.newHttpClient();
 
   ServerClient(int grpcPort, int httpPort, int queryPort, String tenant) {
+    this("127.0.0.1", grpcPort, httpPort, queryPort, tenant);
+  }
+
+  ServerClient(String host, int grpcPort, int httpPort, int queryPort, String tenant) {
+    this.host = host;
     this.httpPort = httpPort;
     this.queryPort = queryPort;
     this.tenant = tenant;
-    this.ingest = channel(grpcPort);
-    this.query = channel(queryPort);
+    this.ingest = channel(host, grpcPort);
+    this.query = channel(host, queryPort);
   }
 
   /** As the default tenant. */
@@ -89,11 +95,17 @@ final class ServerClient implements AutoCloseable {
         server.otlpGrpcPort(), server.otlpHttpPort(), server.queryPort(), tenant);
   }
 
-  private static ManagedChannel channel(int port) {
-    return NettyChannelBuilder.forAddress("127.0.0.1", port)
+  private static ManagedChannel channel(String host, int port) {
+    return NettyChannelBuilder.forAddress(host, port)
         .usePlaintext()
         .maxInboundMessageSize(MAX_MESSAGE_BYTES)
         .build();
+  }
+
+  /** Later gRPC calls connect anew, and at once; those under way go on. */
+  void reconnect() {
+    ingest.enterIdle();
+    query.enterIdle();
   }
 
   private <S extends AbstractStub<S>> S with(S stub) {
@@ -168,7 +180,7 @@ final class ServerClient implements AutoCloseable {
   }
 
   private HttpRequest.Builder request(int port, String path) {
-    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+    return HttpRequest.newBuilder(URI.create("http://" + host + ":" + port + path))
         .timeout(Duration.ofSeconds(DEADLINE_SECONDS))
         .header("x-scope-orgid", tenant)
         .header("x-heliograph-consistency", "strong");
