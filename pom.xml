@@ -6,7 +6,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Heliograph</name>
-  <description>An OpenTelemetry backend in one process: traces, metrics and logs, joined by trace ID.</description>
+  <description>An OpenTelemetry backend: traces, metrics and logs, joined by trace ID.</description>
   <licenses>
     <license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0</url></license>
   </licenses>

@@ -1,5 +1,6 @@
 package io.heliograph.cluster;
 
+import java.util.Optional;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
@@ -27,7 +28,7 @@ final class HeartbeatConsumer implements LogConsumer {
   /** Five heartbeats. */
   private static final long SILENT_NANOS = Duration.ofSeconds(10).toNanos();
 
-  private record Checkpoint(long offset, HeartbeatHistory history) {}
+  record Checkpoint(long offset, HeartbeatHistory history) {}
 
   private final Path file;
   private final LongSupplier nanoTime;
@@ -45,8 +46,7 @@ final class HeartbeatConsumer implements LogConsumer {
 
   HeartbeatConsumer(Path file, IngestLog log, LongSupplier nanoTime) {
     Checkpoint last =
-        FORMAT
-            .read(file, in -> new Checkpoint(in.varint(), HeartbeatHistory.decode(in)))
+        read(file)
             .orElseGet(() -> new Checkpoint(log.startOffset(0), HeartbeatHistory.EMPTY));
     this.file = file;
     this.nanoTime = nanoTime;
@@ -55,6 +55,10 @@ final class HeartbeatConsumer implements LogConsumer {
     this.checkpointedOffset = last.offset();
     this.leaseChangedNanos = nanoTime.getAsLong();
     this.checkpointNanos = leaseChangedNanos;
+  }
+
+  static Optional<Checkpoint> read(Path file) {
+    return FORMAT.read(file, in -> new Checkpoint(in.varint(), HeartbeatHistory.decode(in)));
   }
 
   @Override

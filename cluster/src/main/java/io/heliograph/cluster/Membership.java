@@ -42,6 +42,7 @@ public final class Membership implements Lease, AutoCloseable {
   private volatile ServerReport.Identity identity;
 
   private long toldEpoch;
+  private boolean hasToldOfNamesake;
 
   /**
    * What a server is given.
@@ -121,7 +122,8 @@ public final class Membership implements Lease, AutoCloseable {
     return troubleOf(lagOf(stores.progress()));
   }
 
-  ServerReport report() {
+  /** How this server is now. */
+  public ServerReport report() {
     List<ServerReport.Store> progress = stores.progress();
     Duration behind = lagOf(progress);
     String trouble = stores.trouble().or(() -> troubleOf(behind)).orElse("");
@@ -164,6 +166,7 @@ public final class Membership implements Lease, AutoCloseable {
   /** Appends a heartbeat, and waits for what becomes of it. */
   void beat() throws InterruptedException, ExecutionException {
     long sentNanos = options.nanoTime().getAsLong();
+    tellOfNamesake();
     Heartbeat beat = candidate.next(report(), false);
     if (append(beat).get() instanceof AppendResult.Appended(LogPosition position)) {
       lag.sent(position.offset(), sentNanos);
@@ -186,6 +189,20 @@ public final class Membership implements Lease, AutoCloseable {
     if (granted != 0 && stores.awaitApplied(granted, PATIENCE)) {
       candidate.hold(sentNanos);
     }
+  }
+
+  /** The lease does not go by names, but people and empty servers do. */
+  private void tellOfNamesake() {
+    if (!hasToldOfNamesake && roster.members().stream().anyMatch(this::isNamesake)) {
+      hasToldOfNamesake = true;
+      LOG.atWarn().addKeyValue("name", name()).log("another server has this name");
+    }
+  }
+
+  private boolean isNamesake(Member member) {
+    return member.name().equals(name())
+        && member.state() == Member.State.READY
+        && !member.report().identity().equals(identity);
   }
 
   private void tellChange() {

@@ -48,6 +48,15 @@ public final class Roster implements AutoCloseable {
   }
 
   /**
+   * Reads a roster's file, if it is there.
+   *
+   * @throws StorageException if it is damaged
+   */
+  public static void verify(Path file) {
+    var _ = HeartbeatConsumer.read(file);
+  }
+
+  /**
    * The log as stores are to read it: what a holder of the lease wrote is there as an ordinary
    * frame, or not at all if it came too late. Its readers are closed before the roster.
    */

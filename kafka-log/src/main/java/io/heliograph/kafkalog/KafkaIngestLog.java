@@ -111,6 +111,15 @@ public final class KafkaIngestLog implements IngestLog {
     return new KafkaIngestLog(config, connections, joined, minInSyncReplicas, bookmarkFile);
   }
 
+  /**
+   * Reads a bookmark's file, if it is there.
+   *
+   * @throws io.heliograph.storage.file.StorageException if it is damaged
+   */
+  public static void verify(Path bookmarkFile) {
+    var _ = Bookmark.read(bookmarkFile);
+  }
+
   @Override
   public UUID incarnation() {
     return topicId;

@@ -1,5 +1,6 @@
 package io.heliograph.server;
 
+import io.opentelemetry.api.metrics.Meter;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.heliograph.api.v1.ClusterStatus;
 import io.heliograph.cluster.Lease;
@@ -103,6 +104,11 @@ final class ClusterNode implements Node {
     @Override
     public void install(ServerBuilder builder) {
       SnapshotPaths.install(builder, snapshots);
+    }
+
+    @Override
+    public void register(Meter meter) {
+      ClusterMetrics.register(meter, membership);
     }
 
     @Override

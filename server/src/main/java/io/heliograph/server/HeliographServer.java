@@ -158,6 +158,7 @@ public final class HeliographServer implements AutoCloseable {
             node instanceof ClusterNode);
     LoggedChanges deletions = new LoggedChanges(ingestLog, storage, CLOCK);
     BooleanSupplier areDocumentsReady = () -> !agents.behind().containsKey(DocumentStore.NAME);
+    running.register(telemetry.api().getMeter("io.heliograph.server"));
     Lease lease = running.lease();
     Alerting alerting =
         Alerting.open(

@@ -1,5 +1,6 @@
 package io.heliograph.server;
 
+import io.opentelemetry.api.metrics.Meter;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.heliograph.api.v1.ClusterStatus;
 import io.heliograph.cluster.Lease;
@@ -54,6 +55,9 @@ sealed interface Node permits SingleNode, ClusterNode {
 
     /** Adds the paths that other servers ask for. */
     default void install(ServerBuilder builder) {}
+
+    /** Registers the metrics of the cluster. */
+    default void register(Meter meter) {}
 
     /** Tells other servers of this one, whose ports are open now. */
     default void announce(int queryPort) {}

@@ -1,5 +1,8 @@
 package io.heliograph.server;
 
+import io.heliograph.cluster.Roster;
+import io.heliograph.kafkalog.KafkaIngestLog;
+import io.heliograph.storage.file.StorageException;
 import io.heliograph.documentstore.DocumentVerifier;
 import io.heliograph.ingestlog.aside.SetAsideDirectory;
 import io.heliograph.ingestlog.file.LogVerifier;
@@ -69,6 +72,8 @@ public final class Verify implements Callable<Integer> {
     try (DataDirectory directory = DataDirectory.openToRead(root)) {
       long frames = LogVerifier.verify(directory.ingestLog(), damage);
       SetAsideDirectory.verify(directory.setAside(), damage);
+      verify(directory.bookmark(), KafkaIngestLog::verify, damage);
+      verify(directory.roster(), Roster::verify, damage);
       int traces = StoreVerifier.verify(directory.traces(), damage);
       int logs = StoreVerifier.verify(directory.logs(), damage);
       int metrics = BlockVerifier.verify(directory.metrics(), damage);
@@ -79,6 +84,14 @@ public final class Verify implements Callable<Integer> {
               .formatted(frames, traces, logs, metrics, documents, damaged[0]));
     }
     return damaged[0];
+  }
+
+  private static void verify(Path file, Consumer<Path> reader, Consumer<String> damage) {
+    try {
+      reader.accept(file);
+    } catch (StorageException e) {
+      damage.accept(String.valueOf(e.getMessage()));
+    }
   }
 
   /**

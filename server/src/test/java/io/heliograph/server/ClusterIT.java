@@ -243,6 +243,10 @@ class ClusterIT {
             .until(() -> second.get("/readyz/queries").body().contains("behind the shared log"));
         assertThat(second.get("/readyz/queries").statusCode()).isEqualTo(503);
         assertThat(second.get("/readyz").statusCode()).isEqualTo(200);
+        assertThat(second.get("/metrics").body())
+            .containsPattern("heliograph_cluster_lag_seconds\\S* [1-9]")
+            .containsPattern("heliograph_cluster_lease_held\\S* 0")
+            .contains("heliograph_cluster_servers_ready");
         awaitStatus(
             first, status -> states(status).get("slow") == ClusterServer.State.STATE_BEHIND);
       } finally {

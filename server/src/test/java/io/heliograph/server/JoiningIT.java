@@ -118,5 +118,8 @@ class JoiningIT {
       assertThat(ReleasedDataIT.answersThatDiffer(release, data, joined)).isEmpty();
       assertThat(ReleasedDataIT.answersThatDiffer(release, data, copy)).isEmpty();
     }
+    assertThat(ReleasedDataIT.damage(directory.resolve("copy"))).isEmpty();
+    Files.writeString(directory.resolve("copy/cluster/bookmark"), "not what was written");
+    assertThat(ReleasedDataIT.damage(directory.resolve("copy"))).singleElement().asString().contains("bookmark");
   }
 }

@@ -118,7 +118,7 @@ class ReleasedDataIT {
     return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
   }
 
-  private static List<String> damage(Path stored) throws IOException {
+  static List<String> damage(Path stored) throws IOException {
     List<String> lines = new ArrayList<>();
     return Verify.verify(stored, lines::add) == 0 ? List.of() : lines;
   }
