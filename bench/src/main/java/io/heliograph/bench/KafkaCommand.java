@@ -49,7 +49,9 @@ final class KafkaCommand implements Callable<Integer> {
               BenchOptions.server(),
               brokers,
               options.workDirectory("kafka-servers"),
-              options.isQuick() ? KafkaServerBench.Phases.QUICK : KafkaServerBench.Phases.FULL);
+              options.isQuick()
+                  ? KafkaServerBench.Phases.QUICK
+                  : KafkaServerBench.Phases.FULL.forSignals(signals.size()));
       sections.addAll(servers.run(data, signals));
       // Last, when the brokers' JVM is warm.
       PartitionBench partition =

@@ -50,6 +50,17 @@ public final class KafkaServerBench {
     public static final Phases FULL = ofSeconds(40, 24, 14, 10, 2);
     public static final Phases QUICK = ofSeconds(4, 4, 4, 2, 1);
 
+    /** Those of a run with fewer signals, which get the time of the others. */
+    public Phases forSignals(int signals) {
+      int all = Signal.values().length;
+      return new Phases(
+          warmUp.multipliedBy(all).dividedBy(signals),
+          highest.multipliedBy(all).dividedBy(signals),
+          moderate,
+          idle,
+          reads);
+    }
+
     private static Phases ofSeconds(int warmUp, int highest, int moderate, int idle, int reads) {
       return new Phases(
           Duration.ofSeconds(warmUp),
