@@ -1,6 +1,5 @@
 package io.heliograph.cluster;
 
-import java.util.Optional;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -46,8 +46,7 @@ final class HeartbeatConsumer implements LogConsumer {
 
   HeartbeatConsumer(Path file, IngestLog log, LongSupplier nanoTime) {
     Checkpoint last =
-        read(file)
-            .orElseGet(() -> new Checkpoint(log.startOffset(0), HeartbeatHistory.EMPTY));
+        read(file).orElseGet(() -> new Checkpoint(log.startOffset(0), HeartbeatHistory.EMPTY));
     this.file = file;
     this.nanoTime = nanoTime;
     this.liveOffset = log.endOffset(0);

@@ -13,12 +13,12 @@ import java.util.UUID;
  * @param offset Kafka's
  * @param leaderEpoch of that record, and of all later ones that the server's consumers were given
  */
-record Bookmark(UUID topicId, Origin origin, long offset, int leaderEpoch) {
+record Bookmark(UUID topicId, Numbering numbering, long offset, int leaderEpoch) {
 
   private static final CheckedFile FORMAT = new CheckedFile("HGKB", 1);
 
   Bookmark at(Fetched record) {
-    return new Bookmark(topicId, origin, record.offset(), record.leaderEpoch());
+    return new Bookmark(topicId, numbering, record.offset(), record.leaderEpoch());
   }
 
   /** Empty if there is no such file. */
@@ -27,8 +27,8 @@ record Bookmark(UUID topicId, Origin origin, long offset, int leaderEpoch) {
         file,
         in -> {
           UUID topicId = new UUID(in.u64(), in.u64());
-          Origin origin = new Origin(Origin.tagOf(topicId), in.u64(), in.u64());
-          return new Bookmark(topicId, origin, in.u64(), in.u32());
+          Numbering numbering = new Numbering(Numbering.tagOf(topicId), in.u64(), in.u64());
+          return new Bookmark(topicId, numbering, in.u64(), in.u32());
         });
   }
 
@@ -36,8 +36,8 @@ record Bookmark(UUID topicId, Origin origin, long offset, int leaderEpoch) {
     ByteOutput out = new ByteOutput(64);
     out.u64(topicId.getMostSignificantBits());
     out.u64(topicId.getLeastSignificantBits());
-    out.u64(origin.baseOffset());
-    out.u64(origin.continuedOffset());
+    out.u64(numbering.baseOffset());
+    out.u64(numbering.continuedOffset());
     out.u64(offset);
     out.u32(leaderEpoch);
     FORMAT.write(file, out);

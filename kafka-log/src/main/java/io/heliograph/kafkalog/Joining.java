@@ -7,8 +7,8 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the origin of a topic, or gives it one, and decides whether a data directory may follow it.
- * Confined to the opening thread.
+ * Finds the numbering of a topic, or gives it one, and decides whether a data directory may follow
+ * it. Confined to the opening thread.
  */
 final class Joining {
 
@@ -40,22 +40,24 @@ final class Joining {
    */
   Joined join(@Nullable Bookmark before, Progress progress)
       throws ExecutionException, InterruptedException {
-    Origin proposed = proposal(before, progress);
-    Origin origin = found().orElse(null);
-    if (origin == null) {
+    Numbering proposed = proposal(before, progress);
+    Numbering numbering = found().orElse(null);
+    if (numbering == null) {
       writer.awaitWritten(RecordLayout.claim(proposed), patience);
-      origin = found().orElseThrow(() -> new TopicException(config, "its first record is gone"));
+      numbering = found().orElseThrow(() -> new TopicException(config, "its first record is gone"));
     }
-    if (before != null && before.topicId().equals(topicId) && before.origin().equals(origin)) {
+    if (before != null
+        && before.topicId().equals(topicId)
+        && before.numbering().equals(numbering)) {
       requireIntact(before, progress);
-    } else if (!mayBegin(before, progress, origin, proposed)) {
+    } else if (!mayBegin(before, progress, numbering, proposed)) {
       throw new TopicException(
           config,
           "it has begun without the data of this server (expected: a new topic, with this server"
               + " as its first; or an empty data-dir, which is filled from the others)");
     }
-    Fetched mark = read(writer.awaitWritten(RecordLayout.mark(origin), patience));
-    Bookmark bookmark = new Bookmark(topicId, origin, mark.offset(), mark.leaderEpoch());
+    Fetched mark = read(writer.awaitWritten(RecordLayout.mark(numbering), patience));
+    Bookmark bookmark = new Bookmark(topicId, numbering, mark.offset(), mark.leaderEpoch());
     return new Joined(bookmark, mark, cursor.startOffset(patience));
   }
 
@@ -63,35 +65,38 @@ final class Joining {
    * The data of a local log is nobody else's: only a topic that goes on from it has its history.
    */
   private static boolean mayBegin(
-      @Nullable Bookmark before, Progress progress, Origin origin, Origin proposed) {
+      @Nullable Bookmark before, Progress progress, Numbering numbering, Numbering proposed) {
     boolean hadLocalLog = before == null && progress.passedOffset() > 0;
-    return hadLocalLog ? origin.equals(proposed) : progress.passedOffset() <= origin.baseOffset();
+    return hadLocalLog
+        ? numbering.equals(proposed)
+        : progress.passedOffset() <= numbering.baseOffset();
   }
 
   /** A local log was read to its end. What an earlier topic had beyond, nobody knows. */
-  private Origin proposal(@Nullable Bookmark before, Progress progress) {
+  private Numbering proposal(@Nullable Bookmark before, Progress progress) {
     if (before != null && before.topicId().equals(topicId)) {
-      return before.origin();
+      return before.numbering();
     }
-    long base = Origin.baseAbove(progress.passedOffset());
-    return new Origin(
-        Origin.tagOf(topicId), base, before == null ? progress.checkpointedOffset() : base);
+    long base = Numbering.baseAbove(progress.passedOffset());
+    return new Numbering(
+        Numbering.tagOf(topicId), base, before == null ? progress.checkpointedOffset() : base);
   }
 
   /** That of the first record that was written with one, else the first claim. */
-  private Optional<Origin> found() {
-    Optional<Origin> claimed = Optional.empty();
+  private Optional<Numbering> found() {
+    Optional<Numbering> claimed = Optional.empty();
     long end = cursor.endOffset(patience);
     for (long offset = cursor.startOffset(patience); offset < end; ) {
       Fetched next = read(offset);
       switch (next.record()) {
         case TopicRecord.Frame frame -> {
-          return Optional.of(frame.origin());
+          return Optional.of(frame.numbering());
         }
-        case TopicRecord.Mark(Origin origin) -> {
-          return Optional.of(origin);
+        case TopicRecord.Mark(Numbering numbering) -> {
+          return Optional.of(numbering);
         }
-        case TopicRecord.Claim(Origin origin) -> claimed = claimed.or(() -> Optional.of(origin));
+        case TopicRecord.Claim(Numbering numbering) ->
+            claimed = claimed.or(() -> Optional.of(numbering));
         case TopicRecord.Newer(String what) ->
             throw new TopicException(config, "a newer version has written it: " + what);
         case TopicRecord.Foreign _, TopicRecord.Damaged _ -> {}
@@ -104,7 +109,7 @@ final class Joining {
   /** Two leaders never have the same epoch, so that of a record tells whose it is. */
   private void requireIntact(Bookmark before, Progress progress) {
     long last =
-        Math.max(before.offset(), progress.passedOffset() - 1 - before.origin().baseOffset());
+        Math.max(before.offset(), progress.passedOffset() - 1 - before.numbering().baseOffset());
     if (last >= cursor.endOffset(patience)
         || (last >= cursor.startOffset(patience)
             && read(last).leaderEpoch() != before.leaderEpoch())) {

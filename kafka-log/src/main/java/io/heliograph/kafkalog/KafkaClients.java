@@ -32,7 +32,7 @@ final class KafkaClients {
   private static final Map<String, String> PRODUCER =
       Map.of(
           "linger.ms", "0",
-          "batch.size", "262144",
+          "batch.size", Integer.toString(1 << 20),
           "buffer.memory", Integer.toString(160 << 20),
           "send.buffer.bytes", "-1",
           "delivery.timeout.ms", "30000");

@@ -36,7 +36,7 @@ public final class KafkaIngestLog implements IngestLog {
 
   private final KafkaLogConfig config;
   private final UUID topicId;
-  private final Origin origin;
+  private final Numbering numbering;
   private final int minInSyncReplicas;
   private final Connections connections;
   private final TopicTail tail;
@@ -56,14 +56,14 @@ public final class KafkaIngestLog implements IngestLog {
     this.config = config;
     this.connections = connections;
     this.topicId = joined.bookmark().topicId();
-    this.origin = joined.bookmark().origin();
+    this.numbering = joined.bookmark().numbering();
     this.minInSyncReplicas = minInSyncReplicas;
     this.tail = new TopicTail(connections.cursor(), joined, bookmarkFile, connections.faults());
     this.watch =
         new TopicWatch(connections.topic(), topicId, joined.startOffset(), connections.faults());
     this.barriers =
         new Barriers(listener ->
-            connections.writer().write(RecordLayout.mark(origin), knownEnd(), listener));
+            connections.writer().write(RecordLayout.mark(numbering), knownEnd(), listener));
   }
 
   /**
@@ -103,7 +103,7 @@ public final class KafkaIngestLog implements IngestLog {
     Faults faults = new Faults();
     TopicWriter writer = new TopicWriter(config, faults);
     closers.push(writer::close);
-    TopicCursor cursor = new TopicCursor(config, Origin.tagOf(topicId));
+    TopicCursor cursor = new TopicCursor(config, Numbering.tagOf(topicId));
     closers.push(cursor::close);
     Joining.Joined joined = new Joining(config, topicId, cursor, writer).join(before, progress);
     joined.bookmark().write(bookmarkFile);
@@ -147,14 +147,14 @@ public final class KafkaIngestLog implements IngestLog {
     connections
         .writer()
         .write(
-            RecordLayout.frame(origin, frame, compressed),
+            RecordLayout.frame(numbering, frame, compressed),
             knownEnd(),
             offset -> listener.completed(resultOf(offset)));
   }
 
   private AppendResult resultOf(long kafkaOffset) {
     if (kafkaOffset >= 0) {
-      return new AppendResult.Appended(new LogPosition(0, origin.baseOffset() + kafkaOffset));
+      return new AppendResult.Appended(new LogPosition(0, numbering.baseOffset() + kafkaOffset));
     }
     return new AppendResult.Refused(
         isClosed.get() ? AppendResult.Reason.CLOSED : AppendResult.Reason.FAILING, RETRY_AFTER);
@@ -167,7 +167,7 @@ public final class KafkaIngestLog implements IngestLog {
           "offset: " + fromOffset + " (expected: 0 to " + endOffset(partition) + ")");
     }
     return new KafkaLogReader(
-        new KafkaLogReader.Source(config, origin, tail, this::knownEnd, connections.faults()),
+        new KafkaLogReader.Source(config, numbering, tail, this::knownEnd, connections.faults()),
         fromOffset,
         kinds);
   }
@@ -175,13 +175,13 @@ public final class KafkaIngestLog implements IngestLog {
   @Override
   public long startOffset(int partition) {
     Objects.checkIndex(partition, 1);
-    return origin.baseOffset() + watch.startOffset();
+    return numbering.baseOffset() + watch.startOffset();
   }
 
   @Override
   public long endOffset(int partition) {
     Objects.checkIndex(partition, 1);
-    return origin.baseOffset() + knownEnd();
+    return numbering.baseOffset() + knownEnd();
   }
 
   private long knownEnd() {
@@ -197,7 +197,7 @@ public final class KafkaIngestLog implements IngestLog {
     }
     try {
       long mark = barriers.next().get(patience.toNanos(), TimeUnit.NANOSECONDS);
-      return mark < 0 ? OptionalLong.empty() : OptionalLong.of(origin.baseOffset() + mark + 1);
+      return mark < 0 ? OptionalLong.empty() : OptionalLong.of(numbering.baseOffset() + mark + 1);
     } catch (TimeoutException | ExecutionException e) {
       return OptionalLong.empty();
     }

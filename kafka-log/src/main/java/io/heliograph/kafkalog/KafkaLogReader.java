@@ -33,7 +33,11 @@ final class KafkaLogReader implements LogReader {
    * @param knownEnd Kafka's offset behind the last record that this server knows of
    */
   record Source(
-      KafkaLogConfig config, Origin origin, TopicTail tail, LongSupplier knownEnd, Faults faults) {}
+      KafkaLogConfig config,
+      Numbering numbering,
+      TopicTail tail,
+      LongSupplier knownEnd,
+      Faults faults) {}
 
   private final Source source;
   private final long base;
@@ -52,7 +56,7 @@ final class KafkaLogReader implements LogReader {
 
   KafkaLogReader(Source source, long fromOffset, Set<FrameKind> kinds) {
     this.source = source;
-    this.base = source.origin().baseOffset();
+    this.base = source.numbering().baseOffset();
     this.kinds = EnumSet.noneOf(FrameKind.class);
     this.kinds.addAll(kinds);
     this.inbox = source.tail().subscribe(this.kinds);
@@ -66,7 +70,7 @@ final class KafkaLogReader implements LogReader {
       throw unavailable(new IOException(fault));
     }
     if (nextOffset < base) {
-      if (nextOffset < source.origin().continuedOffset()) {
+      if (nextOffset < source.numbering().continuedOffset()) {
         return gap(base, LogEntry.GapReason.TRUNCATED, "in the log before " + source.config());
       }
       nextOffset = base;
@@ -115,7 +119,7 @@ final class KafkaLogReader implements LogReader {
   private @Nullable LogEntry fetch(long end, long deadlineNanos) {
     TopicCursor cursor = own;
     if (cursor == null) {
-      cursor = new TopicCursor(source.config(), source.origin().topicTag());
+      cursor = new TopicCursor(source.config(), source.numbering().topicTag());
       own = cursor;
     }
     while (nextOffset - base < end) {

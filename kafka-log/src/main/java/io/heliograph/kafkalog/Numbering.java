@@ -10,7 +10,7 @@ import java.util.UUID;
  * @param baseOffset what is added to Kafka's offsets to make those of the log
  * @param continuedOffset a consumer that has come this far lacks nothing of the log before
  */
-record Origin(long topicTag, long baseOffset, long continuedOffset) {
+record Numbering(long topicTag, long baseOffset, long continuedOffset) {
 
   /**
    * A base is a multiple of this. So servers that have come differently far in the log before all

@@ -33,28 +33,28 @@ final class RecordLayout {
   private static final int COMPRESSED = 1;
   private static final int HAS_REQUEST_ID = 2;
 
-  /** Up to the end of the origin: all that a mark or claim has. */
-  private static final int ORIGIN_END = 32;
+  /** Up to the end of the numbering: all that a mark or claim has. */
+  private static final int NUMBERING_END = 32;
 
   /** Up to the end of the format version. */
-  private static final int FIXED_END = ORIGIN_END + 14;
+  private static final int FIXED_END = NUMBERING_END + 14;
 
   private static final int REQUEST_ID_BYTES = 16;
 
   private RecordLayout() {}
 
-  static byte[] mark(Origin origin) {
-    return begin(ORIGIN_END, MARK_KIND, 0, 0, origin).toByteArray();
+  static byte[] mark(Numbering numbering) {
+    return begin(NUMBERING_END, MARK_KIND, 0, 0, numbering).toByteArray();
   }
 
-  static byte[] claim(Origin origin) {
-    return begin(ORIGIN_END, CLAIM_KIND, 0, 0, origin).toByteArray();
+  static byte[] claim(Numbering numbering) {
+    return begin(NUMBERING_END, CLAIM_KIND, 0, 0, numbering).toByteArray();
   }
 
   /**
    * @param compressed the payload as a Zstandard frame; null to store it as it is
    */
-  static byte[] frame(Origin origin, IngestFrame frame, byte @Nullable [] compressed) {
+  static byte[] frame(Numbering numbering, IngestFrame frame, byte @Nullable [] compressed) {
     byte[] tenant = frame.tenant().getBytes(US_ASCII);
     UUID request = frame.requestId();
     int length =
@@ -63,7 +63,7 @@ final class RecordLayout {
             + tenant.length
             + (compressed == null ? frame.payloadLength() : compressed.length);
     int flags = (compressed == null ? 0 : COMPRESSED) | (request == null ? 0 : HAS_REQUEST_ID);
-    ByteOutput out = begin(length, frame.kind().code(), flags, tenant.length, origin);
+    ByteOutput out = begin(length, frame.kind().code(), flags, tenant.length, numbering);
     out.u64(frame.receivedUnixNanos());
     out.u32(frame.payloadLength());
     out.u8(frame.formatVersion() & 0xFF);
@@ -82,22 +82,22 @@ final class RecordLayout {
   }
 
   private static ByteOutput begin(
-      int length, int kind, int flags, int tenantLength, Origin origin) {
+      int length, int kind, int flags, int tenantLength, Numbering numbering) {
     ByteOutput out = new ByteOutput(length);
     out.u32(MAGIC);
     out.u8(VERSION);
     out.u8(kind);
     out.u8(flags);
     out.u8(tenantLength);
-    out.u64(origin.topicTag());
-    out.u64(origin.baseOffset());
-    out.u64(origin.continuedOffset());
+    out.u64(numbering.topicTag());
+    out.u64(numbering.baseOffset());
+    out.u64(numbering.continuedOffset());
     return out;
   }
 
   /** What any bytes are to the log of the topic with {@code topicTag}. */
   static TopicRecord read(byte @Nullable [] value, long topicTag) {
-    if (value == null || value.length < ORIGIN_END) {
+    if (value == null || value.length < NUMBERING_END) {
       return new TopicRecord.Foreign();
     }
     ByteInput in = new ByteInput(value);
@@ -111,19 +111,19 @@ final class RecordLayout {
     int kind = in.u8();
     int flags = in.u8();
     int tenantLength = in.u8();
-    Origin origin = new Origin(in.u64(), in.u64(), in.u64());
-    if (origin.topicTag() != topicTag) {
+    Numbering numbering = new Numbering(in.u64(), in.u64(), in.u64());
+    if (numbering.topicTag() != topicTag) {
       return new TopicRecord.Foreign();
     }
     return switch (kind) {
-      case MARK_KIND -> new TopicRecord.Mark(origin);
-      case CLAIM_KIND -> new TopicRecord.Claim(origin);
-      default -> readFrame(in, origin, kind, flags, tenantLength);
+      case MARK_KIND -> new TopicRecord.Mark(numbering);
+      case CLAIM_KIND -> new TopicRecord.Claim(numbering);
+      default -> readFrame(in, numbering, kind, flags, tenantLength);
     };
   }
 
   private static TopicRecord readFrame(
-      ByteInput in, Origin origin, int kind, int flags, int tenantLength) {
+      ByteInput in, Numbering numbering, int kind, int flags, int tenantLength) {
     if (kind > FrameKind.values().length || (flags & ~(COMPRESSED | HAS_REQUEST_ID)) != 0) {
       return new TopicRecord.Newer("kind " + kind + " with flags " + flags);
     }
@@ -149,7 +149,7 @@ final class RecordLayout {
               in.position(),
               in.remaining(),
               request);
-      return new TopicRecord.Frame(origin, stored, isCompressed, payloadLength);
+      return new TopicRecord.Frame(numbering, stored, isCompressed, payloadLength);
     } catch (DamagedBytesException | IllegalArgumentException e) {
       return new TopicRecord.Damaged(String.valueOf(e.getMessage()));
     }

@@ -12,14 +12,14 @@ sealed interface TopicRecord {
    *
    * @param stored the frame with the stored bytes in the place of its payload
    */
-  record Frame(Origin origin, IngestFrame stored, boolean isCompressed, int payloadLength)
+  record Frame(Numbering numbering, IngestFrame stored, boolean isCompressed, int payloadLength)
       implements TopicRecord {}
 
   /** Says nothing: its writer wanted to know where the topic ends. */
-  record Mark(Origin origin) implements TopicRecord {}
+  record Mark(Numbering numbering) implements TopicRecord {}
 
-  /** Proposes the origin of a topic that has none. The first one counts. */
-  record Claim(Origin origin) implements TopicRecord {}
+  /** Proposes the numbering of a topic that has none. The first one counts. */
+  record Claim(Numbering numbering) implements TopicRecord {}
 
   /** Of another program, or meant for an earlier topic of this name. Nobody acknowledged it. */
   record Foreign() implements TopicRecord {}

@@ -80,6 +80,10 @@ final class TopicWriter implements AutoCloseable {
   private long accept(long offset, long knownEnd, long sentNanos) {
     underWay.decrementAndGet();
     long end = Math.max(knownEnd, endOffset.get());
+    if (offset < 0) {
+      // A retry of what the broker has already, at an offset that it no longer knows.
+      return -1;
+    }
     if (offset < end) {
       faults.markBroken(Faults.lostRecords(end - 1));
     }

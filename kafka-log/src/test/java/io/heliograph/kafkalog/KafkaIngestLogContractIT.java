@@ -1,9 +1,11 @@
 package io.heliograph.kafkalog;
 
+import com.google.common.base.Suppliers;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.IngestLogContractTest;
 import io.heliograph.kafkabrokers.LocalBrokers;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
@@ -15,7 +17,8 @@ class KafkaIngestLogContractIT extends IngestLogContractTest {
 
   private static LocalBrokers brokers;
 
-  private final KafkaLogConfig config = Topics.newTopic(brokers);
+  private final Supplier<KafkaLogConfig> config =
+      Suppliers.memoize(KafkaIngestLogContractIT::newTopic);
 
   @TempDir private Path directory;
 
@@ -29,9 +32,13 @@ class KafkaIngestLogContractIT extends IngestLogContractTest {
     brokers.close();
   }
 
+  private static KafkaLogConfig newTopic() {
+    return Topics.newTopic(brokers);
+  }
+
   @Override
   protected IngestLog open() {
-    return KafkaIngestLog.open(config, directory.resolve("bookmark"), Progress.NONE);
+    return KafkaIngestLog.open(config.get(), directory.resolve("bookmark"), Progress.NONE);
   }
 
   @Override

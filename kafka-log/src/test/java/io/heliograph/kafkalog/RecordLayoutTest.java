@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class RecordLayoutTest {
 
-  private static final Origin ORIGIN = new Origin(0x1122334455667788L, 1L << 40, 7);
+  private static final Numbering NUMBERING = new Numbering(0x1122334455667788L, 1L << 40, 7);
 
   private static final IngestFrame FRAME =
       new IngestFrame(
@@ -28,21 +29,21 @@ class RecordLayoutTest {
 
   @Test
   void records_areTheBytesOfTheirPage() {
-    String origin = "8877665544332211" + "0000000000010000" + "0700000000000000";
-    assertThat(HexFormat.of().formatHex(RecordLayout.mark(ORIGIN)))
-        .isEqualTo("48474b52" + "01000000" + origin);
-    assertThat(HexFormat.of().formatHex(RecordLayout.claim(ORIGIN)))
-        .isEqualTo("48474b52" + "01ff0000" + origin);
-    assertThat(HexFormat.of().formatHex(RecordLayout.frame(ORIGIN, FRAME, null)))
+    String numbering = "8877665544332211" + "0000000000010000" + "0700000000000000";
+    assertThat(HexFormat.of().formatHex(RecordLayout.mark(NUMBERING)))
+        .isEqualTo("48474b52" + "01000000" + numbering);
+    assertThat(HexFormat.of().formatHex(RecordLayout.claim(NUMBERING)))
+        .isEqualTo("48474b52" + "01ff0000" + numbering);
+    assertThat(HexFormat.of().formatHex(RecordLayout.frame(NUMBERING, FRAME, null)))
         .isEqualTo(
-            ("48474b52" + "01060202" + origin)
+            ("48474b52" + "01060202" + numbering)
                 + ("0500000000000000" + "02000000" + "0201")
                 + ("0300000000000000" + "0400000000000000" + "6162" + "0908"));
   }
 
   @Test
   void record_ofAnEarlierTopicOfTheName_isForeign() {
-    assertThat(RecordLayout.read(RecordLayout.frame(ORIGIN, FRAME, null), 1))
+    assertThat(RecordLayout.read(RecordLayout.frame(NUMBERING, FRAME, null), 1))
         .isInstanceOf(TopicRecord.Foreign.class);
   }
 
@@ -55,17 +56,17 @@ class RecordLayoutTest {
       IngestFrame large = TestFrames.frame(9, 8_000);
       List<byte[]> intact =
           List.of(
-              RecordLayout.frame(ORIGIN, FRAME, null),
-              RecordLayout.frame(ORIGIN, large, requireNonNull(compressor.compress(large))));
+              RecordLayout.frame(NUMBERING, FRAME, null),
+              RecordLayout.frame(NUMBERING, large, requireNonNull(compressor.compress(large))));
       for (int i = 0; i < 20_000; i++) {
         byte[] whole = intact.get(i % 2);
         byte[] bytes = Arrays.copyOf(whole, i % 5 == 0 ? 1 + random.nextInt(90) : whole.length);
         bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
-        TopicRecord record = RecordLayout.read(bytes, ORIGIN.topicTag());
+        TopicRecord record = RecordLayout.read(bytes, NUMBERING.topicTag());
         met.add(record.getClass());
-        if (record instanceof TopicRecord.Frame stored
-            && decoder.decode(stored) instanceof IngestFrame frame) {
-          assertThat(frame.payloadLength()).isEqualTo(stored.payloadLength());
+        if (record instanceof TopicRecord.Frame stored) {
+          assertThat(Optional.ofNullable(decoder.decode(stored)).stream())
+              .allMatch(frame -> frame.payloadLength() == stored.payloadLength());
         }
       }
     }

@@ -24,6 +24,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +35,7 @@ class SharedTopicIT {
 
   private static LocalBrokers brokers;
 
-  private final KafkaLogConfig config = Topics.newTopic(brokers);
+  private KafkaLogConfig config;
 
   @TempDir private Path directory;
 
@@ -46,6 +47,11 @@ class SharedTopicIT {
   @AfterAll
   static void stopBroker() {
     brokers.close();
+  }
+
+  @BeforeEach
+  void chooseTopic() {
+    config = Topics.newTopic(brokers);
   }
 
   private KafkaIngestLog open(String server, Progress progress) {
@@ -115,14 +121,14 @@ class SharedTopicIT {
   }
 
   @Test
-  void frames_pastRetention_areAGap_andTheOriginStays() throws Exception {
+  void frames_pastRetention_areAGap_andTheNumberingStays() throws Exception {
     long first;
     long kept;
     try (KafkaIngestLog log = open("server", new Progress(9, 9))) {
       first = Topics.append(log, 0);
       Topics.append(log, 1);
       kept = Topics.append(log, 2);
-      Topics.dropBefore(config, kept - Origin.baseAbove(9));
+      Topics.dropBefore(config, kept - Numbering.baseAbove(9));
     }
 
     try (KafkaIngestLog log = open("new", Progress.NONE)) {
@@ -182,7 +188,7 @@ class SharedTopicIT {
       Topics.append(log, 1);
       assertThat(LogContents.read(log, 0).ids().values()).containsExactly(1L);
 
-      byte[] newer = RecordLayout.mark(new Origin(0, 0, 0));
+      byte[] newer = RecordLayout.mark(new Numbering(0, 0, 0));
       newer[4]++;
       Topics.write(config, newer);
       Topics.append(log, 2);

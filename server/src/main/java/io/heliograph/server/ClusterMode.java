@@ -1,6 +1,5 @@
 package io.heliograph.server;
 
-import io.opentelemetry.api.metrics.Meter;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.heliograph.api.v1.ClusterStatus;
 import io.heliograph.cluster.Lease;
@@ -12,6 +11,7 @@ import io.heliograph.kafkalog.KafkaIngestLog;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.http.SnapshotPaths;
+import io.opentelemetry.api.metrics.Meter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /** One of several servers on a topic of Apache Kafka. Thread-safe. */
-final class ClusterNode implements Node {
+final class ClusterMode implements Mode {
 
   private final ClusterSettings settings;
   private final DataDirectory directory;
@@ -27,7 +27,7 @@ final class ClusterNode implements Node {
   private final Storage storage;
   private final KafkaIngestLog log;
 
-  private ClusterNode(
+  private ClusterMode(
       ClusterSettings settings,
       DataDirectory directory,
       Storage.Environment environment,
@@ -42,11 +42,11 @@ final class ClusterNode implements Node {
   /**
    * @throws ConfigException if the topic can't be this directory's log
    */
-  static ClusterNode open(
+  static ClusterMode open(
       Settings all, DataDirectory directory, Storage.Environment environment, Closeables open) {
     ClusterSettings settings = ClusterSettings.of(all);
     TopicEntry entry = new TopicEntry(settings, StoreConfigs.storage(all), directory, environment);
-    return new ClusterNode(settings, directory, environment, open.add(entry.openStorage()));
+    return new ClusterMode(settings, directory, environment, open.add(entry.openStorage()));
   }
 
   @Override
@@ -61,7 +61,7 @@ final class ClusterNode implements Node {
     ConsumerAgents agents =
         open.add(
             ConsumerAgents.startWithoutGivingBack(
-                roster.fencedLog(), consumers, Node.setAside(storage), nanoTime));
+                roster.fencedLog(), consumers, Mode.setAside(storage), nanoTime));
     Membership.Options options =
         new Membership.Options(
             Version.TEXT,
@@ -76,7 +76,7 @@ final class ClusterNode implements Node {
         open.add(DataSnapshots.open(directory.root(), agents, nanoTime)));
   }
 
-  /** The node among the others. */
+  /** This server among the others. */
   private final class Joined implements Running {
 
     private final ConsumerAgents agents;

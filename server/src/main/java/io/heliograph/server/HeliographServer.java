@@ -114,14 +114,14 @@ public final class HeliographServer implements AutoCloseable {
             maintenance,
             compaction,
             Runtime.getRuntime().availableProcessors());
-    Node node = Node.open(settings, environment, open);
-    Storage storage = node.storage();
+    Mode mode = Mode.open(settings, environment, open);
+    Storage storage = mode.storage();
     IngestLog ingestLog = storage.ingestLog();
     SelfTelemetry telemetry =
         open.add(
             SelfTelemetry.start(
                 ingestLog, CLOCK, Version.TEXT, settings.enabled(ConfigKey.SELF_TELEMETRY)));
-    Node.Running running = node.follow(consumers.apply(storage.consumers()), open);
+    Mode.Running running = mode.follow(consumers.apply(storage.consumers()), open);
     ConsumerAgents agents = running.agents();
     open.add(TimeFrames.start(ingestLog, CLOCK, System::nanoTime));
     if (settings.enabled(ConfigKey.METRICS_SPAN_METRICS)) {
@@ -155,7 +155,7 @@ public final class HeliographServer implements AutoCloseable {
         new Secrets(
             storage.root().resolve(settings.text(ConfigKey.SECRETS_KEY_FILE)),
             storage.documents(),
-            node instanceof ClusterNode);
+            mode instanceof ClusterMode);
     LoggedChanges deletions = new LoggedChanges(ingestLog, storage, CLOCK);
     BooleanSupplier areDocumentsReady = () -> !agents.behind().containsKey(DocumentStore.NAME);
     running.register(telemetry.api().getMeter("io.heliograph.server"));

@@ -1,6 +1,5 @@
 package io.heliograph.server;
 
-import io.opentelemetry.api.metrics.Meter;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.heliograph.api.v1.ClusterStatus;
 import io.heliograph.cluster.Lease;
@@ -8,25 +7,26 @@ import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.aside.SetAsideDirectory;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
+import io.opentelemetry.api.metrics.Meter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /** What differs between a server that has its log to itself and one of several on a shared log. */
-sealed interface Node permits SingleNode, ClusterNode {
+sealed interface Mode permits SingleMode, ClusterMode {
 
   /**
    * Locks the data directory, and opens its stores and the log that the settings name.
    *
    * @param open is given what has to be closed
    */
-  static Node open(Settings settings, Storage.Environment environment, Closeables open) {
+  static Mode open(Settings settings, Storage.Environment environment, Closeables open) {
     DataDirectory directory =
         open.add(DataDirectory.open(Path.of(settings.text(ConfigKey.DATA_DIR))));
     DataSnapshots.recover(directory.root());
     return settings.list(ConfigKey.KAFKA_BROKERS).isEmpty()
-        ? SingleNode.open(settings, directory, environment, open)
-        : ClusterNode.open(settings, directory, environment, open);
+        ? SingleMode.open(settings, directory, environment, open)
+        : ClusterMode.open(settings, directory, environment, open);
   }
 
   /** Where frames go that break one of the stores. */
@@ -46,7 +46,7 @@ sealed interface Node permits SingleNode, ClusterNode {
    */
   Running follow(List<LogConsumer> consumers, Closeables open);
 
-  /** A node whose stores follow the log. Thread-safe. */
+  /** A server whose stores follow the log. Thread-safe. */
   interface Running {
 
     ConsumerAgents agents();

@@ -17,13 +17,13 @@ import org.slf4j.LoggerFactory;
  *
  * @param drainPatience how long a stop waits for the stores to apply what was acknowledged
  */
-record SingleNode(Storage storage, Duration drainPatience, LongSupplier nanoTime) implements Node {
+record SingleMode(Storage storage, Duration drainPatience, LongSupplier nanoTime) implements Mode {
 
-  private static final Logger LOG = LoggerFactory.getLogger(SingleNode.class);
+  private static final Logger LOG = LoggerFactory.getLogger(SingleMode.class);
 
-  private record Alone(ConsumerAgents agents, Lease lease) implements Node.Running {}
+  private record Alone(ConsumerAgents agents, Lease lease) implements Mode.Running {}
 
-  static SingleNode open(
+  static SingleMode open(
       Settings settings,
       DataDirectory directory,
       Storage.Environment environment,
@@ -33,7 +33,7 @@ record SingleNode(Storage storage, Duration drainPatience, LongSupplier nanoTime
     }
     Storage.Config config = StoreConfigs.storage(settings);
     Storage.LogOpener log = Storage.localLog(config, directory, environment);
-    return new SingleNode(
+    return new SingleMode(
         open.add(Storage.open(config, directory, environment, log)),
         settings.duration(ConfigKey.DRAIN_TIMEOUT),
         environment.nanoTime());
@@ -52,7 +52,7 @@ record SingleNode(Storage storage, Duration drainPatience, LongSupplier nanoTime
   public Running follow(List<LogConsumer> consumers, Closeables open) {
     IngestLog log = storage.ingestLog();
     ConsumerAgents agents =
-        open.add(ConsumerAgents.start(log, consumers, Node.setAside(storage), nanoTime));
+        open.add(ConsumerAgents.start(log, consumers, Mode.setAside(storage), nanoTime));
     open.add(() -> drain(agents));
     return new Alone(agents, Lease.ofSingleServer(log));
   }

@@ -31,7 +31,7 @@ final class StatusReport implements ServerStatus, Readiness {
   private final long startUnixNanos;
   private final IngestLog ingestLog;
   private final QueryService.Stores stores;
-  private final Node.Running node;
+  private final Mode.Running mode;
   private final ConsumerAgents agents;
   private final OtlpReceiver receiver;
 
@@ -43,14 +43,14 @@ final class StatusReport implements ServerStatus, Readiness {
       long startUnixNanos,
       IngestLog ingestLog,
       QueryService.Stores stores,
-      Node.Running node,
+      Mode.Running mode,
       OtlpReceiver receiver) {
     this.settings = settings;
     this.startUnixNanos = startUnixNanos;
     this.ingestLog = ingestLog;
     this.stores = stores;
-    this.node = node;
-    this.agents = node.agents();
+    this.mode = mode;
+    this.agents = mode.agents();
     this.receiver = receiver;
   }
 
@@ -61,7 +61,7 @@ final class StatusReport implements ServerStatus, Readiness {
   @Override
   public Map<String, String> troubles() {
     Map<String, String> troubles = new LinkedHashMap<>(agents.troubles());
-    node.logTrouble()
+    mode.logTrouble()
         .or(() -> trouble(ingestLog.statistics()))
         .ifPresent(trouble -> troubles.put("ingest log", trouble));
     return troubles;
@@ -79,7 +79,7 @@ final class StatusReport implements ServerStatus, Readiness {
   public Map<String, String> queryTroubles() {
     Map<String, String> troubles = new LinkedHashMap<>(agents.behind());
     troubles.putAll(agents.troubles());
-    node.lagTrouble().ifPresent(trouble -> troubles.put("server", trouble));
+    mode.lagTrouble().ifPresent(trouble -> troubles.put("server", trouble));
     return troubles;
   }
 
@@ -107,7 +107,7 @@ final class StatusReport implements ServerStatus, Readiness {
   public GetStatusResponse of(String tenant) {
     LogStatistics log = ingestLog.statistics();
     GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
-    node.cluster().ifPresent(status::setCluster);
+    mode.cluster().ifPresent(status::setCluster);
     return status
         .setVersion(Version.TEXT)
         .setStartUnixNano(startUnixNanos)

@@ -95,7 +95,7 @@ final class TopicEntry {
             ConsumerAgents.start(
                 storage.ingestLog(),
                 storage.consumers(),
-                Node.setAside(storage),
+                Mode.setAside(storage),
                 environment.nanoTime())) {
       while (!agents.flush(DRAIN_STEP)) {
         if (!agents.troubles().isEmpty()) {

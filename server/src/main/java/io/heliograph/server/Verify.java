@@ -1,14 +1,14 @@
 package io.heliograph.server;
 
 import io.heliograph.cluster.Roster;
-import io.heliograph.kafkalog.KafkaIngestLog;
-import io.heliograph.storage.file.StorageException;
 import io.heliograph.documentstore.DocumentVerifier;
 import io.heliograph.ingestlog.aside.SetAsideDirectory;
 import io.heliograph.ingestlog.file.LogVerifier;
+import io.heliograph.kafkalog.KafkaIngestLog;
 import io.heliograph.metricstore.state.BlockVerifier;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.storage.engine.StoreVerifier;
+import io.heliograph.storage.file.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

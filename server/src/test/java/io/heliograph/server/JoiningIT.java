@@ -120,6 +120,9 @@ class JoiningIT {
     }
     assertThat(ReleasedDataIT.damage(directory.resolve("copy"))).isEmpty();
     Files.writeString(directory.resolve("copy/cluster/bookmark"), "not what was written");
-    assertThat(ReleasedDataIT.damage(directory.resolve("copy"))).singleElement().asString().contains("bookmark");
+    assertThat(ReleasedDataIT.damage(directory.resolve("copy")))
+        .singleElement()
+        .asString()
+        .contains("bookmark");
   }
 }
