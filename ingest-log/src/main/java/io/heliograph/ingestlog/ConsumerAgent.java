@@ -214,7 +214,7 @@ public final class ConsumerAgent implements AutoCloseable {
   private void step() {
     try {
       delivery.step(options.tickInterval());
-      if (!delivery.holdsFrame()) {
+      if (!delivery.holdsFrame() && !delivery.hasPollFailed()) {
         resume();
       }
     } catch (StorageUnavailableException | CapacityExceededException e) {

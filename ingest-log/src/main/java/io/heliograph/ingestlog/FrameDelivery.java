@@ -37,6 +37,7 @@ public final class FrameDelivery implements AutoCloseable {
   /** What was read and not yet taken. */
   private @Nullable LogEntry inHand;
 
+  private boolean hasPollFailed;
   private long nextTickNanos;
 
   /** Whether somebody waits to see what was applied already. */
@@ -151,7 +152,9 @@ public final class FrameDelivery implements AutoCloseable {
   private void handNext(Duration patience) {
     LogEntry entry = inHand;
     if (entry == null) {
+      hasPollFailed = true;
       entry = source.reader().poll(patience);
+      hasPollFailed = false;
       inHand = entry;
     }
     if (!hand(entry)) {
@@ -271,6 +274,11 @@ public final class FrameDelivery implements AutoCloseable {
   /** Whether a frame was refused and is to be handed over again; a tick may come in between. */
   boolean holdsFrame() {
     return inHand != null;
+  }
+
+  /** Whether the log could not be read the last time; a tick may come in between. */
+  boolean hasPollFailed() {
+    return hasPollFailed;
   }
 
   /** The frame that is in hand, otherwise the next one. */
