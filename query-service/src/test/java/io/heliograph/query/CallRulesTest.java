@@ -20,6 +20,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +85,28 @@ class CallRulesTest {
                 () -> strong.searchTraces(SearchTracesRequest.getDefaultInstance()),
                 Status.Code.UNAVAILABLE))
         .hasMessageContaining("strong read");
+  }
+
+  @Test
+  void strong_reads_that_wait_for_the_log_hold_up_no_other_read() throws InterruptedException {
+    int reads = 100;
+    SearchTracesRequest all = SearchTracesRequest.getDefaultInstance();
+    TraceServiceBlockingStub strong =
+        fixture.stub(TraceServiceBlockingStub.class, "x-heliograph-consistency", "strong");
+    fixture.server.logAnswers = new CountDownLatch(1);
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      try {
+        for (int i = 0; i < reads; i++) {
+          threads.execute(() -> strong.searchTraces(all));
+        }
+        assertThat(fixture.server.strongReads.tryAcquire(reads, 30, TimeUnit.SECONDS)).isTrue();
+
+        assertThat(fixture.stub(TraceServiceBlockingStub.class).searchTraces(all).getTracesList())
+            .isNotEmpty();
+      } finally {
+        fixture.server.logAnswers.countDown();
+      }
+    }
   }
 
   @Test

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** A server that is as far as the test says. Thread-safe. */
@@ -29,6 +30,8 @@ public final class TestServerView implements Watermark, IngestFeed {
 
   public final TestDetection detection = new TestDetection();
   public volatile boolean isCaughtUp = true;
+  public volatile CountDownLatch logAnswers = new CountDownLatch(0);
+  public final Semaphore strongReads = new Semaphore(0);
   public volatile Map<String, String> behind = Map.of();
   public final BlockingQueue<IngestEvent> events = new LinkedBlockingQueue<>();
   public volatile int recentWanted;
@@ -83,7 +86,9 @@ public final class TestServerView implements Watermark, IngestFeed {
   }
 
   @Override
-  public boolean awaitApplied(Duration patience) {
+  public boolean awaitApplied(Duration patience) throws InterruptedException {
+    strongReads.release();
+    logAnswers.await();
     return isCaughtUp;
   }
 

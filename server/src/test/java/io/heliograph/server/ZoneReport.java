@@ -115,8 +115,6 @@ final class ZoneReport {
     The load is light: ten small export requests and eight queries a second. A balancer sends to the zone
     that will be hit, and leaves a server out 2 s after its last good health check. A client in each zone
     also writes to that zone's server, cut off or not. A request that is not acknowledged is not sent again.
-    Strong reads are asked one at a time. Each keeps one of a server's turns for queries while it waits for
-    Kafka, so several a second hold plain reads up, too, until Kafka accepts writes again.
 
     | | |
     |---|---|

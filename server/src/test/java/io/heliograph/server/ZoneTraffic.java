@@ -16,7 +16,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -56,8 +55,7 @@ final class ZoneTraffic implements AutoCloseable {
       ServerClient client,
       ServerClient inside,
       Successes insideWrites,
-      Map<String, Successes> checks,
-      Semaphore strongRead) {}
+      Map<String, Successes> checks) {}
 
   ZoneTraffic(List<Zone> zones) {
     this.zones = zones;
@@ -69,8 +67,7 @@ final class ZoneTraffic implements AutoCloseable {
               client(zone.host()),
               client(zone.insideHost()),
               new Successes(),
-              Map.of(READY, new Successes(), READY_FOR_QUERIES, new Successes()),
-              new Semaphore(1)));
+              Map.of(READY, new Successes(), READY_FOR_QUERIES, new Successes())));
     }
   }
 
@@ -163,17 +160,9 @@ final class ZoneTraffic implements AutoCloseable {
     return zone.isPresent() && read(zone.get().host(), false);
   }
 
-  /** One at a time at a server: each that waits for Kafka keeps a turn from all other queries. */
   private boolean readStrongly() throws InterruptedException {
     Optional<Zone> zone = choose(READY_FOR_QUERIES);
-    if (zone.isEmpty() || !backend(zone.get()).strongRead().tryAcquire()) {
-      return false;
-    }
-    try {
-      return read(zone.get().host(), true);
-    } finally {
-      backend(zone.get()).strongRead().release();
-    }
+    return zone.isPresent() && read(zone.get().host(), true);
   }
 
   boolean read(String host, boolean isStrong) throws InterruptedException {

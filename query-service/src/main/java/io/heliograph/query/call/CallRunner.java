@@ -22,6 +22,7 @@ public final class CallRunner implements AutoCloseable {
   private static final int WAITING_MAX = 200;
 
   private static final int SUBSCRIPTIONS_MAX = 400;
+  private static final int STORE_WAITS_MAX = 400;
 
   /** Of an answer in one message: objects, and bytes or JSON that are made of them. */
   private static final long MEMORY_PER_BYTE = 3;
@@ -36,6 +37,7 @@ public final class CallRunner implements AutoCloseable {
   private final EndedCall.Listener listener;
   private final Turns turns;
   private final Turns subscriptions;
+  private final Turns storeWaits;
   private final ThreadFactory threads = Thread.ofVirtual().name("call-", 0).factory();
 
   /**
@@ -63,6 +65,7 @@ public final class CallRunner implements AutoCloseable {
     this.listener = listener;
     this.turns = new Turns("queries", workers.callsAtOnce(), WAITING_MAX, budgets.memory());
     this.subscriptions = new Turns("subscriptions", SUBSCRIPTIONS_MAX, 0, budgets.memory());
+    this.storeWaits = new Turns("reads that wait", STORE_WAITS_MAX, 0, budgets.memory());
   }
 
   /** A call that answers with one message. */
@@ -99,6 +102,7 @@ public final class CallRunner implements AutoCloseable {
   public void close() {
     try {
       subscriptions.awaitIdle(END_PATIENCE);
+      storeWaits.awaitIdle(END_PATIENCE);
       turns.awaitIdle(END_PATIENCE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -196,9 +200,14 @@ public final class CallRunner implements AutoCloseable {
       CallContext context, AnswerStream<T> answers, Precondition precondition, StreamBody<T> body)
       throws InterruptedException {
     long arrivedNanos = budgets.nanoTime().getAsLong();
+    if (context.strong() || !precondition.equals(Precondition.NONE)) {
+      // Not in turn: while a shared log is away, these would keep all turns from other reads.
+      try (Turns.Turn wait = take(storeWaits, context, answers, Duration.ZERO)) {
+        awaitStores(context);
+        precondition.await(context.tenant(), watermark, patience.stores());
+      }
+    }
     try (Turns.Turn turn = take(turns, context, answers, patience.turn())) {
-      awaitStores(context);
-      precondition.await(context.tenant(), watermark, patience.stores());
       long waitedNanos = budgets.nanoTime().getAsLong() - arrivedNanos;
       Budgets ofTenant = budgets.within(turn.memory());
       workers.run(() -> compute(context, answers, body, ofTenant, Duration.ofNanos(waitedNanos)));
