@@ -148,7 +148,7 @@ class FailoverTest {
 
       FutureTask<SearchLogsResponse> next = new FutureTask<>(() -> page(servers.behind, request));
       Thread.ofVirtual().start(next);
-      await().until(() -> next.isDone() || servers.behind.load().running() > 0);
+      await().until(() -> next.isDone() || servers.behind.load().waiting() > 0);
       servers.catchUp();
 
       assertThat(bodies(next.get().getBatch())).containsExactly("placed");

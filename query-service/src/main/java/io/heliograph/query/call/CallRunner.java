@@ -92,9 +92,12 @@ public final class CallRunner implements AutoCloseable {
     T answer(String tenant);
   }
 
-  /** Of the calls that take turns. */
+  /** Of the calls that take turns; those that wait for the stores first count as waiting. */
   public QueryLoad load() {
-    return turns.load();
+    QueryLoad inTurn = turns.load();
+    QueryLoad before = storeWaits.load();
+    return new QueryLoad(
+        inTurn.running(), inTurn.waiting() + before.running(), inTurn.refused() + before.refused());
   }
 
   /** Returns when calls whose clients are gone have ended, so that stores can be closed. */
