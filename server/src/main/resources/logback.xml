@@ -15,6 +15,9 @@
   <logger name="io.grpc.netty.NettyServerHandler" level="error"/>
   <!-- Kafka's clients warn of each attempt to connect; the server says what that costs. -->
   <logger name="org.apache.kafka" level="error"/>
+  <!-- Brokers that tests run in the same process. -->
+  <logger name="kafka" level="error"/>
+  <logger name="state.change.logger" level="error"/>
   <logger name="io.netty" level="warn"/>
   <!-- Two servers in one process share an executor, and Lucene would like an incubating module. -->
   <logger name="io.micrometer" level="error"/>

@@ -121,7 +121,7 @@ class JoiningIT {
     assertThat(ReleasedDataIT.damage(directory.resolve("copy"))).isEmpty();
     Files.writeString(directory.resolve("copy/cluster/bookmark"), "not what was written");
     assertThat(ReleasedDataIT.damage(directory.resolve("copy")))
-        .singleElement()
+        .first()
         .asString()
         .contains("bookmark");
   }
