@@ -14,34 +14,36 @@
   <!-- In the order of the data path; ARCHITECTURE.md explains it. -->
   <modules>
     <module>proto</module>
-    <module>testkit</module>
-    <module>storage-core</module>
-    <module>ingest-log</module>
-    <module>kafka-brokers</module>
-    <module>kafka-log</module>
-    <module>cluster</module>
-    <module>object-store</module>
-    <module>archive</module>
+    <module>testing/testkit</module>
+    <module>storage/core</module>
+    <module>ingest-log/core</module>
+    <module>testing/kafka-brokers</module>
+    <module>ingest-log/kafka</module>
+    <module>storage/cluster</module>
+    <module>storage/object-store</module>
+    <module>storage/archive</module>
     <module>otlp-receiver</module>
     <module>trace-store</module>
     <module>log-index</module>
     <module>metric-store</module>
-    <module>document-store</module>
-    <module>syntax</module>
-    <module>templates</module>
-    <module>promql</module>
-    <module>traceql</module>
-    <module>logql</module>
-    <module>alerting</module>
-    <module>anomaly-detection</module>
-    <module>access</module>
-    <module>query-service</module>
-    <module>gateway</module>
-    <module>query-client</module>
-    <module>cli</module>
-    <module>server</module>
-    <module>demo</module>
+    <module>storage/documents</module>
+    <module>query/syntax</module>
+    <module>query/templates</module>
+    <module>query/promql</module>
+    <module>query/traceql</module>
+    <module>query/logql</module>
+    <module>alerting/rules</module>
+    <module>alerting/detection</module>
+    <module>server/access</module>
+    <module>query/service</module>
+    <module>query/gateway</module>
+    <module>alerting/runtime</module>
+    <module>clients/query-client</module>
+    <module>clients/cli</module>
+    <module>server/app</module>
+    <module>clients/demo</module>
     <module>clients/java</module>
+    <module>testing/system</module>
     <module>bench</module>
     <module>packaging</module>
   </modules>

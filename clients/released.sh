@@ -47,7 +47,7 @@ lend_libraries() {
   fi
 }
 
-for directory in "$root"/query-client/src/test/resources/released/*/; do
+for directory in "$root"/clients/query-client/src/test/resources/released/*/; do
   release=$(basename -- "$directory")
   if ! git -C "$root" cat-file -e "$release^{commit}" 2>/dev/null; then
     echo "skipped: clients of $release: this clone's history does not have it"

@@ -13,7 +13,8 @@ build_brokers() {
 }
 
 broker_sources() {
-  find "$root/pom.xml" "$root/kafka-brokers/pom.xml" "$root/kafka-brokers/src/main" -type f "$@" -print
+  find "$root/pom.xml" "$root/testing/kafka-brokers/pom.xml" \
+    "$root/testing/kafka-brokers/src/main" -type f "$@" -print
 }
 
 # Becomes a broker with settings, NAME=VALUE each; print_only is as for exec_program.

@@ -33,8 +33,18 @@ end_stamp() {
 }
 
 java_sources() {
-  find "$root/pom.xml" "$root"/*/pom.xml "$@" -print
-  find "$root"/*/src/main "$root/proto/heliograph" -type f "$@" -print 2>/dev/null
+  find "$root/pom.xml" "$root"/*/pom.xml "$root"/*/*/pom.xml "$root"/*/src/main "$root"/*/*/src/main \
+    "$root/proto/heliograph" -type f "$@" -print 2>/dev/null || true
+}
+
+# The directory of a module, relative to the root. Takes its artifact ID without "heliograph-".
+module_directory() {
+  case $1 in
+    server) echo server/app ;;
+    cli | demo | query-client) echo "clients/$1" ;;
+    kafka-brokers) echo "testing/$1" ;;
+    *) echo "$1" ;;
+  esac
 }
 
 # Builds the programs and what they need, without the checks and tests, which are for test.sh.
@@ -45,8 +55,8 @@ build_java() {
   is_stale "$stamps/java" "$sources" || return 0
   say "building the Java modules (the first time downloads libraries, which can take minutes)"
   begin_stamp "$stamps/java" "$sources"
-  maven "$stamps/build.txt" -P unchecked -Dmaven.test.skip=true -pl "$program_modules" -am package |
-    show_progress >&2
+  maven "$stamps/build.txt" -P unchecked -Dmaven.test.skip=true \
+    -pl "$(echo "$program_modules" | sed 's/[^,][^,]*/:heliograph-&/g')" -am package | show_progress >&2
   if ! maven_has_passed "$stamps/build.txt"; then
     grep '^\[ERROR\]' "$stamps/build.txt" >&2 || tail -n 20 "$stamps/build.txt" >&2
     fail "the Java build failed, see above"
@@ -89,9 +99,10 @@ collect_jars() {
   rm -rf "$stamps/lib" "$stamps/origins"
   mkdir -p "$stamps/lib"
   for module in $(echo "$program_modules" | tr , ' '); do
+    module_path=$root/$(module_directory "$module")
     {
-      echo "$root/$module/$1/heliograph-$module-$(version).jar"
-      tr : '\n' <"$root/$module/target/classpath.txt"
+      echo "$module_path/$1/heliograph-$module-$(version).jar"
+      tr : '\n' <"$module_path/target/classpath.txt"
       echo
     } | sed '/^$/d' >"$stamps/jars"
     cat "$stamps/jars" >>"$stamps/origins"

@@ -22,7 +22,7 @@ stub_clone() {
   mkdir -p "$work/clone/proto/heliograph"
   cp -R "$repository/heliograph" "$repository/launcher" "$work/clone/"
   echo '  <version>1</version>' >"$work/clone/pom.xml"
-  for module in server demo cli bench kafka-brokers; do
+  for module in server/app clients/demo clients/cli bench testing/kafka-brokers; do
     mkdir -p "$work/clone/$module/src/main" "$work/clone/$module/target/unchecked"
     touch "$work/clone/$module/pom.xml" "$work/clone/$module/src/main/A.java"
   done
@@ -32,8 +32,8 @@ here=$(dirname -- "$0")
 echo "$JAVA_HOME" >>"$here/builds"
 echo "$*" >"$here/last-build"
 touch "$here/lib.jar"
-for module in server demo cli bench kafka-brokers; do
-  touch "$here/$module/target/unchecked/heliograph-$module-1.jar"
+for module in server/app clients/demo clients/cli bench testing/kafka-brokers; do
+  touch "$here/$module/target/unchecked/heliograph-$(basename "$module" | sed s/app/server/)-1.jar"
   echo "$here/lib.jar" >"$here/$module/target/classpath.txt"
 done
 echo "[INFO] Building heliograph-cli 1 [2/3]"
@@ -115,8 +115,8 @@ test_that "logs starts the client with its own name first" client_commands_keep_
 
 every_command_of_the_client_is_known() {
   sed -n 's/^    name = "\([a-z-]*\)",$/\1/p; s/^@Command(name = "\([a-z-]*\)".*/\1/p' \
-    "$repository"/cli/src/main/java/io/heliograph/cli/*.java \
-    "$repository"/cli/src/main/java/io/heliograph/cli/*/*Command.java |
+    "$repository"/clients/cli/src/main/java/io/heliograph/cli/*.java \
+    "$repository"/clients/cli/src/main/java/io/heliograph/cli/*/*Command.java |
     grep -vx -e heliograph -e check -e test -e get -e put -e delete -e versions -e create -e revoke >"$work/commands"
   [ "$(wc -l <"$work/commands")" -ge 16 ] || return 1
   while IFS= read -r command; do
@@ -163,34 +163,34 @@ test_that "an unchanged tree is not built again" unchanged_tree_is_not_built_aga
 
 changed_tree_is_built_again() {
   before=$(builds)
-  touch -t 203001010000 "$work/clone/server/src/main/A.java"
+  touch -t 203001010000 "$work/clone/server/app/src/main/A.java"
   heliograph run >/dev/null
-  touch "$work/clone/server/src/main/A.java"
+  touch "$work/clone/server/app/src/main/A.java"
   [ "$(builds)" = $((before + 1)) ]
 }
 test_that "a changed source is built" changed_tree_is_built_again
 
 removed_source_is_built_again() {
-  touch "$work/clone/cli/src/main/B.java"
+  touch "$work/clone/clients/cli/src/main/B.java"
   heliograph run >/dev/null
   before=$(builds)
-  rm "$work/clone/cli/src/main/B.java"
+  rm "$work/clone/clients/cli/src/main/B.java"
   heliograph run >/dev/null
   [ "$(builds)" = $((before + 1)) ]
 }
 test_that "a removed source is built" removed_source_is_built_again
 
 build_tells_how_far_it_is() {
-  touch -t 203001010000 "$work/clone/server/src/main/A.java"
+  touch -t 203001010000 "$work/clone/server/app/src/main/A.java"
   heliograph services >/dev/null
-  touch "$work/clone/server/src/main/A.java"
+  touch "$work/clone/server/app/src/main/A.java"
   grep -qx 'heliograph: module 2 of 3: cli' "$work/stderr" && ! grep -q INFO "$work/stderr"
 }
 test_that "a build tells how far it is" build_tells_how_far_it_is
 
 failed_build_is_tried_again() {
   printf '#!/bin/sh\nexit 1\n' >"$work/clone/mvnw"
-  touch "$work/clone/cli/src/main/C.java"
+  touch "$work/clone/clients/cli/src/main/C.java"
   ! heliograph run >/dev/null && ! heliograph run >/dev/null &&
     grep -q 'the Java build failed' "$work/stderr"
 }
@@ -250,8 +250,8 @@ END
   cat >"$work/clone/mvnw" <<'END'
 #!/bin/sh
 here=$(dirname -- "$0")
-mkdir -p "$here/server/target/surefire-reports"
-echo "# Created at 2026" >"$here/server/target/surefire-reports/2026.dumpstream"
+mkdir -p "$here/server/app/target/surefire-reports"
+echo "# Created at 2026" >"$here/server/app/target/surefire-reports/2026.dumpstream"
 cat "$here/maven-output"
 exit 1
 END
@@ -296,8 +296,8 @@ passed_java_tests_are_not_said_again() {
 #!/bin/sh
 here=$(dirname -- "$0")
 echo tests >>"$here/builds"
-for module in server demo cli; do
-  echo "checked $module" >"$here/$module/target/heliograph-$module-1.jar"
+for module in server/app clients/demo clients/cli; do
+  echo "checked $module" >"$here/$module/target/heliograph-$(basename "$module" | sed s/app/server/)-1.jar"
 done
 END
   failed=0
@@ -373,7 +373,8 @@ stub_namespaces() {
   printf '#!/bin/sh\necho "$*" >>"%s"\n[ "$2" != exec ] || exit %s\n' "$work/ip-calls" "$2" >"$work/path/ip"
   chmod +x "$work/path/id" "$work/path/ip"
   stub_clone
-  echo lib.jar >"$work/clone/server/target/test-classpath.txt"
+  mkdir -p "$work/clone/testing/system/target"
+  echo lib.jar >"$work/clone/testing/system/target/test-classpath.txt"
 }
 
 soak_zones_only() (
@@ -413,7 +414,7 @@ brokers_are_not_for_run() {
   stub_clone
   heliograph run >/dev/null && ls "$work/clone/target/launcher/lib" >"$work/files" &&
     grep -q heliograph-server "$work/files" && ! grep -q brokers "$work/files" &&
-    grep -q -e '-Dmaven.test.skip=true -pl server,demo,cli -am' "$work/clone/last-build"
+    grep -q -e '-Dmaven.test.skip=true -pl :heliograph-server,:heliograph-demo,:heliograph-cli -am' "$work/clone/last-build"
 }
 test_that "Kafka's brokers are not built for the programs" brokers_are_not_for_run
 
@@ -449,7 +450,8 @@ compile_commands_name_what_is_there() {
   while read -r class method; do
     # shellcheck disable=SC2086 # a star in the class is one of the shell
     grep -qsE "^ +[a-zA-Z].* $(echo "$method" | sed 's/\*/[A-Za-z]*/')\(" \
-      "$repository"/*/src/main/java/$class.java "$repository"/*/src/main/java/${class%/*}/*/${class##*/}.java || {
+      "$repository"/*/src/main/java/$class.java "$repository"/*/src/main/java/${class%/*}/*/${class##*/}.java \
+      "$repository"/*/*/src/main/java/$class.java "$repository"/*/*/src/main/java/${class%/*}/*/${class##*/}.java || {
       echo "# compile-commands.txt: $class::$method (expected: a method that exists)"
       return 1
     }

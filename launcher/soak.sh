@@ -144,14 +144,14 @@ soak_slice() {
   what=$1
   shift
   status=0
-  "$root/mvnw" -q -f "$root/pom.xml" -pl server -am --batch-mode --no-transfer-progress \
+  "$root/mvnw" -q -f "$root/pom.xml" -pl testing/system -am --batch-mode --no-transfer-progress \
     -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
     "-Dheliograph.test.seed=$seed" "-Dheliograph.test.tally=$tally" "$@" \
     >"$state/slice.log" 2>&1 || status=$?
   if [ "$status" -ne 0 ] || [ "$(wc -l <"$tally")" -le "$before" ]; then
     mv "$state/slice.log" "$state/failed-$seed.log"
     say "a slice of $what failed: target/soak/failed-$seed.log; it is repeated by"
-    fail "  ./mvnw -pl server -am -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false -Dheliograph.test.seed=$seed $*"
+    fail "  ./mvnw -pl testing/system -am -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false -Dheliograph.test.seed=$seed $*"
   fi
 }
 

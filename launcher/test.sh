@@ -27,6 +27,7 @@ run_test() {
   print_times
   repeat_java_failures
   repeat_failed_tests "$stamps/test.txt" "$root"/*/target/*-reports/TEST-*.xml \
+    "$root"/*/*/target/*-reports/TEST-*.xml \
     "$stamps/clients.txt" "$stamps/packages.txt" "$root"/ui/test-output/*.xml
   echo "$passed passed, $failed failed, $skipped skipped"
   [ "$failed" -eq 0 ]
@@ -47,7 +48,7 @@ test_launcher() {
 # The checked classes are those that the rest is tested with.
 test_java() {
   say "testing the Java modules"
-  rm -rf "$root"/*/target/surefire-reports "$root"/*/target/failsafe-reports
+  rm -rf "$root"/*/target/*-reports "$root"/*/*/target/*-reports
   java_output=$stamps/java.txt
   begin_stamp "$stamps/java" java_sources
   maven "$java_output" --fail-at-end verify
@@ -58,7 +59,7 @@ test_java() {
     end_stamp "$stamps/java"
   fi
   count_reports "$status" "the Java build" \
-    "$root"/*/target/surefire-reports/TEST-*.xml "$root"/*/target/failsafe-reports/TEST-*.xml
+    "$root"/*/target/*-reports/TEST-*.xml "$root"/*/*/target/*-reports/TEST-*.xml
 }
 
 # Says at the end, where it is looked for, why the Java build has failed: the errors that Maven

@@ -49,11 +49,11 @@ build_zone_soak() {
   (print_only=yes && exec_program "$program") >"$zones/server-command"
   (print_only=yes && exec_broker) >"$zones/broker-command"
   say "building the server's tests"
-  "$root/mvnw" -q -f "$root/pom.xml" --batch-mode -T 2 -P unchecked -Dmaven.test.skip=false -pl server -am \
+  "$root/mvnw" -q -f "$root/pom.xml" --batch-mode -T 2 -P unchecked -Dmaven.test.skip=false -pl testing/system -am \
     test-compile dependency:build-classpath -Dmdep.outputFile=target/test-classpath.txt \
     >"$zones/build.log" 2>&1 || fail "the build failed: target/zones/build.log"
-  built=$root/server/target
-  driver_class_path=$built/unchecked/test-classes:$built/unchecked/classes:$(cat "$built/test-classpath.txt")
+  built=$root/testing/system/target
+  driver_class_path=$built/unchecked/test-classes:$(cat "$built/test-classpath.txt")
 }
 
 make_zones() {

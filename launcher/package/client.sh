@@ -10,7 +10,7 @@ package_client() {
   cp "$root/pom.xml" "$group/heliograph/$version/heliograph-$version.pom"
   stage_artifact proto
   stage_artifact query-client
-  packager client "$version" "$staging/maven" "$root/proto" "$root/query-client"
+  packager client "$version" "$staging/maven" "$root/proto" "$root/clients/query-client"
 }
 
 stage_artifact() {
@@ -18,9 +18,10 @@ stage_artifact() {
   artifact=$group/heliograph-$1/$version/${jar%.jar}
   mkdir -p "${artifact%/*}" "$staging/sources-$1/META-INF"
   cp "$(jars)/$jar" "$artifact.jar"
-  cp "$root/$1/pom.xml" "$artifact.pom"
+  module_path=$root/$(module_directory "$1")
+  cp "$module_path/pom.xml" "$artifact.pom"
   built_in=$(dirname -- "$(grep -m 1 -F "/$jar" "$stamps/origins")")
-  for sources in "$root/$1/src/main/java" "$built_in"/generated-sources/protobuf/*; do
+  for sources in "$module_path/src/main/java" "$built_in"/generated-sources/protobuf/*; do
     [ ! -d "$sources" ] || cp -R "$sources/." "$staging/sources-$1"
   done
   cp "$root/LICENSE" "$staging/sources-$1/META-INF/"

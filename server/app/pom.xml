@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.heliograph</groupId><artifactId>heliograph</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <parent><groupId>io.heliograph</groupId><artifactId>heliograph</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>heliograph-server</artifactId>
   <description>Wiring, configuration, start and stop order, health, self-telemetry</description>
 
@@ -21,6 +21,7 @@
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-access</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-service</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-gateway</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-alerting-runtime</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
@@ -32,34 +33,7 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
-    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-ingest-log</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-object-store</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-testkit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <!-- Maven builds and downloads what tests need even when it skips them. -->
-    <profile>
-      <id>brokers</id>
-      <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
-      <dependencies>
-        <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-kafka-brokers</artifactId><version>${project.version}</version><scope>test</scope></dependency>
-      </dependencies>
-    </profile>
-    <profile>
-      <id>provider</id>
-      <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
-      <dependencies>
-        <dependency><groupId>no.nav.security</groupId><artifactId>mock-oauth2-server</artifactId><scope>test</scope></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

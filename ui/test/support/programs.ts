@@ -10,7 +10,7 @@ import { DIST } from "./browser";
 const ROOT = resolve(import.meta.dirname, "../../..");
 const JARS = join(ROOT, "target/launcher/lib");
 const SERVER_JARS = join(JARS, "server.classpath");
-const PROVIDER_CLASS_PATH = join(ROOT, "access/target/provider-classpath.txt");
+const PROVIDER_CLASS_PATH = join(ROOT, "server/access/target/provider-classpath.txt");
 const JAVA = join(process.env.JAVA_HOME ?? "", "bin/java");
 const JAVA_OPTIONS = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx512m", "--enable-native-access=ALL-UNNAMED"];
 

@@ -2,27 +2,30 @@ package io.heliograph.server;
 
 import io.heliograph.alerting.evaluation.Watermark;
 import io.heliograph.alerting.query.Language;
+import io.heliograph.alerting.rulefile.RuleFileException;
+import io.heliograph.alertingruntime.detection.DetectionAnswers;
+import io.heliograph.alertingruntime.detection.ServerDetection;
+import io.heliograph.alertingruntime.detection.incident.AlertTelling;
+import io.heliograph.alertingruntime.detection.incident.IncidentWatch;
+import io.heliograph.alertingruntime.detection.incident.Sharing;
+import io.heliograph.alertingruntime.detection.incident.Telling;
+import io.heliograph.alertingruntime.detection.step.SpanSteps;
+import io.heliograph.alertingruntime.incident.Incidents;
+import io.heliograph.alertingruntime.incident.RuleIncidents;
+import io.heliograph.alertingruntime.incident.SharedRuleIncidents;
+import io.heliograph.alertingruntime.rules.ReceiptDocuments;
+import io.heliograph.alertingruntime.rules.RulesConfig;
+import io.heliograph.alertingruntime.rules.ServerRules;
+import io.heliograph.alertingruntime.rules.Servers;
 import io.heliograph.cluster.Lease;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.alert.AlertTrials;
+import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
-import io.heliograph.server.detection.DetectionAnswers;
-import io.heliograph.server.detection.ServerDetection;
-import io.heliograph.server.detection.incident.AlertTelling;
-import io.heliograph.server.detection.incident.IncidentWatch;
-import io.heliograph.server.detection.incident.Sharing;
-import io.heliograph.server.detection.incident.Telling;
-import io.heliograph.server.detection.step.SpanSteps;
 import io.heliograph.server.document.LoggedDocuments;
 import io.heliograph.server.document.Secrets;
-import io.heliograph.server.incident.Incidents;
-import io.heliograph.server.incident.RuleIncidents;
-import io.heliograph.server.incident.SharedRuleIncidents;
-import io.heliograph.server.rules.ReceiptDocuments;
-import io.heliograph.server.rules.ServerRules;
-import io.heliograph.server.rules.Servers;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.DataDirectory;
@@ -92,7 +95,8 @@ record Alerting(ServerRules rules, AlertTrials trials, DetectionAnswers answers)
             around.secrets()::expand,
             servers,
             clock);
-    ServerRules rules = open.add(ServerRules.open(settings, ruled));
+    RulesConfig config = RulesSettings.read(settings, around.secrets()::expand);
+    ServerRules rules = open.add(openRules(config, ruled));
     rules.register(meter);
     Telling telling = telling(around, rules, incidents);
     Sharing sharing = new Sharing(around.isShared(), lease::epoch, leased);
@@ -103,8 +107,16 @@ record Alerting(ServerRules rules, AlertTrials trials, DetectionAnswers answers)
     detection.ifPresent(running -> running.register(meter));
     return new Alerting(
         rules,
-        ServerRules.trials(settings, ruled),
+        ServerRules.trials(config, ruled),
         new DetectionAnswers(incidents, telling, clock, () -> detection));
+  }
+
+  private static ServerRules openRules(RulesConfig config, ServerRules.Surroundings ruled) {
+    try {
+      return ServerRules.open(config, ruled);
+    } catch (RuleFileException e) {
+      throw new ConfigException("rules: " + e.getMessage());
+    }
   }
 
   private static Telling telling(Surroundings around, ServerRules rules, Incidents incidents) {

@@ -3,6 +3,8 @@ package io.heliograph.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.heliograph.alertingruntime.incident.Incidents;
+import io.heliograph.alertingruntime.rules.ReceiptDocuments;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.documentstore.DocumentStore;
@@ -12,8 +14,6 @@ import io.heliograph.ingestlog.aside.SetAsideDirectory;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.document.LoggedDocuments;
 import io.heliograph.server.document.Secrets;
-import io.heliograph.server.incident.Incidents;
-import io.heliograph.server.rules.ReceiptDocuments;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.DataDirectory;

@@ -37,6 +37,7 @@ class ArchitectureTest {
   private static final String TEMPLATES = "io.heliograph.templates..";
   private static final String PROMQL = "io.heliograph.promql..";
   private static final String ALERTING = "io.heliograph.alerting..";
+  private static final String RUNTIME = "io.heliograph.alertingruntime..";
   private static final String STORAGE = "io.heliograph.storage..";
   private static final String WIRE = "io.heliograph.wire..";
   private static final String TESTKIT = "io.heliograph.testkit..";
@@ -78,7 +79,8 @@ class ArchitectureTest {
           "syntax",
           "templates",
           "promql",
-          "alerting",
+          "alerting.",
+          "alertingruntime",
           "query",
           "gateway",
           "server"
@@ -94,6 +96,11 @@ class ArchitectureTest {
   @Test
   void nothing_knows_the_server() {
     forbid(noClasses().that().resideOutsideOfPackage(SERVER), SERVER);
+  }
+
+  @Test
+  void alerting_runtime_is_known_to_the_server_alone() {
+    forbid(noClasses().that().resideOutsideOfPackages(RUNTIME, SERVER), RUNTIME);
   }
 
   @Test
@@ -178,7 +185,7 @@ class ArchitectureTest {
         RECEIVER,
         QUERY,
         ALERTING);
-    forbid(noClasses().that().resideOutsideOfPackages(CLUSTER, ARCHIVE, SERVER), CLUSTER);
+    forbid(noClasses().that().resideOutsideOfPackages(CLUSTER, ARCHIVE, RUNTIME, SERVER), CLUSTER);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.heliograph.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.testkit.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,15 @@ class ForeignApiHomesTest {
 
   /** The modules that have routes, or the words of another system's API. */
   private static final List<String> MODULES =
-      List.of("proto", "otlp-receiver", "alerting", "access", "query-service", "gateway", "server");
+      List.of(
+          "proto",
+          "otlp-receiver",
+          "alerting/rules",
+          "alerting/runtime",
+          "server/access",
+          "query/service",
+          "query/gateway",
+          "server/app");
 
   /** By their paths below {@code io/heliograph}. */
   private static final Map<String, String> SOURCES = new TreeMap<>();
@@ -31,7 +40,7 @@ class ForeignApiHomesTest {
   @BeforeAll
   static void readSources() throws IOException {
     for (String module : MODULES) {
-      Path root = Path.of("..", module, "src/main/java/io/heliograph");
+      Path root = Repository.resolve(module + "/src/main/java/io/heliograph");
       try (Stream<Path> files = Files.walk(root)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           SOURCES.put(root.relativize(file).toString(), Files.readString(file));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.heliograph.testkit.Repository;
 import java.io.IOException;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -21,7 +22,7 @@ record ShownConfiguration(String text) {
     Process shown =
         new ProcessBuilder(
                 "sh",
-                "../clients/shown.sh",
+                Repository.resolve("clients/shown.sh").toString(),
                 file,
                 "https://localhost:" + port,
                 "token",

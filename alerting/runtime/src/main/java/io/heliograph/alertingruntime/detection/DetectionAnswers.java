@@ -1,7 +1,11 @@
-package io.heliograph.server.detection;
+package io.heliograph.alertingruntime.detection;
 
 import io.grpc.Status;
 import io.heliograph.alerting.notification.IncidentNotice;
+import io.heliograph.alertingruntime.detection.incident.Telling;
+import io.heliograph.alertingruntime.detection.learning.LabelEffects;
+import io.heliograph.alertingruntime.detection.scoring.TenantDetection;
+import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.ChangeModelRequest;
 import io.heliograph.api.v1.ChangeModelResponse;
 import io.heliograph.api.v1.FiredRule;
@@ -15,10 +19,6 @@ import io.heliograph.api.v1.LabelIncidentResponse;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.ExpectationQuery;
-import io.heliograph.server.detection.incident.Telling;
-import io.heliograph.server.detection.learning.LabelEffects;
-import io.heliograph.server.detection.scoring.TenantDetection;
-import io.heliograph.server.incident.Incidents;
 import io.heliograph.storage.UnixNanos;
 import java.time.Instant;
 import java.time.InstantSource;

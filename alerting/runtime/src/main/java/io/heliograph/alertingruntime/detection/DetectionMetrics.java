@@ -1,8 +1,8 @@
-package io.heliograph.server.detection;
+package io.heliograph.alertingruntime.detection;
 
+import io.heliograph.alertingruntime.detection.step.SpanSteps;
+import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.detection.detector.Detector;
-import io.heliograph.server.detection.step.SpanSteps;
-import io.heliograph.server.incident.Incidents;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.Meter;

@@ -1,5 +1,10 @@
-package io.heliograph.server.detection;
+package io.heliograph.alertingruntime.detection;
 
+import io.heliograph.alertingruntime.detection.decision.Model;
+import io.heliograph.alertingruntime.detection.decision.ModelDocuments;
+import io.heliograph.alertingruntime.detection.step.EntryOperations;
+import io.heliograph.alertingruntime.detection.step.SeenStep;
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.api.v1.ExpectedSeries;
 import io.heliograph.api.v1.GetExpectationResponse;
 import io.heliograph.api.v1.QueryStatistics;
@@ -11,11 +16,6 @@ import io.heliograph.detection.model.ExpectedStep;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.ExpectationQuery;
-import io.heliograph.server.detection.decision.Model;
-import io.heliograph.server.detection.decision.ModelDocuments;
-import io.heliograph.server.detection.step.EntryOperations;
-import io.heliograph.server.detection.step.SeenStep;
-import io.heliograph.server.detection.step.StoredSteps;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.filter.Field;

@@ -1,16 +1,16 @@
-package io.heliograph.server.detection;
+package io.heliograph.alertingruntime.detection;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.alertingruntime.detection.decision.Model;
+import io.heliograph.alertingruntime.detection.decision.ModelDocuments;
+import io.heliograph.alertingruntime.detection.scoring.TenantDetection;
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.api.v1.ChangeModelRequest;
 import io.heliograph.api.v1.ChangeModelResponse;
 import io.heliograph.api.v1.ModelChoice;
 import io.heliograph.detection.DetectorSettings;
 import io.heliograph.query.call.ApiErrors;
-import io.heliograph.server.detection.decision.Model;
-import io.heliograph.server.detection.decision.ModelDocuments;
-import io.heliograph.server.detection.scoring.TenantDetection;
-import io.heliograph.server.detection.step.StoredSteps;
 import java.util.List;
 
 /**

@@ -1,5 +1,10 @@
-package io.heliograph.server.detection;
+package io.heliograph.alertingruntime.detection;
 
+import io.heliograph.alertingruntime.detection.decision.Model;
+import io.heliograph.alertingruntime.detection.scoring.Shadow;
+import io.heliograph.alertingruntime.detection.scoring.TenantDetection;
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
+import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel.Verdict;
 import io.heliograph.api.v1.ModelScore;
@@ -7,11 +12,6 @@ import io.heliograph.api.v1.ModelTrial;
 import io.heliograph.detection.ServiceHealth;
 import io.heliograph.detection.ServiceSettings;
 import io.heliograph.detection.detector.Detector;
-import io.heliograph.server.detection.decision.Model;
-import io.heliograph.server.detection.scoring.Shadow;
-import io.heliograph.server.detection.scoring.TenantDetection;
-import io.heliograph.server.detection.step.StoredSteps;
-import io.heliograph.server.incident.Incidents;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.heliograph.server.incident;
+package io.heliograph.alertingruntime.incident;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

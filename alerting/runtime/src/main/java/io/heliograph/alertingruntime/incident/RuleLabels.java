@@ -1,4 +1,4 @@
-package io.heliograph.server.incident;
+package io.heliograph.alertingruntime.incident;
 
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;

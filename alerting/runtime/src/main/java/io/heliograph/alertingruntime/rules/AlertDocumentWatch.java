@@ -1,4 +1,4 @@
-package io.heliograph.server.rules;
+package io.heliograph.alertingruntime.rules;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 

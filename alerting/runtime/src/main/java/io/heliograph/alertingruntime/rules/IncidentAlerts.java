@@ -1,13 +1,13 @@
-package io.heliograph.server.rules;
+package io.heliograph.alertingruntime.rules;
 
 import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.evaluation.AlertListener;
 import io.heliograph.alerting.evaluation.RuleAlerts;
 import io.heliograph.alerting.message.Pages;
+import io.heliograph.alertingruntime.incident.IncidentBook;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.AlertDocuments;
-import io.heliograph.server.incident.IncidentBook;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

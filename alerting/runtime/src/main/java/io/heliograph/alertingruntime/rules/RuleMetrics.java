@@ -1,4 +1,4 @@
-package io.heliograph.server.rules;
+package io.heliograph.alertingruntime.rules;
 
 import io.heliograph.alerting.RuleCounts;
 import io.heliograph.alerting.delivery.DeliveryStatistics;

@@ -1,4 +1,4 @@
-package io.heliograph.server.rules;
+package io.heliograph.alertingruntime.rules;
 
 import io.heliograph.alerting.evaluation.ResultWriter;
 import io.heliograph.alerting.evaluation.RuleSample;

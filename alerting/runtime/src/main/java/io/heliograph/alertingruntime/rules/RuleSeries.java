@@ -1,4 +1,4 @@
-package io.heliograph.server.rules;
+package io.heliograph.alertingruntime.rules;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;

@@ -1,11 +1,8 @@
-package io.heliograph.server.rules;
+package io.heliograph.alertingruntime.rules;
 
 import io.heliograph.alerting.RuleConfig;
 import io.heliograph.alerting.RuleService;
-import io.heliograph.alerting.delivery.Delivery;
 import io.heliograph.alerting.delivery.DeliveryStatistics;
-import io.heliograph.alerting.delivery.Destination;
-import io.heliograph.alerting.delivery.ReceiverAddress;
 import io.heliograph.alerting.evaluation.AlertListener;
 import io.heliograph.alerting.evaluation.GroupStatus;
 import io.heliograph.alerting.evaluation.ResultWriter;
@@ -18,6 +15,7 @@ import io.heliograph.alerting.notification.Notifier;
 import io.heliograph.alerting.notification.NotifierConfig;
 import io.heliograph.alerting.notification.TenantNotifier;
 import io.heliograph.alerting.rulefile.RuleFileException;
+import io.heliograph.alertingruntime.incident.IncidentBook;
 import io.heliograph.gateway.prometheus.RuleEngine;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.promql.series.Labels;
@@ -26,16 +24,9 @@ import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.alert.AlertTrials;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.receiver.ingest.Tenants;
-import io.heliograph.server.access.ServerTls;
-import io.heliograph.server.config.ConfigException;
-import io.heliograph.server.config.ConfigKey;
-import io.heliograph.server.config.Settings;
-import io.heliograph.server.incident.IncidentBook;
-import io.heliograph.storage.TenantName;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.opentelemetry.api.metrics.Meter;
-import java.net.URI;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +40,6 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,10 +52,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(ServerRules.class);
 
-  /** Rules get this part of the memory that queries have, beside it. */
-  private static final int MEMORY_SHARE = 2;
-
-  private final Settings settings;
+  private final RulesConfig settings;
   private final Surroundings surroundings;
   private final NotifierConfig config;
   private final Notifier notifier;
@@ -77,11 +64,11 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   private final List<Runnable> chores = new CopyOnWriteArrayList<>();
   private final List<Runnable> lateWrites = new CopyOnWriteArrayList<>();
 
-  private ServerRules(Settings settings, Surroundings surroundings) {
+  private ServerRules(RulesConfig settings, Surroundings surroundings) {
     this.settings = settings;
     this.surroundings = surroundings;
-    this.config = notifierConfig(settings, surroundings);
-    this.budgets = budgets(settings);
+    this.config = settings.notifier();
+    this.budgets = budgets(settings.limits());
     this.queries = surroundings.queries();
     this.notifier = Notifier.open(config);
   }
@@ -108,30 +95,23 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     }
   }
 
-  /**
-   * The previews of rules and the tests of receivers.
-   *
-   * @throws ConfigException if something is wrong with an address of the settings
-   */
-  public static AlertTrials trials(Settings settings, Surroundings surroundings) {
+  /** The previews of rules and the tests of receivers. */
+  public static AlertTrials trials(RulesConfig settings, Surroundings surroundings) {
     return new RuleTrials(
-        surroundings.queries(),
-        notifierConfig(settings, surroundings),
-        surroundings.secrets,
-        surroundings.clock);
+        surroundings.queries(), settings.notifier(), surroundings.secrets, surroundings.clock);
   }
 
   /**
    * Reads the rule files that the settings name, and begins to evaluate them; documents follow as
    * soon as they are known.
    *
-   * @throws ConfigException if something is wrong with a file or an address
+   * @throws RuleFileException if a rule file is invalid
    */
-  public static ServerRules open(Settings settings, Surroundings surroundings) {
+  public static ServerRules open(RulesConfig settings, Surroundings surroundings) {
     ServerRules rules = new ServerRules(settings, surroundings);
     boolean isOpen = false;
     try {
-      files(settings).forEach(rules::open);
+      settings.files().forEach(rules::open);
       rules.watches.add(
           AlertDocumentWatch.start(
               surroundings.stores.documents(),
@@ -140,51 +120,11 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
               rules::repeat));
       isOpen = true;
       return rules;
-    } catch (RuleFileException e) {
-      throw new ConfigException("rules: " + e.getMessage());
     } finally {
       if (!isOpen) {
         rules.close();
       }
     }
-  }
-
-  private static NotifierConfig notifierConfig(Settings settings, Surroundings surroundings) {
-    UnaryOperator<String> secrets = text -> surroundings.secrets.apply(Tenants.DEFAULT, text);
-    return new NotifierConfig(
-        Stream.<Destination>concat(
-                receivers(settings, ConfigKey.ALERTS_ALERTMANAGERS, secrets).stream()
-                    .map(Destination.Alertmanager::new),
-                receivers(settings, ConfigKey.ALERTS_WEBHOOKS, secrets).stream()
-                    .map(Destination.Webhook::new))
-            .toList(),
-        new TreeMap<>(settings.pairs(ConfigKey.ALERTS_EXTERNAL_LABELS)),
-        address(ConfigKey.EXTERNAL_URL, ServerTls.externalUrl(settings)),
-        Delivery.DEFAULT,
-        ServerTls.outgoingIfSet(settings));
-  }
-
-  private static List<ReceiverAddress> receivers(
-      Settings settings, ConfigKey key, UnaryOperator<String> secrets) {
-    try {
-      return settings.list(key).stream().map(text -> ReceiverAddress.of(text, secrets)).toList();
-    } catch (IllegalArgumentException e) {
-      throw new ConfigException(key.key() + ": " + e.getMessage());
-    }
-  }
-
-  /** An address may hold a password: it is not repeated when it is wrong. */
-  private static URI address(ConfigKey key, String text) {
-    try {
-      URI address = URI.create(text.replaceFirst("/+$", ""));
-      if (List.of("http", "https").contains(String.valueOf(address.getScheme()))
-          && address.getHost() != null) {
-        return address;
-      }
-    } catch (IllegalArgumentException e) {
-      // Reported below, as other addresses are that make no sense.
-    }
-    throw new ConfigException(key.key() + ": no address (expected: such as http://HOST:PORT)");
   }
 
   /** The pages that a tenant's messages lead to. */
@@ -231,7 +171,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
       RuleSettings common,
       RulePorts ports,
       TenantNotifier told) {
-    RuleConfig rules = new RuleConfig(files, settings.duration(ConfigKey.RULES_INTERVAL), common);
+    RuleConfig rules = new RuleConfig(files, settings.interval(), common);
     TenantRules opened =
         new TenantRules(
             RuleService.open(rules, ports), told, text -> surroundings.secrets.apply(tenant, text));
@@ -239,38 +179,9 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     return opened;
   }
 
-  private static Budgets budgets(Settings settings) {
-    MemoryBudget memory =
-        new MemoryBudget(settings.sizeBytes(ConfigKey.QUERY_MAX_MEMORY) / MEMORY_SHARE);
-    return new Budgets(
-        new SearchBudget.Limits(
-            settings.duration(ConfigKey.QUERY_TIMEOUT),
-            settings.sizeBytes(ConfigKey.QUERY_MAX_DECODED_SIZE),
-            settings.count(ConfigKey.QUERY_MAX_ROWS),
-            memory.limitBytes()),
-        memory,
-        System::nanoTime,
-        SearchBudget.THREAD_EACH);
-  }
-
-  /** Paths and patterns of rule files by tenant. */
-  private static Map<String, List<String>> files(Settings settings) {
-    Map<String, List<String>> files = new TreeMap<>();
-    List<String> ofDefault = settings.list(ConfigKey.RULES_FILES);
-    if (!ofDefault.isEmpty()) {
-      files.put(Tenants.DEFAULT, ofDefault);
-    }
-    settings
-        .pairs(ConfigKey.RULES_TENANT_FILES)
-        .forEach((tenant, pattern) -> {
-          if (!TenantName.isValid(tenant) || files.putIfAbsent(tenant, List.of(pattern)) != null) {
-            throw new ConfigException(
-                "%s: '%s' (expected: a tenant other than those of %s)"
-                    .formatted(
-                        ConfigKey.RULES_TENANT_FILES.key(), tenant, ConfigKey.RULES_FILES.key()));
-          }
-        });
-    return files;
+  private static Budgets budgets(SearchBudget.Limits limits) {
+    MemoryBudget memory = new MemoryBudget(limits.memoryBytes());
+    return new Budgets(limits, memory, System::nanoTime, SearchBudget.THREAD_EACH);
   }
 
   /** Tells people of an incident that the detection has opened, changed or closed. */

@@ -1,8 +1,8 @@
-package io.heliograph.server.rules;
+package io.heliograph.alertingruntime.rules;
 
+import io.heliograph.alertingruntime.incident.IncidentBook;
+import io.heliograph.alertingruntime.incident.SharedRuleIncidents;
 import io.heliograph.cluster.Lease;
-import io.heliograph.server.incident.IncidentBook;
-import io.heliograph.server.incident.SharedRuleIncidents;
 
 /** How many servers evaluate the rules, with where their alerts are kept. */
 public sealed interface Servers {

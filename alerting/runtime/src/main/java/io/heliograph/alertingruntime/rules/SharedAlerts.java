@@ -1,4 +1,4 @@
-package io.heliograph.server.rules;
+package io.heliograph.alertingruntime.rules;
 
 import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.evaluation.AlertListener;
@@ -6,7 +6,7 @@ import io.heliograph.alerting.evaluation.RuleAlerts;
 import io.heliograph.alerting.message.Pages;
 import io.heliograph.alerting.notification.Notifier;
 import io.heliograph.alerting.notification.TenantNotifier;
-import io.heliograph.server.incident.SharedRuleIncidents;
+import io.heliograph.alertingruntime.incident.SharedRuleIncidents;
 import java.time.Instant;
 
 /**

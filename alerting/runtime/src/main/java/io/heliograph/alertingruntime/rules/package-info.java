@@ -2,9 +2,9 @@
  * Connects the rules of {@code alerting} with the rest of the server: they read the metric store,
  * their results go into the ingest log like received data, and the query port tells of them.
  *
- * <p>Starting point: {@link io.heliograph.server.rules.ServerRules}.
+ * <p>Starting point: {@link io.heliograph.alertingruntime.rules.ServerRules}.
  */
 @NullMarked
-package io.heliograph.server.rules;
+package io.heliograph.alertingruntime.rules;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.heliograph.server.detection;
+package io.heliograph.alertingruntime.detection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,10 @@
-package io.heliograph.server.detection;
+package io.heliograph.alertingruntime.detection;
 
+import io.heliograph.alertingruntime.detection.incident.Sharing;
+import io.heliograph.alertingruntime.detection.incident.Telling;
+import io.heliograph.alertingruntime.detection.scoring.Detectors;
+import io.heliograph.alertingruntime.detection.step.SpanSteps;
+import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentStore;
@@ -8,11 +13,6 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.MetricStoreConfig;
-import io.heliograph.server.detection.incident.Sharing;
-import io.heliograph.server.detection.incident.Telling;
-import io.heliograph.server.detection.scoring.Detectors;
-import io.heliograph.server.detection.step.SpanSteps;
-import io.heliograph.server.incident.Incidents;
 import io.heliograph.storage.LogPosition;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,7 +1,7 @@
-package io.heliograph.server.detection;
+package io.heliograph.alertingruntime.detection;
 
-import static io.heliograph.server.detection.TwoServices.START;
-import static io.heliograph.server.detection.TwoServices.receive;
+import static io.heliograph.alertingruntime.detection.TwoServices.START;
+import static io.heliograph.alertingruntime.detection.TwoServices.receive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

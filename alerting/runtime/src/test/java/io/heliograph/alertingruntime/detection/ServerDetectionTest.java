@@ -1,16 +1,16 @@
-package io.heliograph.server.detection;
+package io.heliograph.alertingruntime.detection;
 
-import static io.heliograph.server.detection.TwoServices.receive;
+import static io.heliograph.alertingruntime.detection.TwoServices.receive;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.alertingruntime.detection.decision.Decisions;
+import io.heliograph.alertingruntime.detection.decision.Limits;
 import io.heliograph.api.v1.DetectedSignal;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.api.v1.IncidentLabel.Verdict;
 import io.heliograph.api.v1.LabelIncidentResponse;
-import io.heliograph.server.detection.decision.Decisions;
-import io.heliograph.server.detection.decision.Limits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -1,15 +1,15 @@
-package io.heliograph.server.detection;
+package io.heliograph.alertingruntime.detection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.heliograph.alertingruntime.detection.decision.Decisions;
+import io.heliograph.alertingruntime.detection.scoring.StateFile;
 import io.heliograph.api.v1.DetectionDecision;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.detection.detector.Detector;
-import io.heliograph.server.detection.decision.Decisions;
-import io.heliograph.server.detection.scoring.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.heliograph.server.detection;
+package io.heliograph.alertingruntime.detection;
 
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;

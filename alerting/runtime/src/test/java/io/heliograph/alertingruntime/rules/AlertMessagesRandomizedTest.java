@@ -1,4 +1,4 @@
-package io.heliograph.server.rules;
+package io.heliograph.alertingruntime.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,8 +1,8 @@
 package io.heliograph.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.heliograph.testkit.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,12 +73,10 @@ class ConfigurationDocumentationTest {
 
   @SuppressWarnings("SystemOut") // a skipped test must be seen
   private static Path page() {
-    String root = System.getProperty("maven.multiModuleProjectDirectory", "..");
-    Path page = Path.of(root).resolve("docs").resolve("configuration.md");
+    Path page = Repository.resolve("docs/configuration.md");
     if (!Files.exists(page)) {
       System.out.println("skipped: no " + page);
     }
-    assumeTrue(Files.exists(page), "no " + page);
     return page;
   }
 }

@@ -1,9 +1,10 @@
-package io.heliograph.server.detection.decision;
+package io.heliograph.alertingruntime.detection.decision;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 import com.google.common.math.LongMath;
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.api.v1.DetectionDecision;
 import io.heliograph.api.v1.ServiceDecisions;
 import io.heliograph.detection.Decision;
@@ -12,7 +13,6 @@ import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.document.MessageDocuments;
-import io.heliograph.server.detection.step.StoredSteps;
 import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
-package io.heliograph.server.detection.decision;
+package io.heliograph.alertingruntime.detection.decision;
 
+import io.heliograph.alertingruntime.detection.incident.Sentences;
 import io.heliograph.api.v1.DetectionDecision;
 import io.heliograph.api.v1.ServiceDecisions;
-import io.heliograph.server.detection.incident.Sentences;
 
 /**
  * The threshold that the evidence must reach for a service's alert at some time.

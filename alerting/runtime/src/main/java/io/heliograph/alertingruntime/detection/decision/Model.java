@@ -1,9 +1,9 @@
-package io.heliograph.server.detection.decision;
+package io.heliograph.alertingruntime.detection.decision;
 
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.api.v1.ModelChoice;
 import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.ServiceSettings;
-import io.heliograph.server.detection.step.StoredSteps;
 
 /**
  * The settings that a tenant's detection uses from some time on.

@@ -1,4 +1,4 @@
-package io.heliograph.server.detection.decision;
+package io.heliograph.alertingruntime.detection.decision;
 
 import io.heliograph.api.v1.ModelChoice;
 import io.heliograph.api.v1.ModelChoices;

@@ -1,4 +1,4 @@
-package io.heliograph.server.detection.decision;
+package io.heliograph.alertingruntime.detection.decision;
 
 /**
  * From some time on a service's models come from a fresh detector that was given its steps until

@@ -1,10 +1,10 @@
-package io.heliograph.server.detection.incident;
+package io.heliograph.alertingruntime.detection.incident;
 
 import io.heliograph.alerting.notification.IncidentNotice;
+import io.heliograph.alertingruntime.rules.ServerRules;
 import io.heliograph.api.v1.DetectedSignal;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
-import io.heliograph.server.rules.ServerRules;
 import java.time.InstantSource;
 import java.util.Map;
 

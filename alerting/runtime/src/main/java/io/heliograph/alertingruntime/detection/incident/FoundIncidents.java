@@ -1,11 +1,11 @@
-package io.heliograph.server.detection.incident;
+package io.heliograph.alertingruntime.detection.incident;
 
 import io.grpc.StatusRuntimeException;
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
+import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.detection.Incident;
-import io.heliograph.server.detection.step.StoredSteps;
-import io.heliograph.server.incident.Incidents;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

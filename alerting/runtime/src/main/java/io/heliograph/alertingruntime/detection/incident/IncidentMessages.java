@@ -1,11 +1,11 @@
-package io.heliograph.server.detection.incident;
+package io.heliograph.alertingruntime.detection.incident;
 
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.api.v1.DetectedSignal;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.detection.Finding;
 import io.heliograph.detection.Incident;
 import io.heliograph.detection.Signal;
-import io.heliograph.server.detection.step.StoredSteps;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.Arrays;
 import java.util.List;

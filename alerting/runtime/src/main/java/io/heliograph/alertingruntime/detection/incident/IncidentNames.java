@@ -1,7 +1,7 @@
-package io.heliograph.server.detection.incident;
+package io.heliograph.alertingruntime.detection.incident;
 
+import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.Incident;
-import io.heliograph.server.incident.Incidents;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -1,9 +1,9 @@
-package io.heliograph.server.detection.incident;
+package io.heliograph.alertingruntime.detection.incident;
 
+import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.documentstore.DocumentStore;
-import io.heliograph.server.incident.Incidents;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

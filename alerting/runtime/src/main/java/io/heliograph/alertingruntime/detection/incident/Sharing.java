@@ -1,4 +1,4 @@
-package io.heliograph.server.detection.incident;
+package io.heliograph.alertingruntime.detection.incident;
 
 import io.heliograph.query.document.DocumentChanges;
 import java.time.Duration;

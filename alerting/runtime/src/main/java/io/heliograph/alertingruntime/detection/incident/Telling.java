@@ -1,4 +1,4 @@
-package io.heliograph.server.detection.incident;
+package io.heliograph.alertingruntime.detection.incident;
 
 import io.heliograph.api.v1.Incident;
 import java.util.Map;

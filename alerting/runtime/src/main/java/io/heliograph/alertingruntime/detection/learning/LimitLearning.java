@@ -1,6 +1,12 @@
-package io.heliograph.server.detection.learning;
+package io.heliograph.alertingruntime.detection.learning;
 
 import io.grpc.StatusRuntimeException;
+import io.heliograph.alertingruntime.detection.decision.Decisions;
+import io.heliograph.alertingruntime.detection.decision.Limits;
+import io.heliograph.alertingruntime.detection.incident.Sharing;
+import io.heliograph.alertingruntime.detection.scoring.TenantDetection;
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
+import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.DetectionDecision;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel.Verdict;
@@ -8,12 +14,6 @@ import io.heliograph.api.v1.ServiceDecisions;
 import io.heliograph.detection.Decision;
 import io.heliograph.detection.Problem;
 import io.heliograph.detection.detector.Detector;
-import io.heliograph.server.detection.decision.Decisions;
-import io.heliograph.server.detection.decision.Limits;
-import io.heliograph.server.detection.incident.Sharing;
-import io.heliograph.server.detection.scoring.TenantDetection;
-import io.heliograph.server.detection.step.StoredSteps;
-import io.heliograph.server.incident.Incidents;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

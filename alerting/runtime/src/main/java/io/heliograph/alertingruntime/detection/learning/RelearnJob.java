@@ -1,16 +1,16 @@
-package io.heliograph.server.detection.learning;
+package io.heliograph.alertingruntime.detection.learning;
 
+import io.heliograph.alertingruntime.detection.decision.Decisions;
+import io.heliograph.alertingruntime.detection.decision.Relearned;
+import io.heliograph.alertingruntime.detection.scoring.RelearnedServices;
+import io.heliograph.alertingruntime.detection.scoring.TenantDetection;
+import io.heliograph.alertingruntime.detection.step.ServiceReplay;
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.api.v1.DetectionDecision;
 import io.heliograph.detection.Step;
 import io.heliograph.detection.backtest.Backtest;
 import io.heliograph.detection.backtest.Quality.ServiceGroup;
 import io.heliograph.detection.detector.Detector;
-import io.heliograph.server.detection.decision.Decisions;
-import io.heliograph.server.detection.decision.Relearned;
-import io.heliograph.server.detection.scoring.RelearnedServices;
-import io.heliograph.server.detection.scoring.TenantDetection;
-import io.heliograph.server.detection.step.ServiceReplay;
-import io.heliograph.server.detection.step.StoredSteps;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

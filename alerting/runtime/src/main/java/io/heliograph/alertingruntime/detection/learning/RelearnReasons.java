@@ -1,13 +1,13 @@
-package io.heliograph.server.detection.learning;
+package io.heliograph.alertingruntime.detection.learning;
 
+import io.heliograph.alertingruntime.detection.decision.Decisions;
+import io.heliograph.alertingruntime.detection.incident.Sentences;
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
+import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel.Verdict;
 import io.heliograph.detection.Strain;
 import io.heliograph.detection.detector.Detector;
-import io.heliograph.server.detection.decision.Decisions;
-import io.heliograph.server.detection.incident.Sentences;
-import io.heliograph.server.detection.step.StoredSteps;
-import io.heliograph.server.incident.Incidents;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
-package io.heliograph.server.detection.learning;
+package io.heliograph.alertingruntime.detection.learning;
 
 import io.grpc.StatusRuntimeException;
-import io.heliograph.server.detection.decision.Decisions;
-import io.heliograph.server.detection.scoring.TenantDetection;
-import io.heliograph.server.incident.Incidents;
+import io.heliograph.alertingruntime.detection.decision.Decisions;
+import io.heliograph.alertingruntime.detection.scoring.TenantDetection;
+import io.heliograph.alertingruntime.incident.Incidents;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

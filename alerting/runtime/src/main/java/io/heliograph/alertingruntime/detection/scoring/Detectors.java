@@ -1,12 +1,12 @@
-package io.heliograph.server.detection.scoring;
+package io.heliograph.alertingruntime.detection.scoring;
 
+import io.heliograph.alertingruntime.detection.decision.Model;
+import io.heliograph.alertingruntime.detection.decision.ModelDocuments;
 import io.heliograph.detection.Decision;
 import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.Incident;
 import io.heliograph.detection.Step;
 import io.heliograph.detection.detector.Detector;
-import io.heliograph.server.detection.decision.Model;
-import io.heliograph.server.detection.decision.ModelDocuments;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

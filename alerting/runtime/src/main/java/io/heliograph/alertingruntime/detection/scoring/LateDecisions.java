@@ -1,4 +1,4 @@
-package io.heliograph.server.detection.scoring;
+package io.heliograph.alertingruntime.detection.scoring;
 
 import io.heliograph.detection.Decision;
 import java.util.List;

@@ -1,11 +1,11 @@
-package io.heliograph.server.detection.scoring;
+package io.heliograph.alertingruntime.detection.scoring;
 
+import io.heliograph.alertingruntime.detection.decision.Decisions;
+import io.heliograph.alertingruntime.detection.decision.Relearned;
+import io.heliograph.alertingruntime.detection.step.ServiceReplay;
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.detector.Detector;
-import io.heliograph.server.detection.decision.Decisions;
-import io.heliograph.server.detection.decision.Relearned;
-import io.heliograph.server.detection.step.ServiceReplay;
-import io.heliograph.server.detection.step.StoredSteps;
 import io.heliograph.storage.budget.MemoryBudget;
 import java.util.ArrayList;
 import java.util.HashMap;

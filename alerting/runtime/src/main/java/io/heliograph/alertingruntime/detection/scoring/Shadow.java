@@ -1,12 +1,12 @@
-package io.heliograph.server.detection.scoring;
+package io.heliograph.alertingruntime.detection.scoring;
 
+import io.heliograph.alertingruntime.detection.step.Texts;
 import io.heliograph.detection.Decision;
 import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.Incident;
 import io.heliograph.detection.ServiceAlert;
 import io.heliograph.detection.Step;
 import io.heliograph.detection.detector.Detector;
-import io.heliograph.server.detection.step.Texts;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import java.util.LinkedHashMap;

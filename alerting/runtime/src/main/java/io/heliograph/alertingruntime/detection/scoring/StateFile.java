@@ -1,6 +1,6 @@
-package io.heliograph.server.detection.scoring;
+package io.heliograph.alertingruntime.detection.scoring;
 
-import io.heliograph.server.detection.step.EntryOperations;
+import io.heliograph.alertingruntime.detection.step.EntryOperations;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.Checksum;

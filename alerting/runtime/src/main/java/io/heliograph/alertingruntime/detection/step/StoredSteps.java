@@ -1,4 +1,4 @@
-package io.heliograph.server.detection.step;
+package io.heliograph.alertingruntime.detection.step;
 
 import io.heliograph.detection.Step;
 import io.heliograph.metricstore.MetricStore;

@@ -1,4 +1,4 @@
-package io.heliograph.server.detection.step;
+package io.heliograph.alertingruntime.detection.step;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package io.heliograph.server.detection.incident;
+package io.heliograph.alertingruntime.detection.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,23 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.heliograph</groupId><artifactId>heliograph</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>heliograph-alerting-runtime</artifactId>
+  <description>Runs rules and anomaly detection against the stores, and tracks their incidents</description>
+
+  <dependencies>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-ingest-log</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-cluster</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-otlp-receiver</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-metric-store</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-document-store</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-alerting</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-anomaly-detection</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-service</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-gateway</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-ingest-log</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-testkit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+  </dependencies>
+</project>
