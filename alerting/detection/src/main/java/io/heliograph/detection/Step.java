@@ -10,8 +10,15 @@ import java.util.List;
  * @param counts each operation once
  * @param calls which service called which
  * @param deploys services of which a version was seen for the first time
+ * @param isIncomplete whether the store may have lost data of this step, so that low counts prove
+ *     nothing
  */
-public record Step(long unixSeconds, List<Counts> counts, List<Call> calls, List<Deploy> deploys) {
+public record Step(
+    long unixSeconds,
+    List<Counts> counts,
+    List<Call> calls,
+    List<Deploy> deploys,
+    boolean isIncomplete) {
 
   /** Length of each step. */
   public static final int SECONDS = 10;
@@ -37,5 +44,10 @@ public record Step(long unixSeconds, List<Counts> counts, List<Call> calls, List
     counts = List.copyOf(counts);
     calls = List.copyOf(calls);
     deploys = List.copyOf(deploys);
+  }
+
+  /** A step with complete data. */
+  public Step(long unixSeconds, List<Counts> counts, List<Call> calls, List<Deploy> deploys) {
+    this(unixSeconds, counts, calls, deploys, false);
   }
 }

@@ -39,6 +39,65 @@ class DataQualityTest {
   }
 
   @Test
+  void burstInATenantsFirstMinutes_opensNoIncident_alsoWhenItIsRepeatedTheNextDay() {
+    Traffic traffic = independentServices();
+    for (int day = 0; day < 3; day++) {
+      SERVICES.forEach(service -> traffic.change(service, "serve", Change.NONE));
+      assertThat(traffic.feed(detector, 2)).isEmpty();
+      SERVICES.forEach(service -> traffic.change(service, "serve", new Change(0.02, 0.5, 3)));
+      assertThat(traffic.feed(detector, 60)).as("day %d", day).isEmpty();
+      traffic.pause(Traffic.DAY);
+    }
+    assertThat(detector.isStopped()).isFalse();
+  }
+
+  @Test
+  void newServices_neitherOpenNorHideAnIngestIncident() {
+    Traffic traffic = new Traffic(1).with("quiet", "serve", 0.2);
+    traffic.feed(detector, Traffic.DAY);
+    SERVICES.forEach(service -> traffic.with(service, "serve", 20));
+    traffic.feed(detector, 1);
+    SERVICES.forEach(service -> traffic.change(service, "serve", new Change(0, 0, 1)));
+    assertThat(traffic.feed(detector, 30)).isEmpty();
+
+    SERVICES.forEach(service -> traffic.change(service, "serve", Change.NONE));
+    traffic.feed(detector, 2 * Traffic.DAY);
+    traffic.with("new", "serve", 20).feed(detector, 6);
+    SERVICES.forEach(service -> traffic.change(service, "serve", new Change(0.05, 0, 1)));
+    traffic.feed(detector, 6);
+    assertThat(detector.isStopped()).isTrue();
+  }
+
+  @Test
+  void incompleteSteps_openIncidentsForErrorsButNotForMissingCalls_andCloseNone() {
+    Traffic traffic = independentServices();
+    traffic.feed(detector, 2 * Traffic.DAY);
+    SERVICES.forEach(service -> traffic.change(service, "serve", new Change(0.1, 0, 1)));
+    assertThat(feedIncomplete(traffic, 60)).isEmpty();
+
+    traffic.change("mail", "serve", new Change(1, 0.3, 1));
+    feedIncomplete(traffic, 6);
+    assertThat(detector.incidents()).extracting(Incident::root).containsExactly("mail");
+
+    SERVICES.forEach(service -> traffic.change(service, "serve", Change.NONE));
+    feedIncomplete(traffic, 720);
+    assertThat(detector.incidents()).hasSize(1);
+    traffic.feed(detector, 60);
+    assertThat(detector.incidents()).isEmpty();
+  }
+
+  private List<Incident> feedIncomplete(Traffic traffic, int steps) {
+    List<Incident> changed = new ArrayList<>();
+    for (int i = 0; i < steps; i++) {
+      Step step = traffic.next();
+      changed.addAll(
+          detector.step(
+              new Step(step.unixSeconds(), step.counts(), step.calls(), step.deploys(), true)));
+    }
+    return changed;
+  }
+
+  @Test
   void lossOfAServiceThatCallsTheOthers_isItsOwn() {
     Traffic traffic = independentServices();
     SERVICES.stream().skip(1).forEach(service -> traffic.calling("mail", service));

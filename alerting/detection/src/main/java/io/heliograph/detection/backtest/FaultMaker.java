@@ -68,7 +68,7 @@ final class FaultMaker {
     for (Step.Counts each : step.counts()) {
       counts.add(each.operation().equals(fault.operation()) ? spoil(each, fault.size()) : each);
     }
-    return new Step(now, counts, step.calls(), step.deploys());
+    return new Step(now, counts, step.calls(), step.deploys(), step.isIncomplete());
   }
 
   private void learn(Step step) {

@@ -41,6 +41,11 @@ final class AlertState {
     return Change.OPENED;
   }
 
+  /** A step with incomplete data can open an alert, but does not count towards closing one. */
+  Change stepIncomplete(double evidence, double limit, int alertSteps) {
+    return isOpen && evidence < CALM * limit ? Change.NONE : step(evidence, limit, alertSteps);
+  }
+
   /** Steps without evidence. */
   Change skip(long steps) {
     if (isOpen) {

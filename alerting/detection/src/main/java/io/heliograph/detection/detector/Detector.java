@@ -20,7 +20,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
 
 /**
  * The models of one tenant's operations, and their incidents. The same steps and decisions give the
@@ -34,6 +33,12 @@ public final class Detector {
   private static final long FORGET_SECONDS = 28 * 86_400;
 
   private static final int DAY_SECONDS = 86_400;
+
+  /**
+   * A pause of this length does not count as training time for operations that were observed for
+   * less: a few spans yesterday are no baseline for today.
+   */
+  private static final long LONG_PAUSE_SECONDS = 3_600;
 
   private ServiceSettings settings;
   private final CallGraph calls = new CallGraph();
@@ -101,31 +106,35 @@ public final class Detector {
       }
     }
     applyDecisions();
-    watchIngest();
-    if (ingest.isMissing()) {
-      services.values().forEach(service -> leaveOut(service, now));
+    if (!step.isIncomplete()) {
+      watchIngest();
+    }
+    if (!ingest.isMissing()) {
+      services.values().forEach(service -> score(service, step.isIncomplete()));
+    } else if (step.isIncomplete()) {
+      services.values().forEach(ServiceWatch::leaveOut);
     } else {
-      services.values().forEach(this::score);
+      services.values().forEach(service -> leaveOut(service, now));
     }
     return incidents.takeChanges(now);
   }
 
   /** Missing spans are an incident without a service, and nothing is learned from them. */
   private void watchIngest() {
-    long usual = Math.round(sum(ServiceWatch::usualCalls));
-    long counted = Math.round(sum(ServiceWatch::countedCalls));
-    switch (ingest.step(services.values())) {
-      case OPENED -> incidents.open(missingSpans(counted, usual));
+    List<IngestWatch.Load> loads =
+        services.values().stream()
+            .map(service -> service.load(unixSeconds, settings.of(service.name())))
+            .toList();
+    switch (ingest.step(loads)) {
+      case OPENED -> incidents.open(missingSpans(loads));
       case CLOSED -> incidents.update("", true, alert -> alert.close(unixSeconds));
       case NONE -> {}
     }
   }
 
-  private double sum(ToDoubleFunction<ServiceWatch> value) {
-    return services.values().stream().mapToDouble(value).sum();
-  }
-
-  private ServiceAlert missingSpans(long counted, long usual) {
+  private ServiceAlert missingSpans(List<IngestWatch.Load> loads) {
+    long usual = Math.round(loads.stream().mapToDouble(IngestWatch.Load::usualCalls).sum());
+    long counted = loads.stream().mapToLong(IngestWatch.Load::countedCalls).sum();
     Finding finding =
         new Finding(
             Operation.NONE,
@@ -158,6 +167,11 @@ public final class Detector {
     long skipped = (now - unixSeconds) / Step.SECONDS - 1;
     if (unixSeconds == 0 || skipped == 0) {
       return;
+    }
+    if (skipped * Step.SECONDS >= LONG_PAUSE_SECONDS) {
+      operations.values().stream()
+          .filter(operation -> unixSeconds - operation.firstUnixSeconds() < LONG_PAUSE_SECONDS)
+          .forEach(operation -> operation.postponeTraining(skipped * Step.SECONDS));
     }
     for (ServiceWatch service : services.values()) {
       if (service.skip(skipped) == AlertState.Change.CLOSED) {
@@ -225,9 +239,11 @@ public final class Detector {
     }
   }
 
-  private void score(ServiceWatch service) {
+  private void score(ServiceWatch service, boolean isIncomplete) {
     DetectorSettings own = settings.of(service.name());
-    switch (service.step(unixSeconds, own)) {
+    AlertState.Change change =
+        isIncomplete ? service.stepIncomplete(unixSeconds, own) : service.step(unixSeconds, own);
+    switch (change) {
       case OPENED ->
           incidents.open(
               new ServiceAlert(

@@ -1,7 +1,6 @@
 package io.heliograph.detection.detector;
 
 import io.heliograph.detection.model.State;
-import java.util.Collection;
 import java.util.List;
 
 /**
@@ -40,18 +39,20 @@ final class IngestWatch {
     return isMissing;
   }
 
+  /** A service's calls in one step, of its trained operations only. */
+  record Load(String service, double usualCalls, long countedCalls) {}
+
   /** Takes a step that is counted, but not yet learned. */
-  AlertState.Change step(Collection<ServiceWatch> services) {
+  AlertState.Change step(List<Load> services) {
     double part = isMissing ? BACK : FALLEN;
-    List<ServiceWatch> busy =
-        services.stream().filter(service -> service.usualCalls() >= BUSY).toList();
-    List<ServiceWatch> fallen =
+    List<Load> busy = services.stream().filter(service -> service.usualCalls() >= BUSY).toList();
+    List<Load> fallen =
         busy.stream()
             .filter(service -> service.countedCalls() < part * service.usualCalls())
             .toList();
     boolean isTurn =
         isMissing
-            ? 2 * fallen.size() < busy.size()
+            ? busy.isEmpty() || 2 * fallen.size() < busy.size()
             : busy.size() >= FEWEST && fallen.size() == busy.size() && !haveOneCaller(fallen);
     steps++;
     turning = isTurn ? turning + 1 : 0;
@@ -64,10 +65,11 @@ final class IngestWatch {
     return isMissing ? AlertState.Change.OPENED : AlertState.Change.CLOSED;
   }
 
-  private boolean haveOneCaller(List<ServiceWatch> services) {
+  private boolean haveOneCaller(List<Load> services) {
     return services.stream()
         .anyMatch(caller ->
-            services.stream().allMatch(callee -> calls.reaches(caller.name(), callee.name())));
+            services.stream()
+                .allMatch(callee -> calls.reaches(caller.service(), callee.service())));
   }
 
   void transfer(State state) {

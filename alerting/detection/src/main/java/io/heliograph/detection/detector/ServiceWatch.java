@@ -33,6 +33,9 @@ final class ServiceWatch {
 
   private static final int EARLIER_DAYS = 12;
 
+  /** In an incomplete step, an operation below this share of its baseline may have lost spans. */
+  private static final double COMPLETE_SHARE = 0.75;
+
   private String name;
   private final List<OperationModel> operations = new ArrayList<>();
   private final AlertState alert = new AlertState();
@@ -81,9 +84,22 @@ final class ServiceWatch {
     return operations.stream().mapToDouble(OperationModel::usualCalls).sum();
   }
 
-  /** Calls that were counted for the step at hand. */
-  long countedCalls() {
-    return operations.stream().mapToLong(OperationModel::countedCalls).sum();
+  /** The baseline and the count of the current step. Operations in training have no baseline. */
+  IngestWatch.Load load(long unixSeconds, DetectorSettings settings) {
+    double usual = 0;
+    long counted = 0;
+    for (OperationModel operation : operations) {
+      if (isTrained(operation, unixSeconds, settings)) {
+        usual += operation.usualCalls();
+        counted += operation.countedCalls();
+      }
+    }
+    return new IngestWatch.Load(name, usual, counted);
+  }
+
+  private static boolean isTrained(
+      OperationModel operation, long unixSeconds, DetectorSettings settings) {
+    return unixSeconds - operation.firstUnixSeconds() >= settings.learningSeconds();
   }
 
   /** Forgets what was counted for the step at hand. */
@@ -145,11 +161,31 @@ final class ServiceWatch {
 
   AlertState.Change step(long unixSeconds, DetectorSettings settings) {
     operations.forEach(operation -> operation.step(unixSeconds, settings.stepDeviations()));
+    record(unixSeconds, settings);
+    return alert.step(evidence, limit(unixSeconds), settings.alertSteps());
+  }
+
+  /** Scores only the operations that do not seem to have lost spans, and closes no alert. */
+  AlertState.Change stepIncomplete(long unixSeconds, DetectorSettings settings) {
+    List<OperationModel> complete =
+        operations.stream()
+            .filter(
+                operation -> operation.countedCalls() >= COMPLETE_SHARE * operation.usualCalls())
+            .toList();
+    complete.forEach(operation -> operation.step(unixSeconds, settings.stepDeviations()));
+    leaveOut();
+    if (complete.isEmpty()) {
+      return AlertState.Change.NONE;
+    }
+    record(unixSeconds, settings);
+    return alert.stepIncomplete(evidence, limit(unixSeconds), settings.alertSteps());
+  }
+
+  private void record(long unixSeconds, DetectorSettings settings) {
     evidence = weigh(unixSeconds, settings);
     past.add(unixSeconds, evidence);
     losses.add(
         unixSeconds, operations.stream().mapToDouble(OperationModel::loss).average().orElse(0));
-    return alert.step(evidence, limit(unixSeconds), settings.alertSteps());
   }
 
   /** Steps in which nothing was received at all. */
@@ -164,7 +200,7 @@ final class ServiceWatch {
     double first = 0;
     double second = 0;
     for (OperationModel operation : operations) {
-      if (unixSeconds - operation.firstUnixSeconds() < settings.learningSeconds()) {
+      if (!isTrained(operation, unixSeconds, settings)) {
         continue;
       }
       for (Signal signal : Signal.values()) {
@@ -188,7 +224,8 @@ final class ServiceWatch {
     double findable = settings.aloneDeviations() * limit(unixSeconds);
     for (OperationModel operation : operations) {
       for (Signal signal : Signal.values()) {
-        if (operation.deviations(signal) >= settings.togetherDeviations()) {
+        if (isTrained(operation, unixSeconds, settings)
+            && operation.deviations(signal) >= settings.togetherDeviations()) {
           found.add(finding(operation, signal, findable));
         }
       }

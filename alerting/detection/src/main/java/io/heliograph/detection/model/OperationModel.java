@@ -66,6 +66,11 @@ public final class OperationModel {
     return lastCallUnixSeconds;
   }
 
+  /** Excludes a period without any steps from the operation's training time. */
+  public void postponeTraining(long seconds) {
+    firstUnixSeconds += seconds;
+  }
+
   /** Adds counts for the next {@link #step}; without any there were no calls. */
   public void count(Step.Counts counts) {
     calls += counts.spans();

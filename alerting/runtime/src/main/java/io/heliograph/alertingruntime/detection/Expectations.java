@@ -103,6 +103,9 @@ final class Expectations {
     }
 
     private void learn(SeenStep seen) {
+      if (seen.isIncomplete() && seen.operations().isEmpty()) {
+        return;
+      }
       List<Step.Counts> counts =
           query.operation().isEmpty()
               ? entries.step(seen).counts()

@@ -10,6 +10,7 @@ import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.Verdict;
 import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.MetricStoreConfig;
@@ -134,6 +135,21 @@ final class DetectionFixture implements Telling, SpanSteps, AutoCloseable {
             payload.length);
     metrics.consumer().apply(frame, new LogPosition(0, frames++));
     metrics.consumer().tick(0, frames);
+  }
+
+  /** Loses the frames that were received between two times. */
+  void lose(long fromUnixSeconds, long toUnixSeconds) {
+    metrics
+        .consumer()
+        .missing(
+            new LogEntry.Gap(
+                0,
+                frames,
+                ++frames,
+                LogEntry.GapReason.CORRUPT,
+                "lost",
+                fromUnixSeconds * NANOS,
+                toUnixSeconds * NANOS));
   }
 
   /** Scores all that there is. */

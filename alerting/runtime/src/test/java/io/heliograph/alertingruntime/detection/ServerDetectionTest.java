@@ -57,6 +57,28 @@ class ServerDetectionTest {
     }
   }
 
+  @Test
+  void gapInTheStore_keepsAnIncidentOpen_untilCompleteDataShowsTheRecovery() throws Exception {
+    try (DetectionFixture server = new DetectionFixture(directory)) {
+      receive(server, START, end(1), 0);
+      receive(server, end(1), end(1) + 60, 0.3);
+      server.score();
+      String id = server.told.getFirst().getId();
+
+      server.lose(end(1) + 60, end(1) + 1_800);
+      receive(server, end(1) + 1_800, end(1) + 1_860, 0.3);
+      server.score();
+      assertThat(server.incidents.all(TENANT)).hasSize(1);
+      assertThat(server.incidents.find(TENANT, id).orElseThrow().getIncident().getClosedUnixNano())
+          .isZero();
+
+      receive(server, end(1) + 1_860, end(1) + 9_000, 0);
+      server.score();
+      assertThat(server.incidents.find(TENANT, id).orElseThrow().getIncident().getClosedUnixNano())
+          .isPositive();
+    }
+  }
+
   /** After a stop, after a kill, and for a second server that has the same series. */
   @Test
   void sameSeries_teachTheSame_howeverOftenTheServerStarts() throws Exception {

@@ -47,7 +47,8 @@ public final class EntryOperations {
         seen.unixSeconds(),
         counts,
         List.copyOf(seen.calls()),
-        seen.versions().stream().filter(this::isNew).toList());
+        seen.versions().stream().filter(this::isNew).toList(),
+        seen.isIncomplete());
   }
 
   /** The first version of a service is nothing new. */

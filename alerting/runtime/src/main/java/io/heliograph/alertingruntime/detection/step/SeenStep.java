@@ -24,6 +24,7 @@ public final class SeenStep {
   private final SortedMap<Operation, Sums> operations = new TreeMap<>();
   private final SortedSet<Step.Call> calls = new TreeSet<>(CALLS);
   private final SortedSet<Step.Deploy> versions = new TreeSet<>(VERSIONS);
+  private boolean isIncomplete;
 
   /** Sums over the spans of an operation. */
   public static final class Sums {
@@ -58,6 +59,15 @@ public final class SeenStep {
 
   private Sums sums(Operation operation) {
     return operations.computeIfAbsent(operation, name -> new Sums());
+  }
+
+  void markIncomplete() {
+    isIncomplete = true;
+  }
+
+  /** Whether the store may have lost data of this step. */
+  public boolean isIncomplete() {
+    return isIncomplete;
   }
 
   public long unixSeconds() {

@@ -43,8 +43,8 @@ public final class StoredSteps {
   }
 
   /**
-   * The steps in {@code [startUnixSeconds, endUnixSeconds)} in which something was received, in
-   * order.
+   * The steps in {@code [startUnixSeconds, endUnixSeconds)} in which something was received or data
+   * may be lost, in order.
    *
    * @param which selects among their series
    * @param budget stays the caller's
@@ -55,11 +55,39 @@ public final class StoredSteps {
       long startUnixSeconds, long endUnixSeconds, Filter which, SearchBudget budget) {
     Map<Long, SeenStep> steps = new TreeMap<>();
     points = 0;
+    try (SeriesScan scan = scan(startUnixSeconds, endUnixSeconds, budget)) {
+      List<String> known = List.copyOf(scan.statistics().warnings());
+      read(scan, which, steps);
+      // Errors during the read have no time range of their own.
+      boolean hasReadErrors = !known.containsAll(scan.statistics().warnings());
+      if (hasReadErrors || !known.isEmpty()) {
+        long first = Math.ceilDiv(startUnixSeconds, Step.SECONDS) * Step.SECONDS;
+        for (long step = first; step < endUnixSeconds; step += Step.SECONDS) {
+          if (hasReadErrors || hasWarnings(step, budget)) {
+            steps.computeIfAbsent(step, SeenStep::new).markIncomplete();
+          }
+        }
+      }
+    }
+    return steps.values();
+  }
+
+  private SeriesScan scan(long startUnixSeconds, long endUnixSeconds, SearchBudget budget) {
     // A point has the time at which its step ends.
     long from = startUnixSeconds * NANOS_PER_SECOND + 1;
     long to = endUnixSeconds * NANOS_PER_SECOND + 1;
-    try (SeriesScan scan = store.scanSeries(tenant, from, to, budget);
-        SeriesScan.Reader reader = scan.reader()) {
+    return store.scanSeries(tenant, from, to, budget);
+  }
+
+  /** Checks a single step, so that the result does not depend on how many are read at once. */
+  private boolean hasWarnings(long unixSeconds, SearchBudget budget) {
+    try (SeriesScan scan = scan(unixSeconds, unixSeconds + Step.SECONDS, budget)) {
+      return !scan.statistics().warnings().isEmpty();
+    }
+  }
+
+  private void read(SeriesScan scan, Filter which, Map<Long, SeenStep> steps) {
+    try (SeriesScan.Reader reader = scan.reader()) {
       for (SelectedSeries series : scan.select(Filter.and(ALL, which))) {
         SeriesMeaning meaning = meaning(series);
         if (!(meaning instanceof SeriesMeaning.Nothing)) {
@@ -71,7 +99,6 @@ public final class StoredSteps {
         }
       }
     }
-    return steps.values();
   }
 
   private SeriesMeaning meaning(SelectedSeries series) {
