@@ -3,5 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.heliograph</groupId><artifactId>heliograph</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>heliograph-syntax</artifactId>
-  <description>What the parsers of the query languages share: tokens, literals, and mistakes with their places</description>
+  <description>Shared parsing: tokens and literals of the query languages, text files and YAML</description>
+
+  <dependencies>
+    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
+  </dependencies>
 </project>

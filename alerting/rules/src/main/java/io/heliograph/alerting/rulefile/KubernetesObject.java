@@ -1,6 +1,6 @@
 package io.heliograph.alerting.rulefile;
 
-import io.heliograph.alerting.yaml.YamlMapping;
+import io.heliograph.syntax.file.YamlMapping;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.heliograph.alerting.rulefile;
 
-import io.heliograph.alerting.yaml.Place;
-import io.heliograph.alerting.yaml.YamlException;
+import io.heliograph.syntax.file.FileSyntaxException;
+import io.heliograph.syntax.file.Place;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,7 +22,7 @@ final class Problems {
   /**
    * @param where in the file, such as the rule
    */
-  void report(String where, YamlException problem) {
+  void report(String where, FileSyntaxException problem) {
     report(problem.place(), where + problem.problem());
   }
 

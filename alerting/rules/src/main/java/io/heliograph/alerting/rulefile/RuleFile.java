@@ -1,8 +1,8 @@
 package io.heliograph.alerting.rulefile;
 
-import io.heliograph.alerting.yaml.UnicodeText;
-import io.heliograph.alerting.yaml.YamlException;
-import io.heliograph.alerting.yaml.YamlMapping;
+import io.heliograph.syntax.file.FileSyntaxException;
+import io.heliograph.syntax.file.YamlMapping;
+import io.heliograph.syntax.file.YamlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,11 +59,11 @@ public final class RuleFile {
   public static List<RuleGroup> read(Path file, Options options, Consumer<String> leftOut) {
     String text;
     try {
-      text = UnicodeText.decode(Files.readAllBytes(file));
+      text = YamlText.decode(Files.readAllBytes(file));
     } catch (IOException e) {
       throw new RuleFileException(
           List.of(file + ": " + e.getClass().getSimpleName() + " (expected: a readable text)"));
-    } catch (YamlException e) {
+    } catch (FileSyntaxException e) {
       throw new RuleFileException(List.of(file + ": " + e.getMessage()));
     }
     RuleFile reader = new RuleFile(file.toString(), options);
@@ -88,7 +88,7 @@ public final class RuleFile {
   private List<RuleGroup> groups(String text) {
     try {
       YamlMapping.parseAll(text).forEach(this::addDocument);
-    } catch (YamlException e) {
+    } catch (FileSyntaxException e) {
       problems.report("", e);
     }
     problems.requireNone();
@@ -143,8 +143,10 @@ public final class RuleFile {
     return new RuleGroup(
         source,
         name,
-        fields.duration("interval").filter(Duration::isPositive).orElse(options.interval),
-        fields.duration("query_offset").orElse(Duration.ZERO),
+        DurationField.read(fields, "interval")
+            .filter(Duration::isPositive)
+            .orElse(options.interval),
+        DurationField.read(fields, "query_offset").orElse(Duration.ZERO),
         fields.count("limit"),
         rules(name, fields.mappings("rules"), labels));
   }
@@ -159,7 +161,7 @@ public final class RuleFile {
       try {
         requireOnly(fields, RuleParser.FIELDS);
         new RuleParser(problems, where, fields).parse(labels).ifPresent(rules::add);
-      } catch (YamlException e) {
+      } catch (FileSyntaxException e) {
         problems.report(where, e);
       }
     }

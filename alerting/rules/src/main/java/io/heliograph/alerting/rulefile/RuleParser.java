@@ -2,9 +2,9 @@ package io.heliograph.alerting.rulefile;
 
 import io.heliograph.alerting.query.Expression;
 import io.heliograph.alerting.template.Template;
-import io.heliograph.alerting.yaml.YamlMapping;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.syntax.SyntaxException;
+import io.heliograph.syntax.file.YamlMapping;
 import io.heliograph.templates.TemplateException;
 import java.time.Duration;
 import java.util.List;
@@ -120,7 +120,7 @@ final class RuleParser {
   }
 
   private Duration duration(String field) {
-    return fields.duration(field).orElse(Duration.ZERO);
+    return DurationField.read(fields, field).orElse(Duration.ZERO);
   }
 
   /**

@@ -4,7 +4,7 @@ import io.heliograph.alerting.rulefile.FilePattern;
 import io.heliograph.alerting.rulefile.RuleFile;
 import io.heliograph.alerting.rulefile.RuleFileException;
 import io.heliograph.alerting.rulefile.RuleGroup;
-import io.heliograph.alerting.yaml.UnicodeText;
+import io.heliograph.syntax.file.YamlText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ public final class RuleTests {
   public static Result run(Path file, Options options) {
     RuleTests tests = new RuleTests(file, options);
     try {
-      String text = UnicodeText.decode(Files.readAllBytes(file));
+      String text = YamlText.decode(Files.readAllBytes(file));
       tests.run(TestFile.parse(text, options.ignoresUnknownFields));
     } catch (IOException | UncheckedIOException e) {
       tests.errors.add(file + ": " + e + " (expected: a readable file)");

@@ -1,5 +1,6 @@
 package io.heliograph.alerting.unittest;
 
+import io.heliograph.alerting.rulefile.DurationField;
 import io.heliograph.alerting.unittest.TestGroup.AlertTest;
 import io.heliograph.alerting.unittest.TestGroup.Expectations;
 import io.heliograph.alerting.unittest.TestGroup.ExpectedAlert;
@@ -7,8 +8,8 @@ import io.heliograph.alerting.unittest.TestGroup.ExpectedSample;
 import io.heliograph.alerting.unittest.TestGroup.ExpressionTest;
 import io.heliograph.alerting.unittest.TestGroup.External;
 import io.heliograph.alerting.unittest.TestGroup.Input;
-import io.heliograph.alerting.yaml.YamlMapping;
 import io.heliograph.syntax.GoNumbers;
+import io.heliograph.syntax.file.YamlMapping;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -59,7 +60,7 @@ record TestFile(
   }
 
   private static Duration interval(YamlMapping fields, String name, Duration otherwise) {
-    return fields.duration(name).filter(Duration::isPositive).orElse(otherwise);
+    return DurationField.read(fields, name).filter(Duration::isPositive).orElse(otherwise);
   }
 
   private record Reader(boolean isStrict) {
@@ -115,7 +116,7 @@ record TestFile(
     }
 
     private static Duration time(YamlMapping fields) {
-      return fields.duration("eval_time").orElse(Duration.ZERO);
+      return DurationField.read(fields, "eval_time").orElse(Duration.ZERO);
     }
 
     private AlertTest alertTest(YamlMapping fields) {

@@ -7,8 +7,9 @@ import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.client.HeliographClient;
+import io.heliograph.syntax.file.FileSyntaxException;
+import io.heliograph.syntax.file.TextFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,6 +73,10 @@ final class PutCommand extends ServerCommand {
 
   private String json() throws IOException {
     byte[] bytes = file == null ? System.in.readAllBytes() : Files.readAllBytes(file);
-    return new String(bytes, StandardCharsets.UTF_8);
+    try {
+      return TextFiles.decode(bytes);
+    } catch (FileSyntaxException e) {
+      throw new IOException((file == null ? "standard input" : file) + ": " + e.getMessage(), e);
+    }
   }
 }

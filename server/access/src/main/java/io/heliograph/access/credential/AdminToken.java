@@ -6,7 +6,7 @@ import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
 import io.heliograph.access.Right;
 import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.TextFiles;
+import io.heliograph.syntax.file.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ public final class AdminToken {
    */
   public static AdminToken read(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      String secret = TextFiles.decode(in.readNBytes(FILE_BYTES_MAX)).strip();
+      String secret = TextFiles.strip(TextFiles.decodeOrLatin1(in.readNBytes(FILE_BYTES_MAX)));
       if (!TOKEN.matcher(secret).matches()) {
         throw new IOException(
             "no token (expected: one line of 32 to 1,024 random letters, digits or signs)");

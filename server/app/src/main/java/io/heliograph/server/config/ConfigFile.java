@@ -1,63 +1,100 @@
 package io.heliograph.server.config;
 
+import io.heliograph.syntax.file.FileSyntaxException;
+import io.heliograph.syntax.file.TextFiles;
+import io.heliograph.syntax.file.YamlMapping;
+import io.heliograph.syntax.file.YamlMapping.Field;
+import io.heliograph.syntax.file.YamlText;
+import io.heliograph.syntax.file.YamlValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import java.util.Optional;
 
 /** Reads a YAML file into flat keys: nested mappings are joined with dots. */
 final class ConfigFile {
 
-  private ConfigFile() {}
+  /** Top-level keys that only hold anchors, as in Docker Compose. */
+  private static final String EXTENSION_PREFIX = "x-";
 
-  static Map<String, String> read(Path file) {
-    Object document;
+  private final Path file;
+  private final Map<String, SettingValue> values = new LinkedHashMap<>();
+
+  private ConfigFile(Path file) {
+    this.file = file;
+  }
+
+  /** The values by key. The caller rejects unknown keys. */
+  static Map<String, SettingValue> read(Path file) {
+    ConfigFile reader = new ConfigFile(file);
     try {
-      document =
-          new Load(LoadSettings.builder().setLabel(file.toString()).build())
-              .loadFromString(Files.readString(file));
+      reader.flatten("", YamlMapping.parse(YamlText.decode(Files.readAllBytes(file))));
     } catch (IOException e) {
       throw new ConfigException("config: cannot read '" + file + "' (expected: a readable file)");
-    } catch (YamlEngineException e) {
+    } catch (FileSyntaxException e) {
       throw new ConfigException(
-          "config: '"
-              + file
-              + "' is not YAML: "
-              + String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+          "config: '%s', line %d: %s"
+              .formatted(file, e.place().line(), e.problem().replaceAll("\\s+", " ")));
     }
-    Map<String, String> values = new LinkedHashMap<>();
-    if (document != null) {
-      if (!(document instanceof Map<?, ?> mapping)) {
-        throw new ConfigException("config: '" + file + "' (expected: a mapping of keys to values)");
-      }
-      flatten("", mapping, values, file);
-    }
-    return values;
+    return reader.values;
   }
 
-  private static void flatten(
-      String prefix, Map<?, ?> mapping, Map<String, String> values, Path file) {
-    for (Map.Entry<?, ?> entry : mapping.entrySet()) {
-      String key = prefix + entry.getKey();
-      if (entry.getValue() instanceof Map<?, ?> nested) {
-        flatten(key + ".", nested, values, file);
-      } else if (values.putIfAbsent(key, text(entry.getValue())) != null) {
-        throw new ConfigException("config: '" + key + "' stands twice in '" + file + "'");
+  private void flatten(String prefix, YamlMapping mapping) {
+    for (Field field : mapping.fields()) {
+      String name = prefix + field.name();
+      Optional<ConfigKey> key = ConfigKey.named(name);
+      YamlValue value = field.value();
+      if (name.startsWith(EXTENSION_PREFIX) || (key.isEmpty() && isEmptySection(name, value))) {
+        continue;
+      }
+      if (value.isMapping() && key.filter(ListSyntax::hasPairs).isEmpty()) {
+        flatten(name + ".", value.mapping());
+        continue;
+      }
+      String origin = "'" + file + "', line " + field.place().line();
+      SettingValue setting =
+          key.map(known -> setting(known, value, origin))
+              .orElseGet(() -> new SettingValue("", List.of(), origin));
+      if (values.putIfAbsent(name, setting) != null) {
+        throw new FileSyntaxException(
+            field.place(), "'" + name + "' stands twice (expected: once)");
       }
     }
   }
 
-  private static String text(@Nullable Object value) {
-    if (value instanceof List<?> list) {
-      return list.stream().map(String::valueOf).collect(Collectors.joining(","));
+  private static boolean isEmptySection(String name, YamlValue value) {
+    return value.isNull()
+        && Arrays.stream(ConfigKey.values()).anyMatch(key -> key.key().startsWith(name + "."));
+  }
+
+  private static SettingValue setting(ConfigKey key, YamlValue value, String origin) {
+    if (!value.isList() && !value.isMapping()) {
+      return SettingValue.of(key, text(value), origin);
     }
-    return value == null ? "" : value.toString();
+    List<String> entries = new ArrayList<>();
+    for (YamlValue item : value.items()) {
+      if (item.isMapping() && ListSyntax.hasPairs(key)) {
+        item.mapping().fields().forEach(pair -> entries.addAll(pairs(pair)));
+      } else {
+        entries.addAll(ListSyntax.ofItem(key, text(item)));
+      }
+    }
+    return new SettingValue(String.join(",", entries), List.copyOf(entries), origin);
+  }
+
+  /** A list gives one entry per item: a group may have several roles. */
+  private static List<String> pairs(Field pair) {
+    return pair.value().items().stream().map(item -> pair.name() + "=" + text(item)).toList();
+  }
+
+  /** A block scalar ends with a line break that is not part of the value. */
+  private static String text(YamlValue value) {
+    String text = value.isNull() ? "" : value.literal();
+    return text.endsWith("\n") ? TextFiles.strip(text) : text;
   }
 }

@@ -1,16 +1,20 @@
 package io.heliograph.server.config;
 
-import io.heliograph.storage.file.TextFiles;
+import io.heliograph.syntax.file.TextFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 
 /** Reads a file of Java properties that a setting names. Its values may be secrets. */
 public final class PropertiesFile {
+
+  /** A space after the backslash would end a multi-line {@code sasl.jaas.config} early. */
+  private static final Pattern BLANKS_AFTER_CONTINUATION = Pattern.compile("(?m)(?<=\\\\)\\h++$");
 
   private PropertiesFile() {}
 
@@ -26,13 +30,18 @@ public final class PropertiesFile {
     }
     Properties properties = new Properties();
     try {
-      properties.load(new StringReader(TextFiles.decode(Files.readAllBytes(Path.of(file)))));
+      String text = TextFiles.decodeOrLatin1(Files.readAllBytes(Path.of(file)));
+      properties.load(new StringReader(BLANKS_AFTER_CONTINUATION.matcher(text).replaceAll("")));
     } catch (IOException | IllegalArgumentException e) {
       throw new ConfigException(
           "%s: cannot read '%s' (expected: a readable file of lines such as name=value)"
               .formatted(key.key(), file));
     }
-    return properties.stringPropertyNames().stream()
-        .collect(Collectors.toMap(name -> name, properties::getProperty));
+    Map<String, String> values = new HashMap<>();
+    for (String name : properties.stringPropertyNames()) {
+      values.put(TextFiles.strip(name), TextFiles.strip(properties.getProperty(name)));
+    }
+    values.remove("");
+    return values;
   }
 }

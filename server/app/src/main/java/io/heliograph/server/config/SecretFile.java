@@ -1,6 +1,6 @@
 package io.heliograph.server.config;
 
-import io.heliograph.storage.file.TextFiles;
+import io.heliograph.syntax.file.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ public final class SecretFile {
     }
     try (InputStream file = Files.newInputStream(Path.of(settings.text(key)))) {
       byte[] bytes = file.readNBytes(BYTES_MAX + 1);
-      String secret = TextFiles.decode(bytes).strip();
+      String secret = TextFiles.strip(TextFiles.decodeOrLatin1(bytes));
       if (bytes.length > BYTES_MAX || !secret.matches("[ -~]+")) {
         throw new ConfigException(
             key.key() + ": the file holds no secret (expected: one line of ASCII)");

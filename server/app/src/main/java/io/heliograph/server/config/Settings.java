@@ -1,6 +1,11 @@
 package io.heliograph.server.config;
 
+import static java.util.Objects.requireNonNull;
+
 import io.heliograph.storage.TenantName;
+import io.heliograph.syntax.file.Switches;
+import io.heliograph.syntax.file.TextFiles;
+import java.io.File;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,18 +26,19 @@ import java.util.regex.Pattern;
  */
 public final class Settings {
 
-  private static final Pattern SIZE = Pattern.compile("(\\d{1,15})\\s*(B|KiB|MiB|GiB|TiB)?");
-  private static final Pattern DURATION = Pattern.compile("(\\d{1,12})\\s*(ms|s|m|h|d)");
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[^:\\s]+):(\\d{1,5})");
-  private static final Pattern PAIR = Pattern.compile("([^=\\s]+)\\s*=\\s*(.+)");
+  private static final Pattern PAIR = Pattern.compile("([^=\\s\\h]+)\\h*=\\h*(.+)");
+  private static final String COMMAND_LINE = "the command line";
   private static final String ENVIRONMENT_PREFIX = "HELIOGRAPH_";
 
-  private record Value(String text, String origin) {}
+  /** Kubernetes sets these in every pod of a namespace with a Service named heliograph. */
+  private static final Pattern SERVICE_LINK =
+      Pattern.compile(".*_(SERVICE_HOST|SERVICE_PORT(_.+)?|PORT(_\\d+_(TCP|UDP|SCTP)(_.+)?)?)");
 
-  private final Map<ConfigKey, Value> values;
+  private final Map<ConfigKey, SettingValue> values;
 
-  private Settings(Map<ConfigKey, Value> values) {
+  private Settings(Map<ConfigKey, SettingValue> values) {
     this.values = values;
   }
 
@@ -43,47 +49,58 @@ public final class Settings {
    */
   public static Settings resolve(
       Optional<Path> file, Map<String, String> environment, Map<String, String> commandLine) {
-    Map<ConfigKey, Value> values = new EnumMap<>(ConfigKey.class);
+    Map<ConfigKey, SettingValue> values = new EnumMap<>(ConfigKey.class);
     for (ConfigKey key : ConfigKey.values()) {
-      values.put(key, new Value(key.defaultValue(), "default"));
+      values.put(key, SettingValue.of(key, key.defaultValue(), "default"));
     }
-    file.ifPresent(path -> putAll(values, ConfigFile.read(path), "'" + path + "'"));
+    file.ifPresent(path ->
+        ConfigFile.read(path)
+            .forEach((name, value) -> values.put(key(name, value.origin()), value)));
     putEnvironment(values, environment);
-    putAll(values, commandLine, "the command line");
+    commandLine.forEach((name, text) ->
+        putArgument(values, key(TextFiles.strip(name), COMMAND_LINE), text, COMMAND_LINE));
     Settings settings = new Settings(values);
     settings.check();
     return settings;
   }
 
-  private static void putAll(
-      Map<ConfigKey, Value> values, Map<String, String> given, String origin) {
-    given.forEach((name, text) -> {
-      ConfigKey key =
-          ConfigKey.named(name)
-              .orElseThrow(() ->
-                  new ConfigException(
-                      "unknown key '"
-                          + name
-                          + "' in "
-                          + origin
-                          + " (expected: one of those in docs/configuration.md"
-                          + nearest(name)
-                          + ")"));
-      values.put(key, new Value(text, origin));
-    });
+  private static ConfigKey key(String name, String origin) {
+    return ConfigKey.named(name)
+        .orElseThrow(() ->
+            new ConfigException(
+                "unknown key '%s' in %s (expected: one of those in docs/configuration.md%s)"
+                    .formatted(name, origin, nearest(name))));
+  }
+
+  /**
+   * Adds a value from the environment or the command line, without the quotes and the carriage
+   * return that an env file leaves around it. A path that exists as written stays as written:
+   * earlier releases may have stored data or keys there.
+   */
+  private static void putArgument(
+      Map<ConfigKey, SettingValue> values, ConfigKey key, String written, String origin) {
+    String text = ListSyntax.unquoted(TextFiles.strip(written));
+    String dataDir = requireNonNull(values.get(ConfigKey.DATA_DIR)).text();
+    boolean isAsWritten =
+        written.isBlank()
+            || (key.kind() == ConfigKey.Kind.TEXT
+                && (new File(written).exists() || new File(dataDir, written).exists()));
+    values.put(key, SettingValue.of(key, isAsWritten ? written : text, origin));
   }
 
   private static void putEnvironment(
-      Map<ConfigKey, Value> values, Map<String, String> environment) {
+      Map<ConfigKey, SettingValue> values, Map<String, String> environment) {
     for (ConfigKey key : ConfigKey.values()) {
       String text = environment.get(key.environmentVariable());
       if (text != null) {
-        values.put(key, new Value(text, "environment variable " + key.environmentVariable()));
+        putArgument(values, key, text, "environment variable " + key.environmentVariable());
       }
     }
     for (String variable : environment.keySet()) {
       if (variable.startsWith(ENVIRONMENT_PREFIX)
           && !OTHERS_VARIABLES.contains(variable)
+          && !(environment.containsKey("KUBERNETES_SERVICE_HOST")
+              && SERVICE_LINK.matcher(variable).matches())
           && List.of(ConfigKey.values()).stream()
               .noneMatch(key -> key.environmentVariable().equals(variable))) {
         throw new ConfigException(
@@ -140,7 +157,7 @@ public final class Settings {
 
   /** Port 0 is allowed: the system chooses one. */
   public InetSocketAddress address(ConfigKey key) {
-    Matcher matcher = ADDRESS.matcher(value(key).text().trim());
+    Matcher matcher = ADDRESS.matcher(TextFiles.strip(value(key).text()));
     if (!matcher.matches() || Integer.parseInt(matcher.group(2)) > 65_535) {
       throw bad(key);
     }
@@ -159,24 +176,7 @@ public final class Settings {
   }
 
   private long sizeBytes(ConfigKey key, String text) {
-    Matcher matcher = SIZE.matcher(text.trim());
-    if (!matcher.matches()) {
-      throw bad(key);
-    }
-    String unit = matcher.group(2) == null ? "B" : matcher.group(2);
-    int shift =
-        switch (unit) {
-          case "KiB" -> 10;
-          case "MiB" -> 20;
-          case "GiB" -> 30;
-          case "TiB" -> 40;
-          default -> 0;
-        };
-    long number = Long.parseLong(matcher.group(1));
-    if (number == 0 || number > Long.MAX_VALUE >> shift) {
-      throw bad(key);
-    }
-    return number << shift;
+    return Quantities.sizeBytes(TextFiles.strip(text)).orElseThrow(() -> bad(key));
   }
 
   public Duration duration(ConfigKey key) {
@@ -184,47 +184,19 @@ public final class Settings {
   }
 
   private Duration duration(ConfigKey key, String text) {
-    Matcher matcher = DURATION.matcher(text.trim());
-    if (!matcher.matches()) {
-      throw bad(key);
-    }
-    long number = Long.parseLong(matcher.group(1));
-    Duration duration =
-        switch (matcher.group(2)) {
-          case "ms" -> Duration.ofMillis(number);
-          case "s" -> Duration.ofSeconds(number);
-          case "m" -> Duration.ofMinutes(number);
-          case "h" -> Duration.ofHours(number);
-          default -> Duration.ofDays(number);
-        };
-    if (duration.isZero() || duration.compareTo(LONGEST) > 0) {
-      throw bad(key);
-    }
-    return duration;
+    return Quantities.duration(TextFiles.strip(text)).orElseThrow(() -> bad(key));
   }
-
-  /** Nanoseconds of it fit a long. */
-  private static final Duration LONGEST = Duration.ofDays(36_500);
 
   public int count(ConfigKey key) {
     return count(key, value(key).text());
   }
 
   private int count(ConfigKey key, String text) {
-    try {
-      int count = Integer.parseInt(text.trim());
-      if (count >= 1) {
-        return count;
-      }
-    } catch (NumberFormatException e) {
-      throw bad(key);
-    }
-    throw bad(key);
+    return Quantities.count(TextFiles.strip(text)).orElseThrow(() -> bad(key));
   }
 
   public List<String> list(ConfigKey key) {
-    String text = value(key).text().trim();
-    return text.isEmpty() ? List.of() : List.of(text.split("\\s*,\\s*"));
+    return value(key).entries();
   }
 
   /** A duration for each tenant that has one. */
@@ -267,15 +239,11 @@ public final class Settings {
   }
 
   public boolean enabled(ConfigKey key) {
-    return switch (value(key).text().trim()) {
-      case "true" -> true;
-      case "false" -> false;
-      default -> throw bad(key);
-    };
+    return Switches.parse(TextFiles.strip(value(key).text())).orElseThrow(() -> bad(key));
   }
 
-  private Value value(ConfigKey key) {
-    Value value = values.get(key);
+  private SettingValue value(ConfigKey key) {
+    SettingValue value = values.get(key);
     if (value == null) {
       throw new IllegalStateException("no value for " + key);
     }
@@ -283,7 +251,7 @@ public final class Settings {
   }
 
   private ConfigException bad(ConfigKey key) {
-    Value value = value(key);
+    SettingValue value = value(key);
     return new ConfigException(
         key.key()
             + ": '"

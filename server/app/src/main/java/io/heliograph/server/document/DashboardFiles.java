@@ -2,8 +2,6 @@ package io.heliograph.server.document;
 
 import io.grpc.StatusRuntimeException;
 import io.heliograph.alerting.rulefile.FilePattern;
-import io.heliograph.alerting.yaml.UnicodeText;
-import io.heliograph.alerting.yaml.YamlException;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
@@ -12,6 +10,8 @@ import io.heliograph.documentstore.JsonObject;
 import io.heliograph.documentstore.Verdict;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.receiver.ingest.Tenants;
+import io.heliograph.syntax.file.FileSyntaxException;
+import io.heliograph.syntax.file.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -153,8 +153,8 @@ public final class DashboardFiles implements AutoCloseable {
     }
     String json;
     try {
-      json = UnicodeText.decode(Files.readAllBytes(file));
-    } catch (YamlException e) {
+      json = TextFiles.decode(Files.readAllBytes(file));
+    } catch (FileSyntaxException e) {
       problem(file, "can't be read: " + e.getMessage());
       return true;
     }

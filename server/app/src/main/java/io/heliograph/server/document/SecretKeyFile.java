@@ -3,7 +3,7 @@ package io.heliograph.server.document;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.TextFiles;
+import io.heliograph.syntax.file.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ public final class SecretKeyFile {
       if (!Files.exists(path)) {
         return Optional.empty();
       }
-      String text = TextFiles.decode(Files.readAllBytes(path)).strip();
+      String text = TextFiles.strip(TextFiles.decodeOrLatin1(Files.readAllBytes(path)));
       if (!text.matches("[0-9a-fA-F]{64}")) {
         throw new IllegalStateException(
             what + ": " + path + " holds no key (expected: 64 hexadecimal digits)");

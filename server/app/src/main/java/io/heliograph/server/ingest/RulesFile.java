@@ -7,7 +7,10 @@ import io.heliograph.receiver.redaction.RuleRedaction;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.storage.TenantName;
-import java.io.ByteArrayInputStream;
+import io.heliograph.syntax.file.FileSyntaxException;
+import io.heliograph.syntax.file.YamlMapping;
+import io.heliograph.syntax.file.YamlText;
+import io.heliograph.syntax.file.YamlValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,21 +20,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
  * Reads the rules of redaction from YAML. Whatever is doubtful stops the start: a rule that is
@@ -42,12 +34,9 @@ final class RulesFile {
   private static final List<String> RULE_FIELDS =
       List.of("name", "tenants", "signals", "keys", "pattern", "action");
 
-  private final Path file;
   private final Set<String> names = new HashSet<>(Set.of(RuleRedaction.UNKNOWN_FIELDS));
 
-  private RulesFile(Path file) {
-    this.file = file;
-  }
+  private RulesFile() {}
 
   /**
    * The rules in a file.
@@ -56,37 +45,32 @@ final class RulesFile {
    * @throws ConfigException naming the file, the line and what was expected
    */
   static List<RedactionRule> read(Path file, List<RedactionRule> others) {
-    RulesFile reader = new RulesFile(file);
+    RulesFile reader = new RulesFile();
     others.forEach(rule -> reader.names.add(rule.name()));
-    return reader.rules();
+    String prefix = ConfigKey.REDACTION_RULES_FILE.key() + ": " + file;
+    try {
+      return reader.rules(YamlMapping.parse(YamlText.decode(Files.readAllBytes(file))));
+    } catch (IOException e) {
+      throw new ConfigException(prefix + ": cannot be read (expected: a readable file)");
+    } catch (FileSyntaxException e) {
+      throw new ConfigException(
+          prefix + ", line " + e.place().line() + ": " + e.problem().replaceAll("\\s+", " "));
+    }
   }
 
-  private List<RedactionRule> rules() {
-    Node root = compose().orElseThrow(() -> bad(Optional.empty(), "empty (expected: rules:)"));
-    Node rules = required(fields(root, List.of("rules")), "rules", root);
-    if (!(rules instanceof SequenceNode list)) {
+  private List<RedactionRule> rules(YamlMapping root) {
+    YamlValue rules = fields(root, List.of("rules")).get("rules");
+    if (rules == null) {
+      throw new FileSyntaxException(root.place(), "empty (expected: rules:)");
+    }
+    if (!rules.isNull() && !rules.isList()) {
       throw bad(rules, "rules", "a list");
     }
-    return list.getValue().stream().map(this::rule).toList();
+    return rules.items().stream().filter(rule -> !rule.isNull()).map(this::rule).toList();
   }
 
-  private Optional<Node> compose() {
-    try {
-      return new Compose(LoadSettings.builder().build())
-          .composeInputStream(new ByteArrayInputStream(Files.readAllBytes(file)));
-    } catch (IOException e) {
-      throw bad(Optional.empty(), "cannot be read (expected: a readable file)");
-    } catch (MarkedYamlEngineException e) {
-      throw bad(
-          e.getProblemMark(),
-          e.getProblem() + " (expected: YAML, with patterns and * in 'single quotes')");
-    } catch (YamlEngineException e) {
-      throw bad(Optional.empty(), e.getMessage() + " (expected: YAML in UTF-8 or UTF-16)");
-    }
-  }
-
-  private RedactionRule rule(Node node) {
-    Map<String, Node> fields = fields(node, RULE_FIELDS);
+  private RedactionRule rule(YamlValue node) {
+    Map<String, YamlValue> fields = fields(node.mapping(), RULE_FIELDS);
     return new RedactionRule(
         name(required(fields, "name", node)),
         tenants(fields.get("tenants")),
@@ -103,7 +87,7 @@ final class RulesFile {
             RedactionAction::label));
   }
 
-  private String name(Node node) {
+  private String name(YamlValue node) {
     String name = text(node, "name");
     if (!name.matches("[\\p{L}\\p{N} ._-]{1,64}")) {
       throw bad(node, "name: " + name, "up to 64 letters, digits, spaces or characters of ._-");
@@ -114,12 +98,12 @@ final class RulesFile {
     return name;
   }
 
-  private Set<String> tenants(@Nullable Node node) {
+  private Set<String> tenants(@Nullable YamlValue node) {
     List<String> tenants = each(node, "tenants", this::tenant);
     return tenants.contains("*") ? Set.of() : Set.copyOf(tenants);
   }
 
-  private String tenant(Node node) {
+  private String tenant(YamlValue node) {
     String tenant = text(node, "tenants");
     if (!TenantName.isValid(tenant) || tenant.startsWith("_")) {
       throw bad(node, "tenants: " + tenant, TenantName.RULE + "; no _ at the start");
@@ -130,14 +114,17 @@ final class RulesFile {
     return tenant;
   }
 
-  private RedactionRule.Target target(Map<String, Node> fields, Node rule) {
-    Node keys = fields.get("keys");
-    Node pattern = fields.get("pattern");
+  private RedactionRule.Target target(Map<String, YamlValue> fields, YamlValue rule) {
+    YamlValue keys = fields.get("keys");
+    YamlValue pattern = fields.get("pattern");
     if ((keys == null) == (pattern == null)) {
       throw bad(
           rule, keys == null ? "neither keys nor pattern" : "keys and pattern", "one of them");
     }
     if (pattern == null) {
+      if (keys != null && !keys.isList() && text(keys, "keys").contains(",")) {
+        throw bad(keys, "keys: " + keys.text(), "a list, such as [a, b]");
+      }
       return new RedactionRule.Keys(each(keys, "keys", this::key));
     }
     String expression = text(pattern, "pattern");
@@ -147,11 +134,11 @@ final class RulesFile {
     try {
       return RedactionRule.Words.matching(expression);
     } catch (IllegalArgumentException e) {
-      throw bad(pattern.getStartMark(), "pattern: " + e.getMessage());
+      throw pattern.error("pattern: " + e.getMessage());
     }
   }
 
-  private String key(Node node) {
+  private String key(YamlValue node) {
     String key = text(node, "keys");
     if (key.contains(", ")) {
       throw bad(node, "keys: " + key, "a list, such as [a, b]");
@@ -159,26 +146,22 @@ final class RulesFile {
     return key;
   }
 
-  private Map<String, Node> fields(Node node, List<String> known) {
-    String expected = String.join(", ", known);
-    if (!(node instanceof MappingNode mapping)) {
-      throw bad(node, "no mapping", "one with " + expected);
-    }
-    Map<String, Node> fields = new HashMap<>();
-    for (NodeTuple field : mapping.getValue()) {
-      String name = text(field.getKeyNode(), "field");
-      if (!known.contains(name)) {
-        throw bad(field.getKeyNode(), "unknown field: " + name, expected);
+  /** Fields that start with {@code x-} only hold anchors. */
+  private Map<String, YamlValue> fields(YamlMapping mapping, List<String> known) {
+    Map<String, YamlValue> fields = new HashMap<>();
+    for (YamlMapping.Field field : mapping.fields()) {
+      if (!known.contains(field.name()) && !field.name().startsWith("x-")) {
+        throw new FileSyntaxException(
+            field.place(),
+            "unknown field: %s (expected: %s)".formatted(field.name(), String.join(", ", known)));
       }
-      if (fields.put(name, field.getValueNode()) != null) {
-        throw bad(field.getKeyNode(), name + " stands twice", "once");
-      }
+      fields.put(field.name(), field.value());
     }
     return fields;
   }
 
-  private Node required(Map<String, Node> fields, String name, Node parent) {
-    Node node = fields.get(name);
+  private YamlValue required(Map<String, YamlValue> fields, String name, YamlValue parent) {
+    YamlValue node = fields.get(name);
     if (node == null) {
       throw bad(parent, "no " + name, "the field " + name);
     }
@@ -186,11 +169,11 @@ final class RulesFile {
   }
 
   /** The elements of a list, for which a single one may stand; none if the field is absent. */
-  private <T> List<T> each(@Nullable Node node, String field, Function<Node, T> element) {
+  private <T> List<T> each(@Nullable YamlValue node, String field, Function<YamlValue, T> element) {
     if (node == null) {
       return List.of();
     }
-    List<Node> nodes = node instanceof SequenceNode list ? list.getValue() : List.of(node);
+    List<YamlValue> nodes = node.items();
     if (nodes.isEmpty()) {
       throw bad(node, field + ": empty list", "at least one");
     }
@@ -199,7 +182,7 @@ final class RulesFile {
     return elements;
   }
 
-  private <T> T oneOf(Node node, String field, T[] values, Function<T, String> label) {
+  private <T> T oneOf(YamlValue node, String field, T[] values, Function<T, String> label) {
     String text = text(node, field);
     for (T value : values) {
       if (label.apply(value).equalsIgnoreCase(text)) {
@@ -212,24 +195,14 @@ final class RulesFile {
         Arrays.stream(values).map(label).collect(Collectors.joining(", ", "one of ", "")));
   }
 
-  private String text(Node node, String field) {
-    if (node instanceof ScalarNode scalar && !scalar.getValue().isEmpty()) {
-      return scalar.getValue();
+  private String text(YamlValue node, String field) {
+    if (node.isList() || node.isMapping() || node.text().isEmpty()) {
+      throw bad(node, field + ": no text", "a text, in 'single quotes' if it begins with a sign");
     }
-    throw bad(node, field + ": no text", "a text, in 'single quotes' if it begins with a sign");
+    return node.literal();
   }
 
-  private ConfigException bad(Node node, String what, String expected) {
-    return bad(node.getStartMark(), what + " (expected: " + expected + ")");
-  }
-
-  private ConfigException bad(Optional<Mark> mark, String problem) {
-    return new ConfigException(
-        ConfigKey.REDACTION_RULES_FILE.key()
-            + ": "
-            + file
-            + mark.map(at -> ", line " + (at.getLine() + 1)).orElse("")
-            + ": "
-            + problem.replaceAll("\\s+", " "));
+  private FileSyntaxException bad(YamlValue node, String what, String expected) {
+    return node.error(what + " (expected: " + expected + ")");
   }
 }

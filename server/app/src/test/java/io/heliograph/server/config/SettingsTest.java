@@ -194,13 +194,20 @@ class SettingsTest {
     "otlp-http-address, localhost:",
     "query-address, 127.0.0.1:65536",
     "query-address, 127.0.0.1:http",
-    "otlp.max-request-size, 64MB",
+    "otlp.max-request-size, 64MBit",
     "otlp.max-request-size, 0",
     "otlp.max-request-size, -1MiB",
     "ingest-log.max-size, 999999999999999TiB",
     "query.timeout, 10",
     "query.timeout, 0s",
-    "query.timeout, 1.5s",
+    "traces.retention, 6M",
+    "traces.retention, 2 months",
+    "traces.retention, 1h30",
+    "traces.retention, ''",
+    "traces.max-size, '1,5GB'",
+    "traces.max-size, 1.5",
+    "max-tenants, 1.000",
+    "auth.enabled, ''",
     "traces.retention, 36501d",
     "traces.tenant-retention, a",
     "traces.tenant-retention, a=1",
@@ -210,7 +217,7 @@ class SettingsTest {
     "max-tenants, 0",
     "max-tenants, many",
     "metrics.max-series, 3000000000",
-    "self-telemetry, yes"
+    "self-telemetry, maybe"
   })
   void bad_value_names_key_origin_and_what_was_expected(String key, String value) {
     ConfigKey configKey = ConfigKey.named(key).orElseThrow();

@@ -72,7 +72,7 @@ final class RulesFileTest {
           HASH        | erase          | line 6: action: erase (expected: one of drop, mask, hash)
           signals:    | signal:        | line 4: unknown field: signal (expected: name, tenants,
           Logs        | spans          | line 4: signals: spans (expected: one of traces,
-          signals     | keys           | line 5: keys stands twice
+          signals     | keys           | line 5: duplicate key: keys, first on line 4
           signals     | pattern        | line 2: keys and pattern (expected: one of them)
           [shop, 007] | []             | line 3: tenants: empty list
           shop        | shop-*         | line 3: tenants: shop-* (expected: a whole name
@@ -83,6 +83,8 @@ final class RulesFileTest {
           'pin=       | '(             | line 9: pattern: missing closing )
           pin=(?P<secret>\\d+) | a*     | line 9: pattern: matches the empty text
           'user.*'    | *.email        | line 5:
+          'user.*'    | ‘user.*’       | line 5: typographic quotes
+          [größe, 'user.*'] | a,b      | line 5: keys: a,b (expected: a list
           action: mask| #              | line 7: no action
           rules:      | rule:          | line 1: unknown field: rule (expected: rules)
           """)
@@ -93,6 +95,18 @@ final class RulesFileTest {
         .isInstanceOf(ConfigException.class)
         .hasMessageStartingWith(
             "redaction.rules-file: " + directory.resolve("rules.yaml") + ", " + message);
+  }
+
+  @Test
+  void file_withAnchorsAndNoBreakSpaces_isRead() throws IOException {
+    String text =
+        "x-base: &base {action: mask}\nrules:\n  - <<: *base\n    name:\u00A0a\n    keys: [b,\u00A0c]";
+
+    assertThat(read(text.getBytes(StandardCharsets.UTF_8)))
+        .containsExactly(
+            new RedactionRule(
+                "a", new RedactionRule.Keys(List.of("b", "c")), RedactionAction.MASK));
+    assertThat(read("rules:\n  # - name: a\n".getBytes(StandardCharsets.UTF_8))).isEmpty();
   }
 
   @Test

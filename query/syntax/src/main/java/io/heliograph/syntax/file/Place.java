@@ -1,4 +1,4 @@
-package io.heliograph.alerting.yaml;
+package io.heliograph.syntax.file;
 
 import java.util.Optional;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -13,6 +13,12 @@ public record Place(int line, int column) {
 
   static Place of(Optional<Mark> mark) {
     return mark.map(at -> new Place(at.getLine() + 1, at.getColumn() + 1)).orElse(new Place(1, 1));
+  }
+
+  /** The place of the character at an index of a text. */
+  static Place of(String text, int index) {
+    String[] lines = text.substring(0, index).split("\r\n|\r|\n", -1);
+    return new Place(lines.length, lines[lines.length - 1].length() + 1);
   }
 
   /** As editors read it, such as {@code 12:5}. */

@@ -1,14 +1,14 @@
-package io.heliograph.alerting.yaml;
+package io.heliograph.syntax.file;
 
 /** A file that can't be understood. The message begins with the place. */
-public final class YamlException extends IllegalArgumentException {
+public final class FileSyntaxException extends IllegalArgumentException {
 
   private static final long serialVersionUID = 1L;
 
   private final transient Place place;
   private final String problem;
 
-  YamlException(Place place, String problem) {
+  public FileSyntaxException(Place place, String problem) {
     super(place + ": " + problem);
     this.place = place;
     this.problem = problem;

@@ -1,0 +1,95 @@
+package io.heliograph.syntax.file;
+
+import java.util.List;
+import java.util.Set;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+
+/**
+ * A scalar, list or mapping of a YAML file. A scalar is its text as written: {@code 007} and {@code
+ * 1.10} are never converted to numbers. Immutable.
+ */
+public final class YamlValue {
+
+  private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
+  private static final String TYPOGRAPHIC_QUOTES = "\u2018\u2019\u201A\u201C\u201D\u201E";
+
+  private final Node node;
+
+  YamlValue(Node node) {
+    this.node = node;
+  }
+
+  Node node() {
+    return node;
+  }
+
+  /** Where the value begins. */
+  public Place place() {
+    return Place.of(node.getStartMark());
+  }
+
+  /** Whether the value is missing, {@code ~} or {@code null}. */
+  public boolean isNull() {
+    return node instanceof ScalarNode scalar && scalar.isPlain() && NULLS.contains(text());
+  }
+
+  public boolean isList() {
+    return node instanceof SequenceNode;
+  }
+
+  public boolean isMapping() {
+    return node instanceof MappingNode;
+  }
+
+  /**
+   * The text of a scalar.
+   *
+   * @throws FileSyntaxException if the value is a list or a mapping
+   */
+  public String text() {
+    if (node instanceof ScalarNode scalar) {
+      return scalar.isPlain() ? TextFiles.strip(scalar.getValue()) : scalar.getValue();
+    }
+    throw error("a list or fields (expected: a text or a number)");
+  }
+
+  /**
+   * Like {@link #text}, for a value that is not prose.
+   *
+   * @throws FileSyntaxException also if a word processor has replaced the quotes around it
+   */
+  public String literal() {
+    String text = text();
+    if (node instanceof ScalarNode scalar
+        && scalar.isPlain()
+        && !text.isEmpty()
+        && TYPOGRAPHIC_QUOTES.indexOf(text.charAt(0)) >= 0) {
+      throw error("typographic quotes (expected: straight quotes, ' or \")");
+    }
+    return text;
+  }
+
+  /** The items of a list. Any other value is a list of itself. */
+  public List<YamlValue> items() {
+    return node instanceof SequenceNode list
+        ? list.getValue().stream().map(YamlValue::new).toList()
+        : List.of(this);
+  }
+
+  /**
+   * The fields of a mapping; none if the value is null.
+   *
+   * @throws FileSyntaxException if the value is neither, or has a key twice
+   */
+  public YamlMapping mapping() {
+    return new YamlMapping(this);
+  }
+
+  /** An error at the place of this value. */
+  public FileSyntaxException error(String problem) {
+    return new FileSyntaxException(place(), problem);
+  }
+}
