@@ -42,6 +42,13 @@ bill_has_all() {
 }
 test_that "the bill of materials has each jar, the UI's libraries and the runtime" bill_has_all
 
+# The brokers bring these to the class path of the Java tests, which therefore cannot miss them.
+has_oauth_libraries() {
+  grep -q '^jose4j-' "$home/lib/server.classpath" && grep -q '^jackson-databind-' "$home/lib/server.classpath" &&
+    grep -B 12 '"purl" : "pkg:maven/org.bitbucket.b_c/jose4j@' "$home/sbom.cdx.json" | grep '"id" : "Apache-2.0"'
+}
+test_that "the server has the libraries for Kafka's OAUTHBEARER, and the bill their licence" has_oauth_libraries
+
 has_only_what_is_shipped() {
   ! find "$home/lib" | grep -E '/lib/.*(brokers|kafka_2|jib-|packaging|testkit|\.aot$)'
 }

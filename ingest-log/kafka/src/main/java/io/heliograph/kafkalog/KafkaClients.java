@@ -99,6 +99,7 @@ final class KafkaClients {
 
   private static Map<String, Object> properties(
       KafkaLogConfig config, Map<String, String> defaults, Map<String, String> fixed) {
+    OAuthAllowList.setDefaults(config.clientProperties(), System.getProperties());
     Map<String, Object> all = new HashMap<>(COMMON);
     all.putAll(defaults);
     all.putAll(config.clientProperties());

@@ -82,8 +82,8 @@ public final class KafkaIngestLog implements IngestLog {
       log.watch.start();
       closers.clear();
       return log;
-    } catch (ExecutionException | KafkaException e) {
-      throw new TopicException(config, "cannot be opened", e);
+    } catch (ExecutionException | KafkaException | NoClassDefFoundError e) {
+      throw TopicException.ofOpening(config, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new TopicException(config, "opening was interrupted");

@@ -2,34 +2,37 @@ package io.heliograph.kafkalog;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The topic as an administrator sees it: made if need be, and checked. Thread-safe. */
 final class Topic implements AutoCloseable {
 
-  private static final String MIN_IN_SYNC = "min.insync.replicas";
-  private static final String BATCH_BYTES = "max.message.bytes";
-  private static final String CLEANUP = "cleanup.policy";
-  private static final String UNCLEAN = "unclean.leader.election.enable";
-
-  /** Retention takes whole segments. */
-  private static final Duration SEGMENT_AGE = Duration.ofHours(1);
+  private static final Logger LOG = LoggerFactory.getLogger(Topic.class);
 
   private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
 
@@ -61,34 +64,52 @@ final class Topic implements AutoCloseable {
       throw new TopicException(
           config, "partitions: " + found.partitions().size() + " (expected: 1)");
     }
+    if (found.topicId().equals(Uuid.ZERO_UUID)) {
+      LOG.warn(
+          "{}: the brokers report no topic ID (expected: Kafka 2.8 or later); servers cannot"
+              + " distinguish this topic from another one, so never delete or replace it",
+          config);
+    }
     return TopicState.of(found).id();
   }
 
+  /** Omits settings that the service rejects; {@link #checkSettings} then checks its defaults. */
   private void create() throws ExecutionException, InterruptedException {
-    NewTopic topic =
-        new NewTopic(config.topic(), 1, (short) config.replicas())
-            .configs(
-                Map.of(
-                    MIN_IN_SYNC,
-                    Integer.toString(config.minInSyncReplicas()),
-                    BATCH_BYTES,
-                    Integer.toString(KafkaClients.BATCH_BYTES_MAX),
-                    CLEANUP,
-                    "delete",
-                    UNCLEAN,
-                    "false",
-                    "retention.ms",
-                    Long.toString(config.retention().toMillis()),
-                    "segment.ms",
-                    Long.toString(SEGMENT_AGE.toMillis())));
-    try {
-      admin.createTopics(List.of(topic)).all().get();
-    } catch (ExecutionException e) {
-      // Another server may have been faster.
-      if (!(e.getCause() instanceof TopicExistsException)) {
-        throw e;
+    List<Map<String, String>> candidates = TopicSettings.candidates(config);
+    for (int i = 0; ; i++) {
+      try {
+        create(candidates.get(i));
+        if (i > 0) {
+          LOG.info(
+              "{}: created without {}, which Kafka rejects",
+              config,
+              Sets.difference(candidates.getFirst().keySet(), candidates.get(i).keySet()));
+        }
+        return;
+      } catch (ExecutionException e) {
+        if (e.getCause() instanceof TopicExistsException) {
+          // Another server was faster.
+          return;
+        } else if (!rejectsSettings(e) || i == candidates.size() - 1) {
+          throw new TopicException(config, "cannot be created", e);
+        }
       }
     }
+  }
+
+  private void create(Map<String, String> settings)
+      throws ExecutionException, InterruptedException {
+    NewTopic topic = new NewTopic(config.topic(), 1, (short) config.replicas()).configs(settings);
+    admin.createTopics(List.of(topic)).all().get();
+  }
+
+  /** By exact class: errors of authorization are subclasses of one of these. */
+  private static boolean rejectsSettings(ExecutionException e) {
+    return Set.of(
+            PolicyViolationException.class,
+            InvalidConfigurationException.class,
+            InvalidRequestException.class)
+        .contains(requireNonNull(e.getCause()).getClass());
   }
 
   /**
@@ -97,34 +118,22 @@ final class Topic implements AutoCloseable {
    * @throws TopicException if the topic's settings would lose or refuse frames
    */
   int checkSettings() throws ExecutionException, InterruptedException {
+    TopicSettings settings = settings();
+    settings.check();
+    settings.warnings().forEach(warning -> LOG.warn("{}: {}", config, warning));
+    return settings.minInSyncReplicas();
+  }
+
+  TopicSettings settings() throws ExecutionException, InterruptedException {
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, config.topic());
-    Config settings =
+    Config described =
         requireNonNull(
             whenKnown(() -> admin.describeConfigs(List.of(resource)).all()).get(resource));
-    require(settings, CLEANUP, "delete");
-    require(settings, UNCLEAN, "false");
-    requireAtLeast(settings, BATCH_BYTES, KafkaClients.BATCH_BYTES_MAX);
-    requireAtLeast(settings, MIN_IN_SYNC, config.minInSyncReplicas());
-    return Integer.parseInt(valueOf(settings, MIN_IN_SYNC).orElse("1"));
-  }
-
-  private void require(Config settings, String name, String expected) {
-    String value = valueOf(settings, name).orElse(expected);
-    if (!value.equals(expected)) {
-      throw new TopicException(config, name + ": " + value + " (expected: " + expected + ")");
-    }
-  }
-
-  private void requireAtLeast(Config settings, String name, int least) {
-    long value = valueOf(settings, name).map(Long::parseLong).orElse((long) least);
-    if (value < least) {
-      throw new TopicException(config, name + ": " + value + " (expected: at least " + least + ")");
-    }
-  }
-
-  /** Hosted Kafkas leave out what can't be changed there. */
-  private static Optional<String> valueOf(Config settings, String name) {
-    return Optional.ofNullable(settings.get(name)).map(entry -> entry.value());
+    return new TopicSettings(
+        config,
+        described.entries().stream()
+            .filter(entry -> entry.value() != null)
+            .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)));
   }
 
   /** Brokers learn of a new topic one after the other. */

@@ -12,4 +12,20 @@ public final class TopicException extends RuntimeException {
   TopicException(KafkaLogConfig config, String why, Throwable cause) {
     super(config + ": " + why + ": " + Throwables.getRootCause(cause).getMessage(), cause);
   }
+
+  /** Names the remedy if the client properties need a class that is not on the class path. */
+  static TopicException ofOpening(KafkaLogConfig config, Throwable cause) {
+    Throwable root = Throwables.getRootCause(cause);
+    // Kafka and JAAS report a missing class only in the message.
+    boolean lacksClass =
+        root instanceof ClassNotFoundException
+            || String.valueOf(root.getMessage())
+                .matches("(?s).*(Class \\S+ could not be found|No LoginModule found).*");
+    return new TopicException(
+        config,
+        lacksClass
+            ? "a class is missing (expected: its jar in the directory HELIOGRAPH_EXTRA_JARS)"
+            : "cannot be opened",
+        cause);
+  }
 }

@@ -9,9 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,7 +23,6 @@ final class TopicWriter implements AutoCloseable {
   /** Longer than Kafka takes to replace a leader that has gone. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
-  private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(5);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
 
   /** Is told what became of a record, in the order of the offsets. */
@@ -37,7 +34,7 @@ final class TopicWriter implements AutoCloseable {
     void written(long offset);
   }
 
-  private final KafkaProducer<byte[], byte[]> producer;
+  private final RenewingProducer producer;
   private final String topic;
   private final Faults faults;
   private final ForceLatency latency = new ForceLatency();
@@ -49,7 +46,7 @@ final class TopicWriter implements AutoCloseable {
   private volatile long progressNanos;
 
   TopicWriter(KafkaLogConfig config, Faults faults) {
-    this.producer = KafkaClients.producer(config);
+    this.producer = RenewingProducer.open(config);
     this.topic = config.topic();
     this.faults = faults;
   }
@@ -64,17 +61,11 @@ final class TopicWriter implements AutoCloseable {
     if (underWay.getAndIncrement() == 0) {
       progressNanos = sentNanos;
     }
-    try {
-      var _ =
-          producer.send(
-              new ProducerRecord<>(topic, 0, null, value),
-              (written, error) ->
-                  listener.written(
-                      error == null ? accept(written.offset(), knownEnd, sentNanos) : fail(error)));
-    } catch (KafkaException | IllegalStateException e) {
-      // The producer is closed, or will take nothing any more.
-      listener.written(fail(e));
-    }
+    producer.send(
+        new ProducerRecord<>(topic, 0, null, value),
+        (written, error) ->
+            listener.written(
+                error == null ? accept(written.offset(), knownEnd, sentNanos) : fail(error)));
   }
 
   private long accept(long offset, long knownEnd, long sentNanos) {
@@ -153,6 +144,6 @@ final class TopicWriter implements AutoCloseable {
   /** Waits a while for what is under way, then fails it. */
   @Override
   public void close() {
-    producer.close(CLOSE_PATIENCE);
+    producer.close();
   }
 }

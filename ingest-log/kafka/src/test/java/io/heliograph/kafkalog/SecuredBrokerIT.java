@@ -3,6 +3,7 @@ package io.heliograph.kafkalog;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.heliograph.ingestlog.LogContents;
 import io.heliograph.kafkabrokers.LocalBrokers;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +29,7 @@ class SecuredBrokerIT {
 
   private static LocalBrokers brokers;
   private static Path keyStore;
+  private static TokenIssuer issuer;
 
   @TempDir private Path directory;
 
@@ -37,11 +41,18 @@ class SecuredBrokerIT {
     settings.put("listener.security.protocol.map", "CLIENT:SASL_SSL,CONTROLLER:PLAINTEXT");
     settings.put("ssl.keystore.location", keyStore.toString());
     settings.put("ssl.keystore.password", STORE_PASSWORD);
-    settings.put("sasl.enabled.mechanisms", "PLAIN");
+    settings.put("sasl.enabled.mechanisms", "PLAIN,OAUTHBEARER");
+    settings.put(
+        "listener.name.client.oauthbearer.sasl.jaas.config",
+        OAuthBearerLoginModule.class.getName() + " required;");
+    settings.put(
+        "listener.name.client.oauthbearer.sasl.server.callback.handler.class",
+        TokenIssuer.Validator.class.getName());
     settings.put("sasl.mechanism.inter.broker.protocol", "PLAIN");
     settings.put(
         "listener.name.client.plain.sasl.jaas.config",
         login("right").replace(";", " user_heliograph=\"right\";"));
+    issuer = new TokenIssuer();
     brokers = LocalBrokers.start(data, 1, settings);
   }
 
@@ -58,6 +69,7 @@ class SecuredBrokerIT {
   @AfterAll
   static void stopBroker() {
     brokers.close();
+    issuer.close();
   }
 
   private static Map<String, String> trust() {
@@ -95,6 +107,71 @@ class SecuredBrokerIT {
         .isInstanceOf(TopicException.class)
         .hasMessageContaining("Authentication failed")
         .hasMessageNotContaining("guessed");
+  }
+
+  private static KafkaLogConfig topicWith(Map<String, String> sasl) {
+    Map<String, String> properties = new HashMap<>(trust());
+    properties.put("security.protocol", "SASL_SSL");
+    properties.putAll(sasl);
+    return Topics.newTopic(brokers, properties, Topics.PATIENCE);
+  }
+
+  private KafkaIngestLog open(KafkaLogConfig config) {
+    return KafkaIngestLog.open(config, directory.resolve("bookmark"), Progress.NONE);
+  }
+
+  @Test
+  void log_withOAuthClientCredentials_isWrittenAndRead() {
+    try (KafkaIngestLog log = open(topicWith(issuer.clientProperties(TokenIssuer.SECRET)))) {
+      Topics.append(log, 7);
+      assertThat(LogContents.read(log, 0).ids().values()).containsExactly(7L);
+    }
+  }
+
+  @Test
+  void clientSecret_thatIsWrong_isReported_andNotRepeated() {
+    assertThatThrownBy(() -> open(topicWith(issuer.clientProperties("guessed"))))
+        .isInstanceOf(TopicException.class)
+        .hasMessageContaining("invalid_client")
+        .hasMessageNotContaining("guessed");
+  }
+
+  /** A failed authentication is fatal for a producer that is waiting for its producer ID. */
+  @Test
+  void producer_inAFatalState_isReplaced() throws Exception {
+    KafkaLogConfig config = topicWith(issuer.clientProperties(TokenIssuer.SECRET));
+    open(config).close();
+    TokenIssuer.revoke(true);
+    try (TopicWriter writer = new TopicWriter(config, new Faults())) {
+      await()
+          .atMost(Topics.PATIENCE)
+          .until(
+              () -> write(writer) < 0 && writer.trouble().orElseThrow().contains("invalid_token"));
+      TokenIssuer.revoke(false);
+
+      await().atMost(Topics.PATIENCE).until(() -> write(writer) >= 0);
+      assertThat(writer.trouble()).isEmpty();
+    } finally {
+      TokenIssuer.revoke(false);
+    }
+  }
+
+  private static long write(TopicWriter writer) {
+    CompletableFuture<Long> offset = new CompletableFuture<>();
+    writer.write(new byte[1], 0, offset::complete);
+    return offset.join();
+  }
+
+  @Test
+  void class_thatIsMissing_isNamedWithTheRemedy() {
+    for (Map<String, String> sasl :
+        List.of(
+            Map.of("sasl.mechanism", "OTHER", "sasl.jaas.config", "example.Missing required;"),
+            Map.of("sasl.client.callback.handler.class", "example.Missing"))) {
+      assertThatThrownBy(() -> open(topicWith(sasl)))
+          .isInstanceOf(TopicException.class)
+          .hasMessageContainingAll("example.Missing", "HELIOGRAPH_EXTRA_JARS");
+    }
   }
 
   @Test

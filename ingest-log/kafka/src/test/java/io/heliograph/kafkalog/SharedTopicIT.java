@@ -41,7 +41,15 @@ class SharedTopicIT {
 
   @BeforeAll
   static void startBroker(@TempDir Path data) {
-    brokers = LocalBrokers.start(data, 1);
+    brokers =
+        LocalBrokers.start(
+            data,
+            1,
+            Map.of(
+                "create.topic.policy.class.name",
+                HostedPolicy.class.getName(),
+                "log.retention.bytes",
+                "2000000000"));
   }
 
   @AfterAll
@@ -200,12 +208,65 @@ class SharedTopicIT {
     }
   }
 
+  private void chooseTopicThatRejects(String... settings) {
+    config =
+        new KafkaLogConfig(
+            config.brokers(),
+            config.topic() + "-" + String.join("-", settings),
+            config.replicas(),
+            config.retention(),
+            config.isCompressed(),
+            config.clientProperties(),
+            config.startPatience());
+  }
+
+  @Test
+  void topic_isCreatedWithoutTheSettingsThatAreRejected_andWithAllOthers() throws Exception {
+    // These are the ones that MSK Serverless does not allow.
+    chooseTopicThatRejects("segment.ms", "unclean.leader.election.enable", "min.insync.replicas");
+    try (KafkaIngestLog log = open("server", Progress.NONE);
+        Topic topic = new Topic(config)) {
+      Topics.append(log, 1);
+
+      assertThat(topic.settings().reported())
+          .containsEntry("retention.bytes", "-1")
+          .containsEntry("retention.ms", "86400000");
+    }
+  }
+
+  @Test
+  void topic_whoseSizeMustBeLimited_keepsTheOtherSettings_andHasAWarning() throws Exception {
+    chooseTopicThatRejects("retention.bytes");
+    try (Topic topic = new Topic(config)) {
+      var _ = topic.ensure();
+
+      assertThat(topic.settings().reported()).containsEntry("segment.ms", "3600000");
+      assertThat(topic.settings().warnings())
+          .singleElement()
+          .asString()
+          .startsWith("retention.bytes: 2000000000");
+    }
+  }
+
+  @Test
+  void topic_whoseRequiredSettingIsRejected_isNotCreated() throws Exception {
+    chooseTopicThatRejects("segment.ms", "max.message.bytes");
+
+    assertThatThrownBy(() -> open("server", Progress.NONE))
+        .isInstanceOf(TopicException.class)
+        .hasMessageEndingWith("cannot be created: setting max.message.bytes is not allowed");
+    try (Admin admin = KafkaClients.admin(config)) {
+      assertThat(admin.listTopics().names().get()).doesNotContain(config.topic());
+    }
+  }
+
   @Test
   void topic_thatWouldLoseOrRefuseFrames_isRefusedByItsSetting() throws Exception {
     Map<String, String> wrong =
         Map.of(
             "cleanup.policy", "compact",
             "unclean.leader.election.enable", "true",
+            "retention.bytes", "1000000",
             "max.message.bytes", "1000000");
     try (Admin admin = KafkaClients.admin(config)) {
       for (Map.Entry<String, String> setting : wrong.entrySet()) {

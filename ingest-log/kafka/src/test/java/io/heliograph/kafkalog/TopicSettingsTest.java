@@ -1,0 +1,50 @@
+package io.heliograph.kafkalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class TopicSettingsTest {
+
+  private static final KafkaLogConfig CONFIG =
+      new KafkaLogConfig(
+          List.of("kafka:9092"), "log", 3, Duration.ofDays(1), true, Map.of(), Duration.ZERO);
+
+  private static TopicSettings with(String name, String value) {
+    Map<String, String> reported = new HashMap<>(TopicSettings.candidates(CONFIG).getFirst());
+    reported.put(name, value);
+    return new TopicSettings(CONFIG, reported);
+  }
+
+  @Test
+  void retention_thatIsLimited_isAWarning() {
+    TopicSettings bySize = with("retention.bytes", "268435456000");
+    bySize.check();
+
+    assertThat(bySize.warnings()).singleElement().asString().startsWith("retention.bytes: 2684");
+    assertThat(with("retention.ms", "3600000").warnings())
+        .singleElement()
+        .asString()
+        .startsWith("retention.ms: 3600000 (expected: at least 86400000)");
+    assertThat(with("retention.ms", "-1").warnings()).isEmpty();
+  }
+
+  @Test
+  void settings_thatAreNotReported_pass_withAWarningAboutTheSize() {
+    TopicSettings none = new TopicSettings(CONFIG, Map.of());
+    none.check();
+
+    assertThat(none.warnings()).singleElement().asString().startsWith("max.message.bytes");
+  }
+
+  @Test
+  void default_ofAnOmittedSetting_isStillChecked() {
+    assertThatThrownBy(with("min.insync.replicas", "1")::check)
+        .hasMessageContaining("min.insync.replicas: 1 (expected: at least 2)");
+  }
+}
