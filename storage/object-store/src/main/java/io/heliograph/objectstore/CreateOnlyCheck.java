@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,6 +36,9 @@ public final class CreateOnlyCheck {
 
   /** Rounds in which no writer learns that it has won, before the store counts as away. */
   private static final int UNDECIDED_ROUNDS_MAX = 4;
+
+  /** For the two writes that have no rivals: the store itself never repeats a conditional write. */
+  private static final Retries RETRIES = Retries.within(Duration.ofSeconds(3));
 
   private record Won(String key, int writer) {}
 
@@ -71,13 +75,20 @@ public final class CreateOnlyCheck {
   }
 
   private Won createTwice() throws IOException, UnsafeStoreException {
-    String key = newProbe();
-    if (!store.create(key, bytesOf(key, 0))) {
+    // A write that failed may have been stored, so each attempt takes a new key.
+    boolean isCreated = RETRIES.run(this::createProbe);
+    String key = probes.getLast();
+    if (!isCreated) {
       throw unsafe("first write of " + key + ": refused (expected: accepted)");
-    } else if (store.create(key, bytesOf(key, 1))) {
+    } else if (RETRIES.run(() -> store.create(key, bytesOf(key, 1)))) {
       throw unsafe("second write of " + key + ": accepted (expected: refused)");
     }
     return new Won(key, 0);
+  }
+
+  private boolean createProbe() throws IOException {
+    String key = newProbe();
+    return store.create(key, bytesOf(key, 0));
   }
 
   private List<Won> race(Won first) throws IOException, UnsafeStoreException {

@@ -3,6 +3,7 @@ package io.heliograph.objectstore;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -12,14 +13,15 @@ import javax.net.ssl.SSLContext;
  * @param url {@code s3://bucket/prefix}, {@code file:/path} or a path
  * @param endpoint of another server than AWS's, which then has the bucket in the path of requests
  * @param region if empty, {@code us-east-1} with an endpoint, else what AWS's SDK finds
- * @param credentials if empty, what AWS's SDK finds: environment, web identity, profile, role
+ * @param credentials called for each request, from any thread; if empty, what AWS's SDK finds:
+ *     environment, web identity, profile, role
  * @param tls is asked for each new connection; if empty, Java's default
  */
 public record ObjectStoreConfig(
     String url,
     Optional<String> endpoint,
     Optional<String> region,
-    Optional<Credentials> credentials,
+    Optional<Supplier<Credentials>> credentials,
     Optional<SSLContext> tls) {
 
   /** An access key and its secret; neither is ever printed. */

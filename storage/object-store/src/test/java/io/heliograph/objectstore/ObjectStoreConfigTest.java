@@ -3,6 +3,7 @@ package io.heliograph.objectstore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.google.common.base.Suppliers;
 import io.heliograph.objectstore.ObjectStoreConfig.Credentials;
 import io.heliograph.objectstore.StoreLocation.Bucket;
 import io.heliograph.objectstore.StoreLocation.Directory;
@@ -96,7 +97,7 @@ final class ObjectStoreConfigTest {
         "s3://bucket",
         Optional.of(endpoint),
         Optional.of(region),
-        Optional.of(new Credentials("hidden-key", "hidden-secret")),
+        Optional.of(Suppliers.ofInstance(new Credentials("hidden-key", "hidden-secret"))),
         Optional.empty());
   }
 }

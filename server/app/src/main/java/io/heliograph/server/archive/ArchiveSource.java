@@ -70,7 +70,11 @@ public record ArchiveSource(ObjectStore store, BlockCache cache, boolean isReadO
   @Override
   public void requireNone() {
     try {
-      Timelines.requireNone(store);
+      var _ =
+          ObjectStoreSettings.AT_START.run(() -> {
+            Timelines.requireNone(store);
+            return true;
+          });
     } catch (IOException e) {
       throw ObjectStoreSettings.refusal(e);
     }
@@ -78,28 +82,35 @@ public record ArchiveSource(ObjectStore store, BlockCache cache, boolean isReadO
 
   @Override
   public boolean fill(Path root, IngestLog log) throws InterruptedException {
-    Staging staging = new Staging(root);
     try {
-      boolean isFilled =
-          RestorePoint.useNewest(
-                  store,
-                  timeline -> timeline.incarnation().equals(log.incarnation()),
-                  Long.MAX_VALUE,
-                  point -> {
-                    if (point.commit().neededOffset() < log.startOffset(0)) {
-                      LOG.warn("the topic does not reach back to the snapshot {}", point.key());
-                      return false;
-                    }
-                    download(point, staging.begin());
-                    staging.commit();
-                    return true;
-                  })
-              .orElse(false);
-      staging.discard();
-      return isFilled;
+      return ObjectStoreSettings.AT_START.run(() -> fillOnce(root, log));
     } catch (IOException e) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException(e.getMessage());
+      }
       throw ObjectStoreSettings.refusal(e);
     }
+  }
+
+  private boolean fillOnce(Path root, IngestLog log) throws IOException, InterruptedException {
+    Staging staging = new Staging(root);
+    boolean isFilled =
+        RestorePoint.useNewest(
+                store,
+                timeline -> timeline.incarnation().equals(log.incarnation()),
+                Long.MAX_VALUE,
+                point -> {
+                  if (point.commit().neededOffset() < log.startOffset(0)) {
+                    LOG.warn("the topic does not reach back to the snapshot {}", point.key());
+                    return false;
+                  }
+                  download(point, staging.begin());
+                  staging.commit();
+                  return true;
+                })
+            .orElse(false);
+    staging.discard();
+    return isFilled;
   }
 
   /**

@@ -83,8 +83,9 @@ public final class Archiving {
           source.isReadOnly()
               ? Optional.empty()
               : Optional.of(
-                  Archive.open(
-                      source.store(), config(settings), storage.root(), storage.ingestLog()));
+                  ObjectStoreSettings.AT_START.run(() ->
+                      Archive.open(
+                          source.store(), config(settings), storage.root(), storage.ingestLog())));
       return new Archiving(settings, source, mode, archive);
     } catch (IOException | IllegalArgumentException | CorruptFileException e) {
       throw ObjectStoreSettings.refusal(e);

@@ -2,18 +2,22 @@ package io.heliograph.server.archive;
 
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.ObjectStoreConfig;
+import io.heliograph.objectstore.Retries;
 import io.heliograph.objectstore.connect.ObjectStores;
 import io.heliograph.server.access.ServerTls;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
-import io.heliograph.server.config.SecretFile;
 import io.heliograph.server.config.Settings;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The object store that the settings name. */
 public final class ObjectStoreSettings {
+
+  /** For the requests of a first start: the store may be starting too, or throttling. */
+  static final Retries AT_START = Retries.within(Duration.ofSeconds(60));
 
   private ObjectStoreSettings() {}
 
@@ -34,7 +38,7 @@ public final class ObjectStoreSettings {
                   url,
                   text(settings, ConfigKey.OBJECT_STORE_ENDPOINT),
                   text(settings, ConfigKey.OBJECT_STORE_REGION),
-                  credentials(settings),
+                  CredentialFiles.of(settings),
                   ServerTls.outgoingIfSet(settings))));
     } catch (IOException | IllegalArgumentException e) {
       throw refusal(e);
@@ -43,19 +47,6 @@ public final class ObjectStoreSettings {
 
   private static Optional<String> text(Settings settings, ConfigKey key) {
     return Optional.of(settings.text(key)).filter(text -> !text.isEmpty());
-  }
-
-  private static Optional<ObjectStoreConfig.Credentials> credentials(Settings settings) {
-    Optional<String> accessKey = text(settings, ConfigKey.OBJECT_STORE_ACCESS_KEY);
-    String secret = SecretFile.read(settings, ConfigKey.OBJECT_STORE_SECRET_KEY_FILE);
-    if (accessKey.isEmpty() != secret.isEmpty()) {
-      throw new ConfigException(
-          "%s, %s: only one is set (expected: both or none)"
-              .formatted(
-                  ConfigKey.OBJECT_STORE_ACCESS_KEY.key(),
-                  ConfigKey.OBJECT_STORE_SECRET_KEY_FILE.key()));
-    }
-    return accessKey.map(key -> new ObjectStoreConfig.Credentials(key, secret));
   }
 
   /** The error that ends a program that can't use its object store. */

@@ -105,6 +105,11 @@ public enum ConfigKey {
       Kind.TEXT,
       "",
       "if empty, credentials are those that AWS's SDK finds"),
+  OBJECT_STORE_ACCESS_KEY_FILE(
+      "object-store.access-key-id-file",
+      Kind.TEXT,
+      "",
+      "file with the access key ID instead, so that it can be rotated without a restart"),
   OBJECT_STORE_SECRET_KEY_FILE(
       "object-store.secret-key-file", Kind.TEXT, "", "file with the secret of that access key"),
   OBJECT_STORE_CACHE_SIZE(

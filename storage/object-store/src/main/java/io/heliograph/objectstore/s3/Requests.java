@@ -6,16 +6,20 @@ import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.objectstore.NotImplementedException;
 import io.heliograph.objectstore.ObjectStoreConfig.Credentials;
+import io.heliograph.objectstore.TransientStoreException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -35,11 +39,14 @@ final class Requests {
   private static final Duration HURRIED = Duration.ofSeconds(2);
   private static final int NOT_IMPLEMENTED = 501;
 
+  /** 409 is a conditional write that met another one in progress. */
+  private static final Set<Integer> TRANSIENT_STATUSES = Set.of(408, 409, 429, 500, 502, 503, 504);
+
   private final String url;
   private final S3Limits limits;
-  private final Optional<Credentials> credentials;
+  private final Optional<Supplier<Credentials>> credentials;
 
-  Requests(String url, S3Limits limits, Optional<Credentials> credentials) {
+  Requests(String url, S3Limits limits, Optional<Supplier<Credentials>> credentials) {
     this.url = url;
     this.limits = limits;
     this.credentials = credentials;
@@ -62,7 +69,8 @@ final class Requests {
       throw translated(describe(verb, key), task.exceptionNow());
     } catch (TimeoutException _) {
       stop(thread);
-      throw new IOException(describe(verb, key) + "no answer in " + time.toMillis() + " ms");
+      throw new TransientStoreException(
+          describe(verb, key) + "no answer in " + time.toMillis() + " ms", null);
     } catch (InterruptedException _) {
       stop(thread);
       Thread.currentThread().interrupt();
@@ -90,14 +98,25 @@ final class Requests {
     if (failure instanceof AwsServiceException answer) {
       // Not as a cause, whose message would be logged as the server wrote it.
       String message = what + withoutSecrets(textOf(answer));
+      if (TRANSIENT_STATUSES.contains(answer.statusCode())) {
+        return new TransientStoreException(message, null);
+      }
       return answer.statusCode() == NOT_IMPLEMENTED
           ? new NotImplementedException(message)
           : new IOException(message);
     } else if (!(failure instanceof SdkException || failure instanceof UncheckedIOException)) {
       Throwables.throwIfUnchecked(failure);
     }
-    return new IOException(
-        what + requireNonNullElse(failure.getMessage(), failure.toString()), failure);
+    String message = what + requireNonNullElse(failure.getMessage(), failure.toString());
+    return isNetworkFailure(failure)
+        ? new TransientStoreException(message, failure)
+        : new IOException(message, failure);
+  }
+
+  /** Missing credentials and an untrusted certificate are not: they need the operator. */
+  private static boolean isNetworkFailure(Throwable failure) {
+    Throwable root = Throwables.getRootCause(failure);
+    return root instanceof IOException && !(root instanceof SSLException);
   }
 
   private static String textOf(AwsServiceException answer) {
@@ -109,6 +128,7 @@ final class Requests {
 
   private String withoutSecrets(String text) {
     return credentials
+        .map(Supplier::get)
         .map(keys -> text.replace(keys.secretKey(), "***").replace(keys.accessKey(), "***"))
         .orElse(text);
   }

@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.time.InstantSource;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
@@ -38,7 +38,8 @@ record S3Clients(S3Client repeating, S3Client once) implements AutoCloseable {
 
   private static final String IDLE_CONNECTIONS = "64";
 
-  static S3Clients open(ObjectStoreConfig config, S3Limits limits, RequestCounter counter)
+  static S3Clients open(
+      ObjectStoreConfig config, S3Limits limits, RequestCounter counter, boolean isCloudStorage)
       throws IOException {
     System.getProperties().putIfAbsent(IDLE_CONNECTIONS_PROPERTY, IDLE_CONNECTIONS);
     try {
@@ -54,9 +55,11 @@ record S3Clients(S3Client repeating, S3Client once) implements AutoCloseable {
       config
           .endpoint()
           .ifPresent(url -> builder.endpointOverride(URI.create(url)).forcePathStyle(true));
-      return new S3Clients(
-          build(builder, AwsRetryStrategy.standardRetryStrategy(), counter),
-          build(builder, AwsRetryStrategy.doNotRetry(), counter));
+      S3Client repeating = build(builder, AwsRetryStrategy.standardRetryStrategy(), counter);
+      if (isCloudStorage) {
+        builder.putAuthScheme(new CloudStorageSigner(InstantSource.system()));
+      }
+      return new S3Clients(repeating, build(builder, AwsRetryStrategy.doNotRetry(), counter));
     } catch (SdkException e) {
       throw new IOException("cannot open " + config.url() + ": " + e.getMessage(), e);
     }
@@ -85,8 +88,11 @@ record S3Clients(S3Client repeating, S3Client once) implements AutoCloseable {
   private static AwsCredentialsProvider credentials(ObjectStoreConfig config) {
     return config
         .credentials()
-        .map(keys -> AwsBasicCredentials.create(keys.accessKey(), keys.secretKey()))
-        .<AwsCredentialsProvider>map(StaticCredentialsProvider::create)
+        .<AwsCredentialsProvider>map(source ->
+            () -> {
+              ObjectStoreConfig.Credentials keys = source.get();
+              return AwsBasicCredentials.create(keys.accessKey(), keys.secretKey());
+            })
         .orElseGet(() -> DefaultCredentialsProvider.builder().build());
   }
 

@@ -55,13 +55,22 @@ public final class S3ObjectStore implements ObjectStore {
 
   /** Makes no request of the bucket. Credentials that are not given are looked for by the first. */
   public static S3ObjectStore open(ObjectStoreConfig config, S3Limits limits) throws IOException {
+    return open(
+        config, limits, config.endpoint().filter(CloudStorageSigner::isCloudStorage).isPresent());
+  }
+
+  /**
+   * @param isCloudStorage whether the endpoint is Google Cloud Storage
+   */
+  static S3ObjectStore open(ObjectStoreConfig config, S3Limits limits, boolean isCloudStorage)
+      throws IOException {
     if (!(config.location() instanceof Bucket bucket)) {
       throw new IllegalArgumentException("url: " + config.url() + " (expected: s3://...)");
     }
     RequestCounter counter = new RequestCounter();
     Requests requests = new Requests(bucket.url(), limits, config.credentials());
     return new S3ObjectStore(
-        bucket, limits, S3Clients.open(config, limits, counter), requests, counter);
+        bucket, limits, S3Clients.open(config, limits, counter, isCloudStorage), requests, counter);
   }
 
   @Override

@@ -23,7 +23,7 @@ public final class LocalS3 {
         url,
         Optional.of(endpoint),
         Optional.of(REGION),
-        Optional.of(new Credentials(ACCESS_KEY, SECRET_KEY)),
+        Optional.of(() -> new Credentials(ACCESS_KEY, SECRET_KEY)),
         Optional.empty());
   }
 }

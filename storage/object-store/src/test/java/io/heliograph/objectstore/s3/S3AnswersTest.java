@@ -14,11 +14,15 @@ import io.heliograph.objectstore.Content;
 import io.heliograph.objectstore.CreateOnlyCheck;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.ObjectStoreConfig;
+import io.heliograph.objectstore.ObjectStoreConfig.Credentials;
+import io.heliograph.objectstore.TransientStoreException;
 import io.heliograph.objectstore.UnsafeStoreException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,6 +161,58 @@ final class S3AnswersTest {
     assertThatThrownBy(() -> CreateOnlyCheck.run(store))
         .isInstanceOf(UnsafeStoreException.class)
         .hasMessageContaining("HTTP 501");
+  }
+
+  @Test
+  void failures_areTransientOnlyIfARetryCanSucceed() {
+    Map.of(503, true, 429, true, 403, false, 404, false, 501, false)
+        .forEach((status, isTransient) -> {
+          server.follow(error(status, "Code", "message"));
+          assertThatIOException()
+              .isThrownBy(() -> store.create("k", ABC))
+              .matches(e -> e instanceof TransientStoreException == isTransient, "HTTP " + status);
+        });
+    server.follow(_ -> {
+      throw new IOException("cuts the connection");
+    });
+    assertThatThrownBy(() -> store.create("k", ABC)).isInstanceOf(TransientStoreException.class);
+  }
+
+  @Test
+  void check_whoseFirstWritesGet503_passes() throws Exception {
+    // The first one is stored although it fails; the third is the probe's second write.
+    MockBucket bucket = new MockBucket("If-None-Match", "*");
+    server.follow(exchange -> {
+      int number = server.requests().size();
+      if (number == 1) {
+        bucket.store(exchange);
+      }
+      (number == 1 || number == 3 ? error(503, "SlowDown", "later") : bucket).handle(exchange);
+    });
+
+    CreateOnlyCheck.run(store);
+
+    assertThat(bucket.paths()).isEmpty();
+  }
+
+  @Test
+  void requests_afterARotation_useTheNewCredentials() throws IOException {
+    ObjectStoreConfig local = LocalS3.config(server.endpoint(), "s3://bucket");
+    var keys = new AtomicReference<>(new Credentials("old", "secret"));
+    var config =
+        new ObjectStoreConfig(
+            local.url(), local.endpoint(), local.region(), Optional.of(keys::get), local.tls());
+    try (ObjectStore other = S3ObjectStore.open(config, S3Limits.DEFAULT)) {
+      other.delete("k");
+      keys.set(new Credentials("new", "secret"));
+      other.delete("k");
+    }
+
+    assertThat(server.requests())
+        .map(request -> request.getRequestHeaders().getFirst("Authorization"))
+        .satisfiesExactly(
+            first -> assertThat(first).contains("Credential=old/"),
+            second -> assertThat(second).contains("Credential=new/"));
   }
 
   @Test

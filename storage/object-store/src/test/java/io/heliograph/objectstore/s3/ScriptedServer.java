@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -50,7 +51,8 @@ final class ScriptedServer implements AutoCloseable {
     server.createContext(
         "/",
         exchange -> {
-          exchange.getRequestBody().readAllBytes();
+          byte[] body = exchange.getRequestBody().readAllBytes();
+          exchange.setStreams(new ByteArrayInputStream(body), exchange.getResponseBody());
           scripted.clientPorts.add(exchange.getRemoteAddress().getPort());
           scripted.requests.add(exchange);
           // The JDK would try a kept connection on a later server that gets the same port.

@@ -12,6 +12,7 @@ import io.heliograph.objectstore.connect.ObjectStores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,8 @@ final class VersitygwTest extends S3ContractTest {
   @Test
   void calls_withAWrongSecret_sayWhy() throws IOException {
     ObjectStoreConfig good = server.orElseThrow().config("p");
-    var wrong = Optional.of(new Credentials(LocalS3.ACCESS_KEY, "wrong"));
+    Optional<Supplier<Credentials>> wrong =
+        Optional.of(() -> new Credentials(LocalS3.ACCESS_KEY, "wrong"));
     try (ObjectStore refused =
         ObjectStores.open(
             new ObjectStoreConfig(good.url(), good.endpoint(), good.region(), wrong, good.tls()))) {
