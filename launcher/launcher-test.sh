@@ -147,6 +147,17 @@ java_options_come_last() {
 }
 test_that "HELIOGRAPH_JAVA_OPTS wins over the defaults" java_options_come_last
 
+extra_jars_come_last() (
+  export HELIOGRAPH_EXTRA_JARS="$work/extra jars"
+  mkdir "$HELIOGRAPH_EXTRA_JARS"
+  ! heliograph run >"$work/out" && grep -q 'HELIOGRAPH_EXTRA_JARS: cannot use' "$work/stderr" &&
+    touch "$HELIOGRAPH_EXTRA_JARS/a.jar" "$HELIOGRAPH_EXTRA_JARS/b.jar" &&
+    heliograph run | grep -qx ".*/lib.jar:$HELIOGRAPH_EXTRA_JARS/a.jar:$HELIOGRAPH_EXTRA_JARS/b.jar" &&
+    heliograph services >"$work/out" && ! grep -q 'extra jars' "$work/out" &&
+    training=yes heliograph run >"$work/out" && ! grep -q 'extra jars' "$work/out"
+)
+test_that "HELIOGRAPH_EXTRA_JARS ends the server's class path, except in training" extra_jars_come_last
+
 old_java_is_passed_over() {
   HELIOGRAPH_JAVA_HOME="$work/jdk-17" heliograph run >/dev/null
   [ "$(tail -n 1 "$work/clone/builds")" = "$work/jdk 25" ]

@@ -30,6 +30,18 @@ class_path_of() {
   echo "$class_path"
 }
 
+# Adds the jars in the directory HELIOGRAPH_EXTRA_JARS to class_path. They come last and are not used in
+# training: they replace none of the server's classes, and the AOT cache is valid with and without them.
+add_extra_jars() {
+  [ -n "${HELIOGRAPH_EXTRA_JARS:-}" ] && [ -z "${training:-}" ] || return 0
+  for jar in "$HELIOGRAPH_EXTRA_JARS"/*.jar; do
+    if [ ! -r "$jar" ] || [ "${jar#*:}" != "$jar" ]; then
+      fail "HELIOGRAPH_EXTRA_JARS: cannot use $jar (expected: a directory of readable jars, no colon in their paths)"
+    fi
+    class_path=$class_path:$jar
+  done
+}
+
 ui_directory() {
   if [ -n "$packaged" ]; then echo "$root/ui"; else echo "$root/ui/dist"; fi
 }
@@ -51,7 +63,9 @@ exec_program() {
   main=${1#*:}
   shift
   [ -z "$subcommand" ] || set -- "$subcommand" "$@"
-  set -- -cp "$(class_path_of "$module")" "$main" "$@"
+  class_path=$(class_path_of "$module")
+  [ "$module" != server ] || add_extra_jars
+  set -- -cp "$class_path" "$main" "$@"
   case $module in
     server)
       # shellcheck disable=SC2086 # options are separated by spaces

@@ -112,6 +112,7 @@ public final class Settings {
   /** Read by the launcher script and the clients, not by the server. */
   private static final List<String> OTHERS_VARIABLES =
       List.of(
+          "HELIOGRAPH_EXTRA_JARS",
           "HELIOGRAPH_JAVA_HOME",
           "HELIOGRAPH_JAVA_OPTS",
           "HELIOGRAPH_URL",
