@@ -41,7 +41,7 @@ objectStore:
   endpoint: ""
   region: ""
   # A Secret with access-key-id and secret-key. If empty, credentials are those that AWS's SDK finds,
-  # such as by serviceAccount.annotations.
+  # such as by serviceAccount.annotations. A change of the Secret needs no restart.
   secret: ""
 
 # Any other settings of the server, by their whole keys. These sizes fit the volume below. With an object
@@ -52,6 +52,7 @@ config:
   logs.max-size: 25GiB
   metrics.max-size: 15GiB
 
+# Kubernetes rejects a change of these in an upgrade; docs/install.md explains how to grow the volumes.
 persistence:
   size: 100Gi
   storageClass: ""
@@ -64,7 +65,14 @@ resources:
 # How long a start may take. A new server among several copies the data before it opens its ports.
 startTimeoutSeconds: 3600
 
+# The Service NAME, for OTLP. It also has the query port. With several replicas it selects only the servers
+# that accept data.
 service:
+  type: ClusterIP
+  annotations: {}
+
+# The Service NAME-query, for the UI and queries. It selects all servers, also those that reject data.
+queryService:
   type: ClusterIP
   annotations: {}
 
@@ -92,3 +100,9 @@ affinity: {}
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
+
+# The source of a volume with jars for the server's class path, such as that of Amazon MSK's IAM login:
+# { persistentVolumeClaim: { claimName: jars } }, or { emptyDir: {} } if one of initContainers fills it.
+# The volume is named extra-jars.
+extraJars: {}
+initContainers: []

@@ -53,6 +53,44 @@ renders_several_servers() {
 }
 test_that "it renders several servers with Kafka, TLS and an object store" renders_several_servers
 
+# Renders the Service of a name to the file service; the other arguments are helm's.
+render_service() {
+  service=$1
+  shift
+  helm template shop "$chart" --show-only templates/services.yaml "$@" >"$work/services" &&
+    sed -n "/^  name: $service\$/,/^---/p" "$work/services" >"$work/service" && [ -s "$work/service" ]
+}
+
+ignores_readiness() {
+  grep -qx '  publishNotReadyAddresses: true' "$work/service"
+}
+
+queries_outlast_ingestion() {
+  render_service shop-heliograph-query --values "$tests/several-servers.yaml" && ignores_readiness &&
+    grep -q 'port: 4319' "$work/service" && ! grep otlp "$work/service" &&
+    grep -qx '  type: ClusterIP' "$work/service" &&
+    render_service shop-heliograph-query --set queryService=null && ignores_readiness
+}
+test_that "the query Service keeps servers that reject data, and is not exposed with the other" queries_outlast_ingestion
+
+ingestion_fails_over() {
+  render_service shop-heliograph --values "$tests/several-servers.yaml" && ! ignores_readiness &&
+    [ "$(grep -c 'port: 431[789]' "$work/service")" = 3 ] &&
+    render_service shop-heliograph && ignores_readiness
+}
+test_that "the main Service drops a server that is not ready only if there are others" ingestion_fails_over
+
+mounts_jars_and_credentials() {
+  for text in 'name: HELIOGRAPH_EXTRA_JARS, value: /opt/extra-jars' 'name: extra-jars, mountPath: /opt/extra-jars' \
+    'image: registry.example/msk-iam' 'access-key-id-file: /etc/heliograph/object-store/access-key-id'; do
+    grep -F -e "$text" "$work/rendered" || return 1
+  done
+  grep -A 1 -x '        - name: extra-jars' "$work/rendered" | grep -x '          emptyDir: {}' &&
+    ! grep secretKeyRef "$work/rendered" &&
+    helm template shop "$chart" >"$work/default" && ! grep -i 'extra.jars' "$work/default"
+}
+test_that "extra jars and the object store's credentials are mounted as files" mounts_jars_and_credentials
+
 # Whether a value is refused with a text.
 refuses() {
   ! helm template shop "$chart" --set "$1" >"$work/refusal" 2>&1 &&

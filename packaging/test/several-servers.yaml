@@ -15,3 +15,10 @@ config:
   traces.retention: 90d
   traces.max-size: 30TiB
   metrics.max-series: 2000000
+service: { type: LoadBalancer }
+extraJars: { emptyDir: {} }
+initContainers:
+  - name: jars
+    image: registry.example/msk-iam
+    command: [cp, /aws-msk-iam-auth-all.jar, /jars/]
+    volumeMounts: [{ name: extra-jars, mountPath: /jars }]

@@ -32,6 +32,7 @@ object-store.endpoint: {{ quote . }}
 object-store.region: {{ quote . }}
 {{- end }}
 {{- if .Values.objectStore.secret }}
+object-store.access-key-id-file: /etc/heliograph/object-store/access-key-id
 object-store.secret-key-file: /etc/heliograph/object-store/secret-key
 {{- end }}
 {{- end }}

@@ -34,6 +34,9 @@ spec:
         - name: {{ quote . }}
         {{- end }}
       {{- end }}
+      {{- with .Values.initContainers }}
+      initContainers: {{- toYaml . | nindent 8 }}
+      {{- end }}
       containers:
         - name: heliograph
           image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
@@ -49,9 +52,8 @@ spec:
             - name: HELIOGRAPH_CLUSTER_ADDRESS
               value: {{ $scheme }}://$(HELIOGRAPH_CLUSTER_SERVER_NAME).{{ $name }}-servers.{{ .Release.Namespace }}.svc:4319
             {{- end }}
-            {{- if and .Values.objectStore.url .Values.objectStore.secret }}
-            - name: HELIOGRAPH_OBJECT_STORE_ACCESS_KEY_ID
-              valueFrom: { secretKeyRef: { name: {{ quote .Values.objectStore.secret }}, key: access-key-id } }
+            {{- if .Values.extraJars }}
+            - { name: HELIOGRAPH_EXTRA_JARS, value: /opt/extra-jars }
             {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
@@ -89,6 +91,9 @@ spec:
             - { name: {{ $volume }}, mountPath: /etc/heliograph/{{ $volume }}, readOnly: true }
             {{- end }}
             {{- end }}
+            {{- if .Values.extraJars }}
+            - { name: extra-jars, mountPath: /opt/extra-jars, readOnly: true }
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -99,6 +104,10 @@ spec:
         {{- if $secret }}
         - { name: {{ $volume }}, secret: { secretName: {{ quote $secret }}, defaultMode: 0440 } }
         {{- end }}
+        {{- end }}
+        {{- with .Values.extraJars }}
+        - name: extra-jars
+          {{- toYaml . | nindent 10 }}
         {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
