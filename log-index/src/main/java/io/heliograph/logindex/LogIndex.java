@@ -171,6 +171,11 @@ public final class LogIndex implements AutoCloseable {
     return read(tenant, budget, reads -> reads.context(id, before, after));
   }
 
+  /** The warnings about gaps of the ingest log that a read of a range carries. */
+  public List<String> gapWarnings(TimeRange range) {
+    return consumer.gapWarnings(range);
+  }
+
   private static void checkNeighbours(int count) {
     checkArgument(
         count >= 0 && count <= NEIGHBOURS_MAX,

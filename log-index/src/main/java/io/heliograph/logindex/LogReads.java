@@ -28,6 +28,7 @@ import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 
 /**
@@ -75,7 +76,18 @@ final class LogReads {
       RecordKey last = found.getLast().key();
       next = new Cursor(hash, visible, last.orderUnixNanos(), last.tie()).encode();
     }
+    if (isOfOneTrace(search.filter()) && !found.isEmpty()) {
+      LongSummaryStatistics times =
+          found.stream().mapToLong(record -> record.key().orderUnixNanos()).summaryStatistics();
+      snapshot.limitGapsTo(TimeRange.closed(times.getMin(), times.getMax()));
+    }
     return new LogAnswer(BatchBuilder.batch(found), next, source.statistics());
+  }
+
+  private static boolean isOfOneTrace(Filter filter) {
+    return filter instanceof Filter.Compare compare
+        && compare.field().equals(LogFields.TRACE_ID)
+        && compare.comparison() == Filter.Comparison.EQUAL;
   }
 
   Optional<LogContext> context(LogRecordId id, int before, int after) {
@@ -87,14 +99,16 @@ final class LogReads {
     return found.map(record -> context(source, record, before, after));
   }
 
-  private static LogContext context(
-      RecordSource source, FoundRecord record, int before, int after) {
+  private LogContext context(RecordSource source, FoundRecord record, int before, int after) {
     List<FoundRecord> records =
         new ArrayList<>(
             RecordContext.neighbours(source, record, ScanOrder.NEWEST_FIRST, before).reversed());
     int position = records.size();
     records.add(record);
     records.addAll(RecordContext.neighbours(source, record, ScanOrder.OLDEST_FIRST, after));
+    snapshot.limitGapsTo(
+        TimeRange.closed(
+            records.getFirst().key().orderUnixNanos(), records.getLast().key().orderUnixNanos()));
     return new LogContext(BatchBuilder.batch(records), position, source.statistics());
   }
 

@@ -282,7 +282,15 @@ public final class MetricStore implements AutoCloseable {
   /** Exemplars of a trace, or of series. */
   public ExemplarList listExemplars(String tenant, ExemplarQuery query, SearchBudget budget) {
     long pointEnd = LongMath.saturatedAdd(query.endUnixNanos(), EXEMPLAR_DELAY_NANOS);
-    try (ReadSession session = session(tenant, query.startUnixNanos(), pointEnd, budget)) {
+    // A gap in the hour of later points says nothing about exemplars of the queried time.
+    ReadSession.Environment ofQuery =
+        new ReadSession.Environment(
+            environment.cache(),
+            environment.damage(),
+            (start, _) -> ingest.lacks(start, query.endUnixNanos()));
+    try (ReadSession session =
+        ReadSession.open(
+            catalog.tenant(tenant), query.startUnixNanos(), pointEnd, budget, ofQuery)) {
       return new ExemplarReader(session.noting(readsOf(tenant)), query, budget).read();
     }
   }

@@ -43,6 +43,7 @@ import io.heliograph.tracestore.read.TraceRead;
 import io.heliograph.tracestore.read.TraceReader;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.read.TreeReader;
+import io.heliograph.tracestore.search.SearchGaps;
 import io.heliograph.tracestore.search.SlowestTraces;
 import io.heliograph.tracestore.search.SpanRows;
 import io.heliograph.tracestore.search.SpanSamples;
@@ -145,7 +146,11 @@ public final class TraceStore implements AutoCloseable {
    *     or expression, or the cursor is not one of this search; the message says what was expected
    */
   public TraceSearchResult search(String tenant, TraceSearch search, SearchBudget budget) {
-    return read(tenant, budget, reads -> TraceSearcher.search(reads, search, outlines, tenant));
+    return read(
+        tenant,
+        budget,
+        reads ->
+            SearchGaps.limit(reads, search, TraceSearcher.search(reads, search, outlines, tenant)));
   }
 
   /** How far searches see; a search with a cursor waits for it. */
@@ -162,7 +167,7 @@ public final class TraceStore implements AutoCloseable {
    */
   public TraceSearchResult slowest(
       String tenant, TimeRange range, Filter filter, int limit, SearchBudget budget) {
-    return read(tenant, budget, reads -> SlowestTraces.find(reads, range, filter, limit));
+    return read(tenant, range, budget, reads -> SlowestTraces.find(reads, range, filter, limit));
   }
 
   /**
@@ -174,7 +179,7 @@ public final class TraceStore implements AutoCloseable {
    */
   public ReadOutcome scan(
       String tenant, SpanScan scan, SearchBudget budget, Consumer<SpanRows> sink) {
-    return read(tenant, budget, reads -> SpanScanner.scan(reads, scan, sink));
+    return read(tenant, scan.range(), budget, reads -> SpanScanner.scan(reads, scan, sink));
   }
 
   /**
@@ -277,6 +282,18 @@ public final class TraceStore implements AutoCloseable {
     }
   }
 
+  /** For a read about a range that also looks outside it for the other spans of its traces. */
+  private <T> T read(
+      String tenant, TimeRange range, SearchBudget budget, Function<TraceReads, T> question) {
+    return read(
+        tenant,
+        budget,
+        reads -> {
+          reads.snapshot().limitGapsTo(range);
+          return question.apply(reads);
+        });
+  }
+
   private TraceRead readTrace(
       String tenant,
       TraceId traceId,
@@ -286,6 +303,11 @@ public final class TraceStore implements AutoCloseable {
         store.snapshot(tenant, lane -> lane.has(traceId.high(), traceId.low()))) {
       return question.apply(new TraceReads(snapshot, budget));
     }
+  }
+
+  /** The warnings about gaps of the ingest log that a read of a range carries. */
+  public List<String> gapWarnings(TimeRange range) {
+    return consumer.gapWarnings(range);
   }
 
   /** The tenants that have spans. */

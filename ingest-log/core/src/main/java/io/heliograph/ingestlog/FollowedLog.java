@@ -3,11 +3,13 @@ package io.heliograph.ingestlog;
 import io.heliograph.storage.LogTime;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,7 @@ public final class FollowedLog {
   private @Nullable UUID incarnation;
 
   /** By partition: the log's time, as the frames tell that the consumer was given. */
-  private final Map<Integer, Long> times = new TreeMap<>();
+  private final Map<Integer, Long> times = new ConcurrentSkipListMap<>();
 
   private final MissingFrames missing;
 
@@ -114,5 +116,19 @@ public final class FollowedLog {
    */
   public List<String> missing(long startUnixNanos, long endUnixNanos) {
     return missing.between(startUnixNanos, endUnixNanos);
+  }
+
+  /**
+   * The same without the gaps that ended more than {@code retention} before the log's time. They
+   * are hidden, not forgotten, so a clock that is ahead for a while loses none. Any thread.
+   *
+   * @param retention zero for no limit
+   */
+  public List<String> missing(long startUnixNanos, long endUnixNanos, Duration retention) {
+    if (retention.isZero() || gaps().isEmpty()) {
+      return missing(startUnixNanos, endUnixNanos);
+    }
+    long now = times.values().stream().mapToLong(Long::longValue).min().orElse(0);
+    return missing(Math.max(startUnixNanos, now - retention.toNanos()), endUnixNanos);
   }
 }

@@ -81,4 +81,19 @@ class FollowedLogTest {
     log.forget(3 * HOUR);
     assertThat(log.gaps()).extracting(Gap::fromOffset).containsExactly(20L);
   }
+
+  @Test
+  void gap_isHiddenAfterTheRetention_andShownAgainIfTheClockWasWrong() {
+    Duration retention = Duration.ofHours(10);
+    log.missing(gap(0, 10, 12, HOUR, 2 * HOUR));
+    log.given(0, 11 * HOUR);
+    assertThat(log.missing(0, Long.MAX_VALUE, retention)).hasSize(1);
+
+    log.given(0, 100 * HOUR);
+    assertThat(log.missing(0, Long.MAX_VALUE, retention)).isEmpty();
+    assertThat(log.missing(0, Long.MAX_VALUE, Duration.ZERO)).hasSize(1);
+
+    log.given(0, 11 * HOUR);
+    assertThat(log.missing(0, Long.MAX_VALUE, retention)).hasSize(1);
+  }
 }

@@ -10,6 +10,8 @@ import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.Verdict;
 import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.LogEntry.Gap;
+import io.heliograph.ingestlog.LogEntry.GapReason;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogIndexConfig;
@@ -177,6 +179,16 @@ public class QueryFixture implements AutoCloseable {
       case LOGS -> logs.consumer().apply(frame, position);
       case METRICS -> metrics.consumer().apply(frame, position);
     }
+  }
+
+  /** Reports to every store that the frames received between two times are lost. */
+  public void gap(long afterUnixNanos, long beforeUnixNanos) {
+    Gap gap =
+        new Gap(
+            0, frames, frames + 1, GapReason.TRUNCATED, "test", afterUnixNanos, beforeUnixNanos);
+    frames++;
+    List.of(traces.consumer(), logs.consumer(), metrics.consumer(), documents.consumer())
+        .forEach(store -> store.missing(gap));
   }
 
   /** Has the log go on at a greater offset. */

@@ -5,6 +5,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.archive.layout.ArchiveKeys;
 import io.heliograph.archive.layout.Timeline;
 import io.heliograph.archive.log.LogShipper;
+import io.heliograph.archive.log.RunMarks;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.objectstore.CreateOnlyCheck;
@@ -32,6 +33,8 @@ public final class Archive implements AutoCloseable {
   private static final Duration SHIPPING_INTERVAL = Duration.ofSeconds(4);
 
   private static final Duration STOP_PATIENCE = Duration.ofSeconds(10);
+
+  private static final String SHIPPING = "shipping the log";
 
   private final ObjectStore store;
   private final Timeline timeline;
@@ -134,19 +137,24 @@ public final class Archive implements AutoCloseable {
     } while (!stopping.await(config.roundInterval().toMillis(), TimeUnit.MILLISECONDS));
   }
 
-  /** Ships once more when it is stopped. */
+  /** Ships once more when it is stopped, and records that nothing is left. */
   private void ship(LogShipper log) throws InterruptedException {
     long intervalNanos = Comparators.min(SHIPPING_INTERVAL, config.roundInterval()).toNanos();
+    RunMarks marks = new RunMarks(store, timeline.number());
+    boolean isMarked = false;
     long nextNanos;
-    boolean isLast = false;
-    while (true) {
+    do {
       nextNanos = System.nanoTime() + intervalNanos;
-      troubles.attempt("shipping the log", log::ship);
-      if (isLast) {
-        return;
-      }
-      isLast = stopping.await(nextNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-    }
+      isMarked = isMarked || troubles.attempt("recording the start", marks::started);
+      troubles.attempt(SHIPPING, log::ship);
+    } while (!stopping.await(nextNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
+    troubles.attempt(
+        SHIPPING,
+        () -> {
+          if (log.shipAll()) {
+            marks.stopped(log.shippedOffset());
+          }
+        });
   }
 
   public ArchiveProgress progress() {

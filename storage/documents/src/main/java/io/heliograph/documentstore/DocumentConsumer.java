@@ -136,7 +136,8 @@ final class DocumentConsumer implements LogConsumer {
 
   @Override
   public void missing(LogEntry.Gap gap) {
-    log.error("changes of documents may be missing: {}", gap);
+    log.warn(
+        "changes of documents may be missing: {}: {}", gap.reason().description(), gap.detail());
     documents.log().followed().missing(gap);
   }
 

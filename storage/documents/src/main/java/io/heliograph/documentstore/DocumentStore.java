@@ -109,7 +109,14 @@ public final class DocumentStore implements AutoCloseable {
 
   /** Warnings about data that answers may lack, a sentence each. */
   public List<String> warnings() {
-    return Stream.of(consumer.damage(), missing(0, Long.MAX_VALUE)).flatMap(List::stream).toList();
+    return warnings(0, Long.MAX_VALUE);
+  }
+
+  /** The same for a response about {@code [startUnixNanos, endUnixNanos)}. */
+  public List<String> warnings(long startUnixNanos, long endUnixNanos) {
+    return Stream.of(consumer.damage(), missing(startUnixNanos, endUnixNanos))
+        .flatMap(List::stream)
+        .toList();
   }
 
   /**

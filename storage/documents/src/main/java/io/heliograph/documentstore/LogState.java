@@ -3,6 +3,7 @@ package io.heliograph.documentstore;
 import io.heliograph.ingestlog.FollowedLog;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,6 +13,9 @@ import java.util.TreeMap;
  * {@link #missing} may be called on any.
  */
 final class LogState {
+
+  /** Documents have no retention, so their gaps are reported for the default one of telemetry. */
+  private static final Duration GAP_RETENTION = Duration.ofDays(7);
 
   private final FollowedLog followed;
 
@@ -50,7 +54,7 @@ final class LogState {
 
   /** Warnings about changes of these times that may be missing. */
   List<String> missing(long startUnixNanos, long endUnixNanos) {
-    return followed.missing(startUnixNanos, endUnixNanos);
+    return followed.missing(startUnixNanos, endUnixNanos, GAP_RETENTION);
   }
 
   void encode(ByteOutput out) {

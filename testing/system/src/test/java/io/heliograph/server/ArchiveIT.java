@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.heliograph.api.v1.GetWatermarkRequest;
+import io.heliograph.archive.log.RunMarks.Ending;
 import io.heliograph.objectstore.s3.LocalS3;
 import io.heliograph.objectstore.s3.Versitygw;
 import io.heliograph.server.archive.Restoration;
@@ -34,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ArchiveIT {
 
   private static final String API = "/api/heliograph/v1/";
+
+  private static final String GAP = "no longer in the ingest log";
 
   private final ServedItems items = new ServedItems();
   private final Map<String, String> keys = new HashMap<>();
@@ -87,12 +90,17 @@ class ArchiveIT {
       }
       assertThat(verify("first")).hasSize(2).allMatch(line -> line.endsWith("damaged: 0"));
 
-      var _ = Restoration.run(settings("second"), Optional.empty());
+      assertThat(Restoration.run(settings("second"), Optional.empty()).ending())
+          .isEqualTo(Ending.CLEAN);
 
       try (HeliographServer server = start("second");
           ServerClient client = ServerClient.of(server)) {
         ClusterFixture.send(items, client, 6);
         items.check(client);
+        for (String path :
+            List.of("logs?limit=1", "traces?limit=1", "metrics", "secrets", "status")) {
+          assertThat(client.get(API + path).body()).as(path).doesNotContain(GAP);
+        }
       }
       assertThatThrownBy(() -> start("other")).hasMessageContaining("heliograph restore");
       try (HeliographServer former = start("first");
@@ -191,6 +199,7 @@ class ArchiveIT {
     Restoration.Outcome outcome = Restoration.run(settings("copy"), Optional.of(time));
 
     assertThat(outcome.last()).isBeforeOrEqualTo(time);
+    assertThat(outcome.ending()).isEqualTo(Ending.OPEN);
     assertThat(outcome.nextOffset()).isGreaterThanOrEqualTo(lastOffset);
     keys.put("object-store.read-only", "true");
     try (HeliographServer server = start("copy");
@@ -226,11 +235,16 @@ class ArchiveIT {
 
     Restoration.Outcome outcome = Restoration.run(settings("new"), Optional.empty());
 
+    long restored = ServerIT.nowUnixNanos();
     assertThat(outcome.lines()).anyMatch(line -> line.contains("received after " + outcome.last()));
     try (HeliographServer server = start("new");
         ServerClient client = ServerClient.of(server)) {
       items.check(client);
-      assertThat(client.get(API + "logs?limit=1").body()).contains("no longer in the ingest log");
+      assertThat(client.get(API + "logs?limit=1").body()).contains(GAP);
+      assertThat(client.get(API + "secrets").body()).contains(GAP);
+      assertThat(client.get(API + "logs?start=" + restored).body())
+          .contains("statistics")
+          .doesNotContain(GAP);
     }
   }
 

@@ -27,12 +27,17 @@ final class ReleasedData {
 
   /** Makes the directory {@code data} in another one. */
   void unpack(Path into) throws IOException, InterruptedException {
+    unpack("data.tar.zst", into);
+  }
+
+  /** Unpacks one of the release's files in a directory. */
+  void unpack(String name, Path into) throws IOException, InterruptedException {
     Process tar =
         new ProcessBuilder("tar", "-C", into.toString(), "-xf", "-")
             .redirectOutput(ProcessBuilder.Redirect.INHERIT)
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
-    try (InputStream archive = open("data.tar.zst");
+    try (InputStream archive = open(name);
         OutputStream input = tar.getOutputStream()) {
       archive.transferTo(input);
     }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import io.heliograph.archive.log.RunMarks.Ending;
+import io.heliograph.server.archive.Restoration;
 import io.heliograph.server.storage.DirectoryVerifier;
 import java.io.IOException;
 import java.net.URI;
@@ -14,10 +16,13 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,6 +97,23 @@ class ReleasedDataIT {
       assertThat(answersThatDiffer(release, data, server)).allMatch(ReleasedDataIT::isOfTheGap);
       assertThat(post(server.queryPort(), "/api/heliograph/v1/TraceService/ListServices", "{}"))
           .contains("\"name\":\"joined\"");
+    }
+  }
+
+  @Test
+  void archive_without_a_record_of_its_stop_restores_to_the_same_answers() throws Exception {
+    Path release = RELEASES.resolve("2aa342c");
+    ReleasedData data = new ReleasedData(release);
+    data.unpack("archive.tar.zst", directory);
+    Map<String, String> keys = new HashMap<>(KEEP_ALL);
+    keys.put("object-store.url", directory.resolve("archive").toString());
+    Path restored = directory.resolve("restored");
+
+    assertThat(Restoration.run(RunningServer.settings(restored, keys), Optional.empty()).ending())
+        .isEqualTo(Ending.UNRECORDED);
+
+    try (HeliographServer server = RunningServer.start(restored, keys)) {
+      assertThat(answersThatDiffer(release, data, server)).isEmpty();
     }
   }
 

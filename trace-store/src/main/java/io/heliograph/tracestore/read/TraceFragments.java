@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.read;
 
+import com.google.common.math.LongMath;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
@@ -50,7 +51,25 @@ final class TraceFragments {
   static TraceFragments find(TraceReads reads, TraceId traceId, Reservation memory) {
     TraceFragments found = new TraceFragments(reads, traceId, memory);
     reads.run(() -> reads.forEachPage(SpanFields.trace(traceId), TimeRange.ALL, found::include));
+    if (!found.fragments.isEmpty() && reads.snapshot().hasScannedGaps()) {
+      reads.run(() -> reads.snapshot().limitGapsTo(found.extent()));
+    }
     return found;
+  }
+
+  /** From the first start to the last end of the spans. */
+  private TimeRange extent() {
+    long first = Long.MAX_VALUE;
+    long last = Long.MIN_VALUE;
+    for (Fragment fragment : fragments) {
+      SpanPage page = open(fragment);
+      for (int row = fragment.rows().from(); row < fragment.rows().to(); row++) {
+        long start = page.starts().at(row);
+        first = Math.min(first, start);
+        last = Math.max(last, LongMath.saturatedAdd(start, page.durations().at(row)));
+      }
+    }
+    return TimeRange.closed(first, last);
   }
 
   private void include(ScannedPage scanned) {

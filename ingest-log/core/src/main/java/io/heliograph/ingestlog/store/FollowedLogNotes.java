@@ -1,11 +1,14 @@
 package io.heliograph.ingestlog.store;
 
 import io.heliograph.ingestlog.FollowedLog;
+import io.heliograph.storage.Retention;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.engine.LogNotes;
 import io.heliograph.storage.search.TimeRange;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -16,6 +19,15 @@ final class FollowedLogNotes implements LogNotes {
 
   private volatile FollowedLog log = new FollowedLog();
   private final List<NotedDeletion> deletions = new ArrayList<>();
+
+  /** The longest retention of any tenant; zero if one keeps its rows for ever. */
+  private final Duration longestAge;
+
+  FollowedLogNotes(Retention retention) {
+    List<Duration> ages = new ArrayList<>(retention.tenantAges().values());
+    ages.add(retention.age());
+    this.longestAge = ages.contains(Duration.ZERO) ? Duration.ZERO : Collections.max(ages);
+  }
 
   /** The log as it was committed, and what was noted since. */
   FollowedLog log() {
@@ -52,7 +64,8 @@ final class FollowedLogNotes implements LogNotes {
 
   @Override
   public List<String> missing(TimeRange range) {
-    return log.missing(range.startUnixNanos(), range.endUnixNanos());
+    // A store without a partition to drop is never told to forget.
+    return log.missing(range.startUnixNanos(), range.endUnixNanos(), longestAge);
   }
 
   @Override

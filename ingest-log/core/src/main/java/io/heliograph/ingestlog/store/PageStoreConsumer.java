@@ -132,7 +132,7 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
       PageStoreEnvironment environment,
       Intake<R> intake) {
     try {
-      FollowedLogNotes notes = new FollowedLogNotes();
+      FollowedLogNotes notes = new FollowedLogNotes(config.retention());
       PageStore<R> store =
           PageStore.open(signal.label(), directory, config, environment, intake::newRows, notes);
       return new PageStoreConsumer<>(
@@ -161,6 +161,11 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
   /** The frames that the store lacks. Any thread. */
   public List<LogEntry.Gap> gaps() {
     return notes.log().gaps();
+  }
+
+  /** The warnings about gaps that a read of a range carries. Any thread. */
+  public List<String> gapWarnings(TimeRange range) {
+    return notes.missing(range);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.heliograph.gateway.tempo;
 
 import com.linecorp.armeria.common.HttpData;
+import com.linecorp.armeria.common.HttpHeaders;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpResponseWriter;
 import com.linecorp.armeria.common.HttpStatus;
@@ -15,6 +16,7 @@ import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.gateway.bridge.ApiCalls;
 import io.heliograph.gateway.bridge.GrpcErrors;
+import io.heliograph.gateway.bridge.IncompleteHeader;
 import io.heliograph.gateway.tempo.tempopb.PartialStatus;
 import io.heliograph.gateway.tempo.tempopb.TraceByIDMetrics;
 import io.heliograph.gateway.tempo.tempopb.TraceByIDResponse;
@@ -36,6 +38,9 @@ final class TraceAnswer {
   private final HttpResponseWriter body = HttpResponse.streaming();
   private final CompletableFuture<HttpResponse> answer;
   private final TraceForm form;
+
+  /** A header of an incomplete trace, or a trailer if its first parts were sent already. */
+  private HttpHeaders incomplete = HttpHeaders.of();
 
   private TraceAnswer(CompletableFuture<HttpResponse> answer, TraceForm form) {
     this.answer = answer;
@@ -94,21 +99,28 @@ final class TraceAnswer {
             .setMetrics(
                 TraceByIDMetrics.newBuilder().setInspectedBytes(statistics.getBytesDecoded()));
     if (!statistics.getComplete()) {
-      if (!form.hasEnvelope()) {
-        throw Status.UNAVAILABLE
-            .withDescription("the trace is not whole: " + missing)
-            .asRuntimeException();
+      if (!form.hasEnvelope() && !answer.isDone() && last.getResourceSpansCount() == 0) {
+        throw ApiCalls.nothingOf(statistics.getWarningsList());
       }
+      incomplete = IncompleteHeader.of(statistics.getWarningsList());
       envelope.setStatus(PartialStatus.PARTIAL).setMessage(missing);
     }
+    boolean areHeadersSent = answer.isDone();
     write(form.part(last.getResourceSpansList()));
     write(form.end(envelope.build()));
+    if (areHeadersSent && !incomplete.isEmpty()) {
+      body.write(incomplete);
+    }
     body.close();
   }
 
   private void write(HttpData data) {
     if (!answer.isDone()) {
-      body.write(ResponseHeaders.builder(HttpStatus.OK).contentType(form.mediaType()).build());
+      body.write(
+          ResponseHeaders.builder(HttpStatus.OK)
+              .contentType(form.mediaType())
+              .add(incomplete)
+              .build());
       answer.complete(body);
     }
     if (!data.isEmpty()) {

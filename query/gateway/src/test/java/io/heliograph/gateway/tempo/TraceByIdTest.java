@@ -114,7 +114,7 @@ class TraceByIdTest {
     assertThat(tempo.get("/api/traces/1", PROTOBUF).statusCode()).isEqualTo(404);
   }
 
-  /** Version 1 has no place to say so. */
+  /** Version 1 is an error only if no span was read. */
   @Test
   void trace_thatIsNotWhole_saysSoInItsEnvelopeAndIsAnErrorWithout() throws Exception {
     tempo.nanosPerLook.set(TempoFixture.TIMEOUT.toNanos() / 3);

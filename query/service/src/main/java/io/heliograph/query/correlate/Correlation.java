@@ -22,6 +22,7 @@ import io.heliograph.query.call.AnswerParts;
 import io.heliograph.query.call.AnswerParts.Found;
 import io.heliograph.query.call.AnswerParts.Part;
 import io.heliograph.query.call.AnswerStream;
+import io.heliograph.query.call.Answers;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.log.LogMessages;
@@ -113,6 +114,8 @@ final class Correlation {
       TimeRange window =
           extent.window(
               request.getWindowNanos() == 0 ? DEFAULT_WINDOW_NANOS : request.getWindowNanos());
+      List<String> gaps = logs.gapWarnings(Answers.range(window, "window"));
+      parts.add(LOGS, gaps.isEmpty(), gaps);
       long seriesCount =
           request.getWithoutMetrics() ? 0 : metrics(window, seriesPerResource, parts);
       send(
@@ -153,16 +156,26 @@ final class Correlation {
 
   private Found<Optional<LogAnswer>> firstRecords() {
     LogAnswer found = records("");
-    return new Found<>(
-        Optional.of(found), found.statistics().complete(), found.statistics().warnings());
+    return Found.of(Optional.of(found), withoutGaps(found.statistics().warnings()));
+  }
+
+  /**
+   * Log records and exemplars are looked up in all time, so their warnings name every gap. The gaps
+   * that overlap the trace are added once its time is known.
+   */
+  private List<String> withoutGaps(List<String> warnings) {
+    List<String> gaps = logs.gapWarnings(io.heliograph.storage.search.TimeRange.ALL);
+    return warnings.stream().filter(warning -> !gaps.contains(warning)).toList();
   }
 
   private void logs(LogAnswer first, AnswerParts parts) {
     LogAnswer answer = first;
     logs(answer.batch());
-    while (answer.statistics().complete() && !answer.nextCursor().isEmpty()) {
+    while (withoutGaps(answer.statistics().warnings()).isEmpty()
+        && !answer.nextCursor().isEmpty()) {
       answer = records(answer.nextCursor());
-      parts.add(LOGS, answer.statistics().complete(), answer.statistics().warnings());
+      List<String> warnings = withoutGaps(answer.statistics().warnings());
+      parts.add(LOGS, warnings.isEmpty(), warnings);
       logs(answer.batch());
     }
   }
@@ -181,8 +194,7 @@ final class Correlation {
             call.tenant(),
             new ExemplarQuery(Filter.ALL, id, 0, Long.MAX_VALUE, MAX_EXEMPLARS),
             call.budget());
-    return new Found<>(
-        Optional.of(found), found.statistics().complete(), found.statistics().warnings());
+    return Found.of(Optional.of(found), withoutGaps(found.statistics().warnings()));
   }
 
   private void exemplars(ExemplarList found, AnswerParts parts) {

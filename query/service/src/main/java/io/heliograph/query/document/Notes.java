@@ -3,6 +3,7 @@ package io.heliograph.query.document;
 import io.heliograph.api.v1.ListNotesRequest;
 import io.heliograph.api.v1.ListNotesResponse;
 import io.heliograph.api.v1.Note;
+import io.heliograph.api.v1.TimeRange;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.storage.file.StorageException;
@@ -32,8 +33,12 @@ public final class Notes {
   public ListNotesResponse list(String tenant, ListNotesRequest request) {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_NOTES, MAX_NOTES);
     List<StoredNote> found = find(tenant, request);
+    TimeRange range = request.getRange();
+    long end = range.getEndUnixNano() == 0 ? Long.MAX_VALUE : range.getEndUnixNano();
     ListNotesResponse.Builder answer =
-        ListNotesResponse.newBuilder().setTotal(found.size()).addAllWarnings(store.warnings());
+        ListNotesResponse.newBuilder()
+            .setTotal(found.size())
+            .addAllWarnings(store.warnings(range.getStartUnixNano(), end));
     for (StoredNote note : found.subList(0, Math.min(limit, found.size()))) {
       try {
         read(tenant, note).ifPresent(answer::addNotes);

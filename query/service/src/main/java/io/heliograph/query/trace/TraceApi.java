@@ -31,6 +31,7 @@ import io.heliograph.query.trace.red.RedApi;
 import io.heliograph.query.traceql.SpansetSearch;
 import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.read.TraceRead;
 import io.heliograph.tracestore.search.NumberRange;
@@ -97,8 +98,8 @@ public final class TraceApi implements BindableService {
     TraceId traceId = traceId(call, request.getTraceId());
     TraceAnswer answer = new TraceAnswer(answers);
     TraceRead read = store.trace(call.tenant(), traceId, call.budget(), answer);
-    if (read.spanCount() == 0 && read.outcome().isComplete()) {
-      throw ApiErrors.notFound("no trace " + traceId);
+    if (read.spanCount() == 0 && isFinal(read)) {
+      throw notFound(traceId, read);
     }
     answer.end(Answers.statistics(read.outcome()));
   }
@@ -118,8 +119,22 @@ public final class TraceApi implements BindableService {
                         .setChunk(UnsafeByteOperations.unsafeWrap(part))
                         .build()));
     if (read.spanCount() == 0) {
-      throw ApiErrors.notFound("no trace " + traceId, read.outcome().warnings());
+      throw notFound(traceId, read);
     }
+  }
+
+  /** Whether a retry would find no more: the read lacks nothing, or only gaps of the ingest log. */
+  private boolean isFinal(TraceRead read) {
+    return store.gapWarnings(TimeRange.ALL).containsAll(read.outcome().warnings());
+  }
+
+  private RuntimeException notFound(TraceId traceId, TraceRead read) {
+    List<String> warnings = read.outcome().warnings();
+    return warnings.isEmpty() || !isFinal(read)
+        ? ApiErrors.notFound("no trace " + traceId, warnings)
+        : ApiErrors.notFound(
+            "no trace %s; it may have been lost: %s"
+                .formatted(traceId, String.join("; ", warnings)));
   }
 
   /** The response's spans are as the store encodes them. */

@@ -4,9 +4,15 @@ import io.heliograph.archive.RestorePoint;
 import io.heliograph.archive.layout.ArchiveKeys;
 import io.heliograph.archive.layout.ArchiveNote;
 import io.heliograph.archive.layout.Timeline;
+import io.heliograph.archive.log.RunMarks;
+import io.heliograph.archive.log.RunMarks.Ending;
 import io.heliograph.archive.log.ShippedLog;
+import io.heliograph.archive.log.ShippedObjects;
 import io.heliograph.cluster.snapshot.Staging;
+import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.ingestlog.LogConsumer;
+import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
@@ -52,15 +58,26 @@ public final class Restoration {
    * @param snapshot when that was taken
    * @param last the time of the last frame that all stores have
    * @param gaps what is missing before that
+   * @param ending whether anything can be missing after that
    * @param nextOffset at which the new log begins
    */
-  public record Outcome(Instant snapshot, Instant last, List<String> gaps, long nextOffset) {
+  public record Outcome(
+      Instant snapshot, Instant last, List<String> gaps, Ending ending, long nextOffset) {
 
     public List<String> lines() {
       List<String> lines = new ArrayList<>();
       lines.add("restored: the snapshot of " + snapshot + ", and what was received until " + last);
       gaps.forEach(gap -> lines.add("missing: " + gap));
-      lines.add("missing: what was received after " + last + "; answers over that time say so");
+      lines.add(
+          switch (ending) {
+            case CLEAN -> "the server stopped cleanly after it had shipped its whole log";
+            case OPEN ->
+                "missing: what was received after " + last + "; answers over that time say so";
+            case UNRECORDED ->
+                "possibly missing: data and document changes received after "
+                    + last
+                    + "; the release that wrote the archive did not record clean stops";
+          });
       lines.add("the log goes on at offset " + nextOffset);
       return lines;
     }
@@ -149,20 +166,38 @@ public final class Restoration {
       Storage storage = open.add(Storage.open(config, directory, environment, _ -> shipped));
       replay(shipped, storage);
       List<String> gaps = gaps(storage, neededOffset);
-      long nextOffset = beginLog(directory, storage, shipped.nextOffsetMin(storage.consumers()));
+      Instant last =
+          Instant.ofEpochSecond(
+              0, shipped.lastReceivedUnixNanos().orElse(point.commit().takenUnixNanos()));
       Timeline newest = Timeline.all(source.store()).getLast();
+      Ending ending =
+          newest.number() == point.timeline().number() ? ending(newest, shipped) : Ending.OPEN;
+      long nextOffset =
+          beginLog(directory, storage, shipped.nextOffsetMin(storage.consumers()), ending, last);
       new ArchiveNote(source.store().url(), newest.restoredBelow(nextOffset)).write(root);
-      long lastUnixNanos = shipped.lastReceivedUnixNanos().orElse(point.commit().takenUnixNanos());
-      return new Outcome(point.taken(), Instant.ofEpochSecond(0, lastUnixNanos), gaps, nextOffset);
+      return new Outcome(point.taken(), last, gaps, ending, nextOffset);
     }
   }
 
+  private Ending ending(Timeline timeline, ShippedLog replayed) throws IOException {
+    String prefix = ArchiveKeys.log(timeline.number());
+    ShippedObjects all = ShippedObjects.list(source.store(), prefix).of(timeline.incarnation());
+    long endOffset = replayed.endOffset(0);
+    // Servers on Kafka ship no log, and a restore to a time leaves out the log's end.
+    return all.count() == 0 || all.endOffset() > endOffset
+        ? Ending.OPEN
+        : new RunMarks(source.store(), timeline.number()).ending(endOffset);
+  }
+
   /**
-   * Makes the new log, above all offsets that the archive has. The stores note the gap before it.
+   * Makes the new log, above all offsets that the archive has, and moves the stores to its start.
+   * Left to read up to there, they would report the unused offsets as a gap even after a clean
+   * stop.
    *
    * @return its first offset
    */
-  private long beginLog(DataDirectory directory, Storage storage, long offsetMin)
+  private long beginLog(
+      DataDirectory directory, Storage storage, long offsetMin, Ending ending, Instant last)
       throws IOException, InterruptedException {
     try (IngestLog log =
         FileIngestLog.open(
@@ -171,9 +206,40 @@ public final class Restoration {
             Math.max(offsetMin, RestorePoint.endOffset(source.store())),
             environment.random(),
             environment.nanoTime())) {
+      long start = log.startOffset(0);
+      Instant now = environment.clock().instant();
+      for (LogConsumer store : storage.consumers()) {
+        long from = store.checkpointedOffset(0);
+        store.follow(log.incarnation(), 0, start);
+        if (hasGap(store, ending)) {
+          store.missing(gap(from, start, last, now));
+        }
+        store.checkpoint(0, start);
+      }
+      storage.metrics().checkpoint();
       replay(log, storage);
       return log.endOffset(0);
     }
+  }
+
+  /**
+   * A gap of telemetry marks only queries over its time. A gap of documents marks every list, so it
+   * is not recorded merely because an archive is too old to tell.
+   */
+  private static boolean hasGap(LogConsumer store, Ending ending) {
+    return ending == Ending.OPEN
+        || (ending == Ending.UNRECORDED && !store.name().equals(DocumentStore.NAME));
+  }
+
+  private static LogEntry.Gap gap(long fromOffset, long toOffset, Instant last, Instant now) {
+    return new LogEntry.Gap(
+        0,
+        fromOffset,
+        toOffset,
+        LogEntry.GapReason.TRUNCATED,
+        "data received between %s and the restore at %s".formatted(last, now),
+        UnixNanos.of(last),
+        UnixNanos.of(now));
   }
 
   /** Returns when the stores have made all of a log durable. */

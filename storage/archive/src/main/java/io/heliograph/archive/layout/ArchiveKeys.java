@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  * T/snapshots/SECOND.commit                     T/snapshots/SECOND.WRITE.data
  * T/holds/SERVER/SECOND
  * T/log/…
+ * T/runs/started                                T/runs/END.stopped
  * </pre>
  */
 public final class ArchiveKeys {
@@ -123,6 +124,11 @@ public final class ArchiveKeys {
   /** What the keys of a timeline's shipped log begin with. */
   public static String log(int timeline) {
     return padded(timeline, 6) + "/log/";
+  }
+
+  /** The prefix of the marks that record starts and clean stops of a timeline's server. */
+  public static String runs(int timeline) {
+    return padded(timeline, 6) + "/runs/";
   }
 
   public static boolean isCommit(String key) {

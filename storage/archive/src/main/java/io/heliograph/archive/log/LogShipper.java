@@ -94,6 +94,18 @@ public final class LogShipper {
     }
   }
 
+  /**
+   * Uploads all durable frames, time frames too.
+   *
+   * @return whether the store has everything that the log had at the call
+   */
+  public boolean shipAll() throws IOException {
+    long endOffset = log.endOffset(0);
+    idleUntilNanos = nanoTime.getAsLong();
+    ship();
+    return shippedOffset() >= endOffset;
+  }
+
   private void findPlace() throws IOException {
     ShippedObjects objects = ShippedObjects.list(store, prefix).of(log.incarnation());
     if (objects.endOffset() > log.endOffset(0)) {

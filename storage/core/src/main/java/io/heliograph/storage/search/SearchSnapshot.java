@@ -13,10 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Everything of one tenant that was searchable at one moment: sealed partitions, the committed
@@ -28,6 +31,9 @@ public final class SearchSnapshot implements AutoCloseable {
   private final LogEnds applied;
   private final MissingParts missing;
   private final Function<TimeRange, List<String>> missingFrames;
+  private final Set<String> gapsOfScans = new CopyOnWriteArraySet<>();
+  private final Set<String> gapsOfSubject = new CopyOnWriteArraySet<>();
+  private volatile boolean hasSubject;
   private final List<ShardView> views;
   private final int pagesAtOnce;
   private final Queue<PagesAhead<?>> evaluated = new ConcurrentLinkedQueue<>();
@@ -65,7 +71,25 @@ public final class SearchSnapshot implements AutoCloseable {
    * answer is complete only if this is empty after all reading.
    */
   public List<String> missing() {
-    return missing.reasons();
+    return Stream.concat(
+            missing.reasons().stream(), (hasSubject ? gapsOfSubject : gapsOfScans).stream())
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Names a time range that the read is about. From then on {@link #missing} reports only the gaps
+   * of the ingest log that overlap the named ranges, instead of those of every scanned range: a
+   * look-up by ID scans all time, but a gap on another day takes nothing from its result.
+   */
+  public void limitGapsTo(TimeRange subject) {
+    gapsOfSubject.addAll(missingFrames.apply(subject));
+    hasSubject = true;
+  }
+
+  /** Whether a scan so far overlapped a gap of the ingest log. */
+  public boolean hasScannedGaps() {
+    return !gapsOfScans.isEmpty();
   }
 
   /** Why an object could not be read, if a scan has come upon one; it is among what is missing. */
@@ -112,7 +136,7 @@ public final class SearchSnapshot implements AutoCloseable {
   }
 
   public PageScan scan(PageChoice choice, TimeRange range, ScanOrder order, SearchBudget budget) {
-    missing.addAll(missingFrames.apply(range));
+    gapsOfScans.addAll(missingFrames.apply(range));
     PageScan scan = new PageScan(choice, range, order, budget, missing);
     for (ShardView view : views) {
       view.forEachPartition(scan::add);

@@ -2,6 +2,7 @@ package io.heliograph.storage.search;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.math.LongMath;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
@@ -57,5 +58,11 @@ public record TimeRange(long startUnixNanos, long endUnixNanos) {
   public boolean meets(long minUnixNanos, long maxUnixNanos) {
     return maxUnixNanos >= startUnixNanos
         && (minUnixNanos < endUnixNanos || endUnixNanos == Long.MAX_VALUE);
+  }
+
+  /** The range that includes both times. */
+  public static TimeRange closed(long firstUnixNanos, long lastUnixNanos) {
+    return new TimeRange(
+        firstUnixNanos, LongMath.saturatedAdd(Math.max(firstUnixNanos, lastUnixNanos), 1));
   }
 }
