@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.query.Telemetry;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,5 +110,31 @@ class DeletionApiTest {
 
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     assertThat(fixture.get("/metrics").body()).contains("\"seriesCount\":\"2\"");
+  }
+
+  @Test
+  void request_that_could_widen_the_deletion_is_rejected() throws Exception {
+    String open = OF_ORDERS.substring(0, OF_ORDERS.length() - 1);
+    long millis = Telemetry.START.toEpochMilli();
+    for (String call : List.of("DeleteSpans", "DeleteLogRecords", "DeleteDataPoints")) {
+      for (String json :
+          List.of(
+              open + ",\"range\":{\"startUnixNano\":" + millis / 1_000 + "}}",
+              open + ",\"range\":{\"startUnixNano\":" + millis * 1_000 + "}}",
+              open + ",\"range\":{\"endUnixNano\":" + millis + "}}",
+              open + ",\"range\":{\"startUnixNano\":\"\"}}",
+              open + ",\"range\":{\"start\":" + millis * 1_000_000 + "}}",
+              "{\"filter\":{\"allOf\":{}}}",
+              "{\"filter\":{\"anyOf\":{\"filters\":[{}]}}}",
+              "{\"filter\":{\"not\":{\"anyOf\":{}}}}")) {
+        assertThat(ask(call, json).statusCode()).as(call + json).isEqualTo(400);
+      }
+      assertThat(ask(call + "?start=" + millis, OF_ORDERS).statusCode()).isEqualTo(400);
+    }
+    for (String query : List.of("*", "nothing OR *", "\\\"\\\"", "()", "service:")) {
+      HttpResponse<String> answer = ask("DeleteLogRecords", "{\"query\":\"" + query + "\"}");
+      assertThat(answer.body()).as(query).doesNotContain("deletedCount");
+    }
+    assertThat(fixture.get("/services").body()).contains("orders");
   }
 }

@@ -76,6 +76,10 @@ public final class ApiGateway implements HttpService {
     if (request.method() != HttpMethod.POST) {
       return GrpcErrors.methodNotAllowed(HttpMethod.POST);
     }
+    if (name.startsWith("AdminService/Delete") && !context.queryParams().isEmpty()) {
+      // Ignoring a start or an end in the URL would widen the deletion.
+      return refused("parameters in the URL (expected: the filter and the range in the JSON body)");
+    }
     MediaType type = request.contentType();
     if (type == null ? isOfAnotherPage(request) : !type.isJson()) {
       return unsupported(type);

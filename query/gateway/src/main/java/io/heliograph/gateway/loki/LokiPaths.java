@@ -79,11 +79,7 @@ public final class LokiPaths {
   /** A deletion is done when it is answered, so none is ever listed or can be cancelled. */
   private void installDeletion(ServerBuilder builder) {
     String path = API + "/delete";
-    builder
-        .route()
-        .post(path)
-        .put(path)
-        .build(new DeletePath(channel, context -> parameters(context, QueryParams.of())));
+    builder.route().post(path).put(path).build(new DeletePath(channel, clock));
     builder.route().get(path).build((context, request) -> HttpResponse.of(MediaType.JSON, "[]"));
     builder
         .route()

@@ -3,6 +3,9 @@ package io.heliograph.gateway.loki;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.linecorp.armeria.common.QueryParams;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.heliograph.gateway.GatewayFixture;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.Telemetry;
@@ -14,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -89,9 +93,14 @@ class LokiDeleteTest {
 
   /** Asks, and lets the stores work until there is an answer. */
   private HttpResponse<String> delete(String query, String range) throws Exception {
+    return delete(query, range, "");
+  }
+
+  private HttpResponse<String> delete(String query, String range, String form) throws Exception {
     FutureTask<HttpResponse<String>> answer =
         new FutureTask<>(() ->
-            gateway.send(at("delete", query, range).POST(HttpRequest.BodyPublishers.noBody())));
+            gateway.send(
+                at("delete", query, range).POST(HttpRequest.BodyPublishers.ofString(form))));
     Thread.startVirtualThread(answer);
     while (!answer.isDone()) {
       gateway.tick();
@@ -146,5 +155,72 @@ class LokiDeleteTest {
     assertThat(delete("{job=~\".*\"}", RANGE).body()).contains("selects any stream");
     assertThat(delete("{service_name=\"shop\"}", "").body()).contains("start: missing");
     assertThat(lines("{}")).hasSize(12);
+  }
+
+  @Test
+  void parameters_that_could_widen_the_deletion_are_rejected() throws Exception {
+    String shop = "{service_name=\"shop\"}";
+    long seconds = START / 1_000_000_000;
+    for (String rest :
+        List.of(
+            "&start=" + seconds * 1_000,
+            "&start=" + seconds * 1_000_000,
+            "&start=20261001",
+            "&start=20261001120000",
+            "&start=-3600",
+            "&start=1.5",
+            "&start=2026-10-01T12:00:00",
+            "&start=0&end=" + seconds * 1_000,
+            "&start=0&end=2099100112",
+            "&start=0&end=",
+            "&start=0&ende=" + (seconds - 1),
+            "&start=0&start=" + (seconds + 1))) {
+      assertThat(delete(shop, rest).statusCode()).as(rest).isEqualTo(400);
+    }
+    assertThat(delete(shop + " |= \"\"", RANGE).body()).contains("an empty line filter");
+    assertThat(lines("{}")).hasSize(12);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "0000000001", "1790856000", "2026-10-01T14:00:00%2B02:00"})
+  void unambiguous_start_is_accepted_and_an_end_in_the_form_counts(String start) throws Exception {
+    String shop = "{service_name=\"shop\"}";
+
+    HttpResponse<String> answer = delete(shop, "&start=" + start, "end=1790856000.000000003");
+
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(204);
+    assertThat(lines(shop)).containsExactly("line 14", "line 15");
+  }
+
+  @Test
+  void random_start_is_rejected_or_is_not_before_2001() {
+    Random random = new Random(68);
+    String alphabet = "1234567891234567890.-eT:Z";
+    int accepted = 0;
+    for (int round = 0; round < 5_000; round++) {
+      StringBuilder start = new StringBuilder("1");
+      random
+          .ints(random.nextInt(22), 0, alphabet.length())
+          .forEach(i -> start.append(alphabet.charAt(i)));
+      QueryParams given = QueryParams.of("query", "{a=\"b\"}", "start", start.toString());
+      try {
+        assertThat(DeleteParameters.parse(given, Telemetry.START).getRange().getStartUnixNano())
+            .as("%s", start)
+            .isBetween(1_000_000_000_000_000_000L, START);
+        accepted++;
+      } catch (StatusRuntimeException e) {
+        assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
+      }
+    }
+    assertThat(accepted).isPositive();
+  }
+
+  @Test
+  void gap_in_the_range_does_not_block_a_deletion() throws Exception {
+    gateway.gap(START - 2_000, START - 1_000);
+
+    assertThat(delete("{service_name=\"shop\"}", "&start=0&end=" + (START + 4)).statusCode())
+        .isEqualTo(204);
+    assertThat(lines("{service_name=\"shop\"}")).containsExactly("line 15");
   }
 }

@@ -19,7 +19,6 @@ import io.heliograph.api.v1.LogPosition;
 import io.heliograph.api.v1.StoreWatermark;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.call.AnswerStream;
-import io.heliograph.query.call.Answers;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.Rpcs;
@@ -148,9 +147,10 @@ public final class AdminApi implements BindableService {
   private void deleteSpans(
       String tenant, DeleteSpansRequest request, AnswerStream<DeleteSpansResponse> answers)
       throws InterruptedException {
+    DeletionChecks.rejectEmptyParts(request.getFilter());
     Filter filter = FilterTranslator.translate(request.getFilter(), FilteredItem.SPAN, "filter");
     DeletedRows deleted =
-        deletions.spans(tenant, filter, Answers.range(request.getRange(), "range"), answers);
+        deletions.spans(tenant, filter, DeletionChecks.range(request.getRange()), answers);
     answers.send(
         DeleteSpansResponse.newBuilder()
             .setDeletedCount(deleted.count())
@@ -169,7 +169,7 @@ public final class AdminApi implements BindableService {
         observer,
         (call, answers) -> {
           Filter lines =
-              deletions.lines(call, request.getLogql(), Answers.range(request.getRange(), "range"));
+              deletions.lines(call, request.getLogql(), DeletionChecks.range(request.getRange()));
           deleteLogRecords(call.tenant(), request, lines, answers);
         });
   }
@@ -180,11 +180,12 @@ public final class AdminApi implements BindableService {
       Filter lines,
       AnswerStream<DeleteLogRecordsResponse> answers)
       throws InterruptedException {
+    DeletionChecks.rejectEmptyParts(request.getFilter());
     Filter typed =
         LogFilters.of(request.getFilter(), request.getQuery(), deletions.seenKeys(tenant));
     Filter filter = lines.equals(Filter.ALL) ? typed : Filter.and(typed, lines);
     DeletedRows deleted =
-        deletions.logRecords(tenant, filter, Answers.range(request.getRange(), "range"), answers);
+        deletions.logRecords(tenant, filter, DeletionChecks.range(request.getRange()), answers);
     answers.send(
         DeleteLogRecordsResponse.newBuilder()
             .setDeletedCount(deleted.count())
@@ -197,9 +198,10 @@ public final class AdminApi implements BindableService {
       DeleteDataPointsRequest request,
       AnswerStream<DeleteDataPointsResponse> answers)
       throws InterruptedException {
+    DeletionChecks.rejectEmptyParts(request.getFilter());
     Filter filter = FilterTranslator.translate(request.getFilter(), FilteredItem.SERIES, "filter");
     DeletedSeries deleted =
-        deletions.dataPoints(tenant, filter, Answers.range(request.getRange(), "range"), answers);
+        deletions.dataPoints(tenant, filter, DeletionChecks.range(request.getRange()), answers);
     answers.send(
         DeleteDataPointsResponse.newBuilder()
             .setSeriesCount(deleted.count())

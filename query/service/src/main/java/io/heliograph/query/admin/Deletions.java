@@ -1,6 +1,7 @@
 package io.heliograph.query.admin;
 
 import io.grpc.Status;
+import io.heliograph.logindex.LogFields;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.call.AnswerStream;
@@ -9,6 +10,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.logql.ExactLineFilter;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.file.StorageException;
+import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import java.util.concurrent.CancellationException;
@@ -64,9 +66,26 @@ public final class Deletions {
   }
 
   private static void check(Filter filter) {
-    if (filter.equals(Filter.ALL)) {
+    if (isAlways(true, filter)) {
       throw ApiErrors.invalid("filter", "matches everything (expected: a condition)");
     }
+  }
+
+  /** Whether a filter gives the same result for every item, whatever its conditions say. */
+  private static boolean isAlways(boolean result, Filter filter) {
+    return switch (filter) {
+      case Filter.All _ -> result;
+      case Filter.None _ -> !result;
+      case Filter.Not not -> isAlways(!result, not.part());
+      case Filter.And and when result ->
+          and.parts().stream().allMatch(part -> isAlways(true, part));
+      case Filter.And and -> and.parts().stream().anyMatch(part -> isAlways(false, part));
+      case Filter.Or or when result -> or.parts().stream().anyMatch(part -> isAlways(true, part));
+      case Filter.Or or -> or.parts().stream().allMatch(part -> isAlways(false, part));
+      // The search box reads a lone star as this.
+      case Filter.Exists(Field field) -> result && field.equals(LogFields.BODY);
+      case Filter.Leaf _ -> false;
+    };
   }
 
   private static <T> T await(CompletableFuture<T> deleted, AnswerStream<?> answers)

@@ -58,7 +58,8 @@ public final class ExactLineFilter {
           FIELD, "selects any stream (expected: a label that must have a value)");
     }
     LogKeys known = index.keys(call.tenant(), range, call.budget());
-    requireWhole(known.statistics());
+    List<String> gaps = index.gapWarnings(range);
+    requireWhole(known.statistics(), gaps);
     ExactLineFilter exact = new ExactLineFilter(known.keys());
     List<Filter> labels = new ArrayList<>(query.matchers().stream().map(exact::label).toList());
     List<Filter> lines = new ArrayList<>();
@@ -75,15 +76,16 @@ public final class ExactLineFilter {
     }
     Filter untextual = Filter.and(selected, LineFilters.UNTEXTUAL);
     LogStreams others = index.streams(call.tenant(), range, untextual, call.budget());
-    requireWhole(others.statistics());
+    requireWhole(others.statistics(), gaps);
     if (!others.streams().isEmpty()) {
       throw refusal("a line filter on bodies that are no texts", "labels that leave these out");
     }
     return Filter.and(selected, Filter.not(LineFilters.UNTEXTUAL), new Filter.And(lines));
   }
 
-  private static void requireWhole(AnswerStatistics statistics) {
-    if (!statistics.warnings().isEmpty()) {
+  /** A gap does not block a deletion: its records will never arrive. */
+  private static void requireWhole(AnswerStatistics statistics, List<String> gaps) {
+    if (!gaps.containsAll(statistics.warnings())) {
       throw Status.UNAVAILABLE
           .withDescription("delete: not begun: " + String.join("; ", statistics.warnings()))
           .asRuntimeException();
@@ -97,10 +99,12 @@ public final class ExactLineFilter {
         throw refusal("ip()", "a text or a regular expression");
       }
       String text = sought.text();
+      if (text.isEmpty()) {
+        throw refusal("an empty line filter", "a text, or no line filter to delete whole streams");
+      }
       either.add(
           switch (filter.match()) {
-            case CONTAINS, NOT_CONTAINS ->
-                text.isEmpty() ? Filter.ALL : new Filter.Substring(BODY, text, false);
+            case CONTAINS, NOT_CONTAINS -> new Filter.Substring(BODY, text, false);
             case REGEX, NOT_REGEX -> new Filter.Regex(BODY, ".*(?:" + text + ").*");
             case PATTERN, NOT_PATTERN ->
                 throw refusal("a pattern", "a text or a regular expression");
