@@ -3,10 +3,12 @@ package io.heliograph.alerting.evaluation;
 import io.heliograph.alerting.rulefile.Rule;
 import io.heliograph.promql.series.Labels;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The alerts of one rule, each with labels of its own. Confined to the group's thread. */
@@ -17,6 +19,12 @@ final class ActiveAlerts {
   private static final String STATE_LABEL = "alertstate";
 
   private final Map<Labels, Alert> alerts = new TreeMap<>();
+
+  /**
+   * Firing alerts that were just restored. They survive one evaluation without a result, because
+   * exporters may not have reconnected yet.
+   */
+  private final Set<Labels> restored = new HashSet<>();
 
   List<Alert> all() {
     return List.copyOf(alerts.values());
@@ -45,7 +53,8 @@ final class ActiveAlerts {
       }
     }
     for (Alert known : all()) {
-      if (!latest.containsKey(known.labels())) {
+      boolean isSpared = restored.remove(known.labels()) && rule.keepFiringFor().isZero();
+      if (!latest.containsKey(known.labels()) && !isSpared) {
         Optional<Alert> left = known.without(now, rule.holdDuration(), rule.keepFiringFor());
         left.ifPresentOrElse(
             alert -> alerts.put(known.labels(), alert), () -> alerts.remove(known.labels()));
@@ -67,11 +76,11 @@ final class ActiveAlerts {
     }
   }
 
-  /** The series that show which alerts are pending or firing, and since when. */
-  List<RuleSample> samples(long unixMillis) {
+  /** The series that show which alerts are firing, or also pending, and since when. */
+  List<RuleSample> samples(long unixMillis, boolean includesPending) {
     List<RuleSample> samples = new ArrayList<>();
     for (Alert alert : alerts.values()) {
-      if (!alert.isResolved()) {
+      if (alert.isFiring() || (includesPending && !alert.isResolved())) {
         Labels state = alert.labels().with(STATE_LABEL, alert.phase().text());
         samples.add(RuleSample.of(named(state, STATE_METRIC), unixMillis, 1));
         samples.add(
@@ -94,9 +103,19 @@ final class ActiveAlerts {
         alerts.putIfAbsent(labels, Alert.begin(labels, new TreeMap<>(), 0, time)));
   }
 
-  /** Lets alerts have been active since other times, by their labels. */
+  /** Adds a restored firing alert, unless this server has seen it fire or resolve. */
+  void restoreFiring(Alert alert) {
+    Alert known = alerts.get(alert.labels());
+    if (known == null || known.phase() instanceof Alert.Phase.Pending) {
+      alerts.put(alert.labels(), alert);
+      restored.add(alert.labels());
+    }
+  }
+
+  /** Lets pending alerts have been active since other times, by their labels. */
   void restore(Map<Labels, Long> activeAt) {
     activeAt.forEach((labels, time) ->
-        alerts.computeIfPresent(labels, (same, alert) -> alert.activeSince(time)));
+        alerts.computeIfPresent(
+            labels, (_, alert) -> alert.isFiring() ? alert : alert.activeSince(time)));
   }
 }

@@ -60,6 +60,37 @@ final class AlertHistory {
   }
 
   /**
+   * The alerts that were firing before a restart, without annotations. {@code keep_firing_for}
+   * extends the outage tolerance.
+   */
+  List<Alert> firingBeforeRestart(Rule.Alerting rule, FiringSeries series, long now) {
+    long lookback =
+        Math.max(settings.outageTolerance().toMillis(), rule.keepFiringFor().toMillis());
+    return firing(rule, series, now - lookback, now);
+  }
+
+  /** The alerts that were firing in the lease holder's last evaluation, without annotations. */
+  List<Alert> firingNow(Rule.Alerting rule, FiringSeries series, long now, Duration interval) {
+    return firing(rule, series, now - interval.plus(TAKEOVER).toMillis(), now);
+  }
+
+  private List<Alert> firing(Rule.Alerting rule, FiringSeries series, long from, long now) {
+    List<Alert> firing = series.read(access, from, now);
+    if (firing.isEmpty()) {
+      return firing;
+    }
+    Map<Labels, Long> active = read(rule, from, now, (activeAt, _) -> activeAt);
+    return firing.stream()
+        .map(alert -> {
+          // ALERTS_FOR_STATE has whole seconds: prefer the exact time if the two agree.
+          long exact = alert.phase().since() - rule.holdDuration().toMillis();
+          long stored = active.getOrDefault(alert.labels(), exact);
+          return alert.activeSince(stored / 1000 == exact / 1000 ? exact : stored);
+        })
+        .toList();
+  }
+
+  /**
    * The alerts that were active when they were last written between the two times.
    *
    * @param since an alert's time, from when it became active and when it was last written

@@ -39,6 +39,18 @@ final class AlertResults {
     return vector.stream().map(this::alert).toList();
   }
 
+  /** A restored alert, with annotations expanded from its labels and its last value. */
+  Alert annotated(Alert restored) {
+    VectorSample sample =
+        VectorSample.of(restored.labels().with(Alert.NAME_LABEL, ""), restored.value());
+    return new Alert(
+        restored.labels(),
+        expanded(rule.annotations(), sample),
+        restored.value(),
+        restored.activeAt(),
+        restored.phase());
+  }
+
   private Alert alert(VectorSample sample) {
     Map<String, String> labels = sample.labels().toMap();
     labels.remove(Labels.METRIC_NAME);

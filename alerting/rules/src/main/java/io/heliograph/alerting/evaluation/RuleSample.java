@@ -19,4 +19,9 @@ public record RuleSample(Labels labels, long unixMillis, VectorSample.Value valu
   public static RuleSample end(Labels labels, long unixMillis) {
     return of(labels, unixMillis, Staleness.MARKER);
   }
+
+  /** Whether this sample only persists alert state, and has no counterpart in Prometheus. */
+  public boolean isInternal() {
+    return !labels.get(FiringSeries.RULE_LABEL).isEmpty();
+  }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,10 +26,14 @@ final class RunningRule {
   private final RuleGroup group;
   private final Rule rule;
   private final RuleSettings settings;
+  private final FiringSeries firingSeries;
   private final ActiveAlerts alerts = new ActiveAlerts();
   private Set<Labels> series = Set.of();
 
-  /** Whether it is known what the alerts were before a restart; their series wait for it. */
+  /**
+   * Whether it is known what the alerts were before a restart; the series of pending ones wait for
+   * it.
+   */
   private boolean isRestored;
 
   private long succeededAt;
@@ -42,6 +47,7 @@ final class RunningRule {
     this.group = group;
     this.rule = rule;
     this.settings = settings;
+    this.firingSeries = new FiringSeries(group, rule);
     this.isRestored = isRestored;
   }
 
@@ -71,6 +77,9 @@ final class RunningRule {
     Instant start = ports.clock().instant();
     error = "";
     try {
+      if (rule instanceof Rule.Alerting alerting && mayHaveMissedAlerts(time)) {
+        restoreFiring(alerting, time, ports);
+      }
       if (settings.isShared() && succeededAt == 0 && rule instanceof Rule.Alerting alerting) {
         join(alerting, time, ports);
       }
@@ -84,6 +93,43 @@ final class RunningRule {
     }
     Duration duration = Duration.between(start, ports.clock().instant());
     lastRun = new RuleStatus.Run(start.toEpochMilli(), duration.toNanos() / 1e9);
+  }
+
+  /** After a restart, and on a replica that starts a rule or has skipped evaluations. */
+  private boolean mayHaveMissedAlerts(EvaluationTime time) {
+    return succeededAt == 0
+        ? !isRestored || settings.isShared()
+        : settings.isShared() && time.unixMillis() - succeededAt >= 2 * group.interval().toMillis();
+  }
+
+  private void restoreFiring(Rule.Alerting alerting, EvaluationTime time, RulePorts ports) {
+    try {
+      AlertHistory history = new AlertHistory(ports.series(), settings);
+      List<Alert> firing =
+          isRestored
+              ? history.firingNow(alerting, firingSeries, time.queryMillis(), group.interval())
+              : history.firingBeforeRestart(alerting, firingSeries, time.queryMillis());
+      InstantQueries queries = new InstantQueries(ports.series(), settings.queries());
+      AlertResults results = new AlertResults(alerting, settings, queries, time.unixMillis());
+      firing.stream().map(results::annotated).forEach(alerts::restoreFiring);
+      // Without staleness markers, the next restart would restore an alert that resolves now.
+      series =
+          Stream.concat(series.stream(), alertSamples(time).stream().map(RuleSample::labels))
+              .collect(Collectors.toSet());
+    } catch (RuntimeException e) {
+      log.warn(
+          "restoring firing alerts failed, they start again: {} in {}: {}",
+          rule.name(),
+          group.key(),
+          e.getMessage());
+    }
+  }
+
+  private List<RuleSample> alertSamples(EvaluationTime time) {
+    return Stream.concat(
+            alerts.samples(time.queryMillis(), isRestored).stream(),
+            firingSeries.samples(alerts.all(), time.queryMillis()).stream())
+        .toList();
   }
 
   /** Goes on with the alerts that another server has now, so that they fire at the same time. */
@@ -123,7 +169,7 @@ final class RunningRule {
       case Rule.Alerting alerting -> {
         AlertResults results = new AlertResults(alerting, settings, queries, time.unixMillis());
         alerts.update(alerting, results.of(vector), time.unixMillis(), group.limit());
-        yield isRestored ? alerts.samples(time.queryMillis()) : List.of();
+        yield alertSamples(time);
       }
     };
   }

@@ -47,6 +47,11 @@ public record ToldAlert(
     return new ToldAlert(all, annotations, startsAt, resolvedAt, generatorUrl);
   }
 
+  /** The same alert with another start time. */
+  public ToldAlert startingAt(long unixMillis) {
+    return new ToldAlert(labels, annotations, unixMillis, resolvedAt, generatorUrl);
+  }
+
   /** The same when it is over. */
   public ToldAlert resolved(long unixMillis) {
     return new ToldAlert(labels, annotations, startsAt, unixMillis, generatorUrl);

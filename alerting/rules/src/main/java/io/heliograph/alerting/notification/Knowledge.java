@@ -39,6 +39,9 @@ final class Knowledge {
   /** The ends of alerts that the receiver takes for firing: it may be told days later. */
   private final Map<String, Subject.Seen> ends = new HashMap<>();
 
+  /** When this server saw the alerts start that an earlier epoch left firing; 0 until it has. */
+  private final Map<String, Long> localStarts = new HashMap<>();
+
   /** Once it has taken the messages that wait. */
   private Receipt sent;
 
@@ -57,6 +60,9 @@ final class Knowledge {
     this.taken = inherited;
     this.inheritedAt = inherited.unixMillis();
     this.keeping = keeping;
+    inherited.alerts().keySet().stream()
+        .filter(fingerprint -> inherited.firing(fingerprint).isPresent())
+        .forEach(fingerprint -> localStarts.put(fingerprint, 0L));
   }
 
   /** Compares a subject with what the receiver knows. */
@@ -96,7 +102,8 @@ final class Knowledge {
   /** It stays in its group, and its end is told, whatever has become of the routes. */
   private Standing ofKnown(
       Subject subject, String fingerprint, Receipt.Entry known, Policy policy, long now) {
-    Subject.Seen alert = present(subject, fingerprint, known);
+    Subject.Seen alert =
+        withNotifiedStart(fingerprint, present(subject, fingerprint, known), known);
     Optional<Route> route = policy.routes().apply(alert.labels());
     Urgency urgency =
         alert.isResolved()
@@ -105,6 +112,17 @@ final class Knowledge {
                 .map(one -> policy.ofKnown(subject, alert, one, known.toldAt(), now))
                 .orElse(Urgency.HELD);
     return new Standing(fingerprint, alert, known.group(), true, urgency);
+  }
+
+  /** Replicas can disagree on when an alert started: the receiver keeps the time it was sent. */
+  private Subject.Seen withNotifiedStart(
+      String fingerprint, Subject.Seen alert, Receipt.Entry known) {
+    localStarts.replace(fingerprint, 0L, alert.startsAt());
+    long notifiedStart = known.alert().startsAt();
+    boolean isSameAlert = localStarts.getOrDefault(fingerprint, -1L) == alert.startsAt();
+    return isSameAlert && (!alert.isResolved() || notifiedStart < alert.resolvedAt())
+        ? alert.startingAt(notifiedStart)
+        : alert;
   }
 
   /** An alert that this server knows nothing of has ended. */
@@ -141,6 +159,7 @@ final class Knowledge {
   void onSent(Map<String, Receipt.Entry> alerts) {
     sent = sent.with(alerts);
     ends.keySet().removeAll(alerts.keySet());
+    localStarts.keySet().removeIf(fingerprint -> sent.firing(fingerprint).isEmpty());
   }
 
   /** Notes alerts that the receiver has taken, and has that kept. */

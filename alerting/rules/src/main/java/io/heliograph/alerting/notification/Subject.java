@@ -57,6 +57,10 @@ record Subject(
       return resolvedAt > 0;
     }
 
+    Seen startingAt(long time) {
+      return new Seen(labels, time, resolvedAt, endNumber, () -> told.get().startingAt(time));
+    }
+
     Seen numbered(long number) {
       return new Seen(labels, startsAt, resolvedAt, number, told);
     }

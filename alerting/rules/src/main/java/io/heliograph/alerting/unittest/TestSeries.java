@@ -54,7 +54,7 @@ final class TestSeries implements ResultWriter {
   public Optional<String> write(List<RuleSample> samples) {
     for (RuleSample sample : samples) {
       boolean isGiven = series.valueAt(sample.labels(), sample.unixMillis()).isPresent();
-      if (!isGiven || !isEnd(sample)) {
+      if (!sample.isInternal() && (!isGiven || !isEnd(sample))) {
         series.put(sample.labels(), sample.unixMillis(), value(sample), 0);
       }
     }

@@ -2,6 +2,8 @@ package io.heliograph.alerting.evaluation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,8 +55,8 @@ class AlertRestorationTest {
 
   @ParameterizedTest
   @CsvSource({
-    // It had fired: it fires again once it is restored, with the third evaluation.
-    "40, 50, 52",
+    // It had fired: it is firing from the first evaluation on.
+    "40, 50, 50",
     // 15 of 30 minutes were left; they count from the second evaluation on.
     "15, 45, 61",
     // 5 minutes were left, which is less than the grace period of 10.
@@ -91,5 +93,76 @@ class AlertRestorationTest {
     after.evaluate(120_000);
     after.evaluate(180_000);
     assertThat(after.status().rules().getFirst().alerts().getFirst().activeAt()).isEqualTo(120_000);
+  }
+
+  /** Starts a server with these rules, and evaluates them at some minutes. */
+  private GroupEvaluation run(String rules, RuleSettings settings, double... minutes) {
+    GroupEvaluation group =
+        new GroupEvaluation(
+            MemoryPorts.groups("groups: [{name: g, rules: [" + rules + "]}]").getFirst(),
+            memory.ports(),
+            settings,
+            false);
+    for (double minute : minutes) {
+      group.evaluate(Math.round(minute * 60_000));
+      memory.apply();
+    }
+    return group;
+  }
+
+  private static List<Alert> alerts(GroupEvaluation group, int rule) {
+    return group.status().rules().get(rule).alerts();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void keepFiringFor_survivesRestarts_withItsTimesAndAnnotations(boolean isShared) {
+    RuleSettings settings = isShared ? MemoryPorts.SETTINGS.shared() : MemoryPorts.SETTINGS;
+    String rule =
+        "{alert: Flaps, expr: failures > 0, keep_firing_for: 3h,"
+            + " annotations: {summary: '{{ $labels.job }}: {{ $value }}'}}";
+    memory.put("failures{job=\"a\"} 0 3 0x200");
+    List<Alert> before = alerts(run(rule, settings, 1.0021, 2), 0);
+    assertThat(before.getFirst().phase())
+        .isEqualTo(new Alert.Phase.Firing(60_126, OptionalLong.of(120_000)));
+
+    assertThat(alerts(run(rule, settings, 5), 0)).isEqualTo(before);
+    assertThat(alerts(run(rule, settings, 181), 0)).isEqualTo(before);
+    assertThat(alerts(run(rule, settings, 182), 0).getFirst().phase())
+        .isEqualTo(new Alert.Phase.Resolved(60_126, 182 * 60_000));
+    assertThat(alerts(run(rule, settings, 183), 0)).isEmpty();
+  }
+
+  @Test
+  void firingAlert_keepsItsStart_andSurvivesOneEvaluationWithoutData() {
+    String rule = "{alert: Hot, expr: heat > 0, for: 2m}";
+    memory.put("heat 1 1 1 1 _x16 _ 1");
+    List<Alert> before = alerts(run(rule, MemoryPorts.SETTINGS, 0, 1, 2, 3), 0);
+    assertThat(before.getFirst().isFiring()).isTrue();
+
+    assertThat(alerts(run(rule, MemoryPorts.SETTINGS, 20, 21), 0)).isEqualTo(before);
+    assertThat(alerts(run(rule, MemoryPorts.SETTINGS, 40, 41), 0).getFirst().phase())
+        .isEqualTo(new Alert.Phase.Resolved(120_000, 41 * 60_000));
+  }
+
+  @Test
+  void ruleWithTheSameName_doesNotRestoreAnotherRulesAlert() {
+    String rules = "{alert: A, expr: up == 7}, {alert: A, expr: up == 0}";
+    run(rules, MemoryPorts.SETTINGS, 1);
+
+    GroupEvaluation after = run(rules, MemoryPorts.SETTINGS, 2);
+    assertThat(alerts(after, 0)).isEmpty();
+    assertThat(alerts(after, 1).getFirst().phase().since()).isEqualTo(60_000);
+  }
+
+  @Test
+  void replicaThatSkippedEvaluations_adoptsTheHoldersAlert() {
+    String rule = "{alert: Flaps, expr: failures > 0, keep_firing_for: 30m}";
+    memory.put("failures 0 0 3 0x20");
+    GroupEvaluation replica = run(rule, MemoryPorts.SETTINGS.shared(), 0, 1);
+    GroupEvaluation holder = run(rule, MemoryPorts.SETTINGS.shared(), 2, 3);
+
+    replica.evaluate(4 * 60_000);
+    assertThat(alerts(replica, 0)).hasSize(1).isEqualTo(alerts(holder, 0));
   }
 }

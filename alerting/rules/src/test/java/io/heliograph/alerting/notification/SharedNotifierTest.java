@@ -178,6 +178,17 @@ class SharedNotifierTest {
   }
 
   @Test
+  void nextHolderThatSawALaterStart_keepsTheNotifiedOne() throws Exception {
+    memory.put("up 0 0 0 1");
+    give(start(RULE), 1, 0);
+    evaluate(1);
+    assertThat(message()).contains(FIRING);
+    give(start(RULE), 2, 1);
+    evaluate(2, 3);
+    assertThat(message()).contains(RESOLVED, "\"startsAt\":\"1970-01-01T00:01:00Z\"");
+  }
+
+  @Test
   void silence_holdsBackTheEndOfWhatWasTold_andHidesWhatWasNot() throws Exception {
     memory.put("up{job=\"told\"} 0 0 0 1 1 1 1");
     memory.put("up{job=\"hidden\"} 1 1 0 1 1 1 1");
