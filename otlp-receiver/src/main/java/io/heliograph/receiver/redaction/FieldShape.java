@@ -9,6 +9,7 @@ import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.metrics.v1.Metric;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,8 +29,18 @@ final class FieldShape {
     SPAN_ID,
     KEY_VALUE,
     ANY_VALUE,
+    METRIC,
     MESSAGE
   }
+
+  private static final Map<Descriptor, Kind> KINDS =
+      Map.of(
+          KeyValue.getDescriptor(),
+          Kind.KEY_VALUE,
+          AnyValue.getDescriptor(),
+          Kind.ANY_VALUE,
+          Metric.getDescriptor(),
+          Kind.METRIC);
 
   private static final FieldShape UNKNOWN = new FieldShape(Kind.UNKNOWN, 0);
 
@@ -56,10 +67,7 @@ final class FieldShape {
   private static FieldShape ofMessage(Descriptor type, Map<Descriptor, FieldShape> known) {
     FieldShape shape = known.get(type);
     if (shape == null) {
-      Kind kind =
-          type.equals(KeyValue.getDescriptor())
-              ? Kind.KEY_VALUE
-              : type.equals(AnyValue.getDescriptor()) ? Kind.ANY_VALUE : Kind.MESSAGE;
+      Kind kind = KINDS.getOrDefault(type, Kind.MESSAGE);
       int last = type.getFields().stream().mapToInt(FieldDescriptor::getNumber).max().orElse(0);
       shape = new FieldShape(kind, (last + 1) << WireType.BITS);
       known.put(type, shape);

@@ -3,6 +3,7 @@ package io.heliograph.receiver.redaction;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.receiver.redaction.words.CredentialName;
 import io.heliograph.receiver.redaction.words.PatternFinder;
 import io.heliograph.receiver.redaction.words.WordFinder;
 import java.util.List;
@@ -42,6 +43,12 @@ public record RedactionRule(
       globs = List.copyOf(globs);
     }
   }
+
+  /**
+   * Attributes, and entries of maps, whose key is a {@link CredentialName}. A generic name such as
+   * {@code token} counts only if no rule with {@link Keys} names the attribute.
+   */
+  public record CredentialKeys() implements Target {}
 
   /**
    * Words in any text.

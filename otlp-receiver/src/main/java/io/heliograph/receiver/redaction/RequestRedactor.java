@@ -1,5 +1,7 @@
 package io.heliograph.receiver.redaction;
 
+import static io.heliograph.receiver.redaction.TextRedactor.MASK;
+import static io.heliograph.receiver.redaction.TextRedactor.NOTHING;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.heliograph.receiver.ingest.FullException;
@@ -11,6 +13,7 @@ import io.heliograph.wire.WireType;
 import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.validation.ItemValidator;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Applies rules to one request, in one pass over its bytes. Confined to one thread. */
@@ -24,8 +27,7 @@ final class RequestRedactor {
    * validator to reject their items as before; that also bounds the recursion.
    */
 
-  private static final byte[] NOTHING = {};
-  private static final byte[] MASK = "[REDACTED]".getBytes(US_ASCII);
+  private static final byte[] KUBERNETES_PREFIX = "kube_".getBytes(US_ASCII);
   private static final int TRACE_ID_BYTES = 16;
   private static final int SPAN_ID_BYTES = 8;
 
@@ -39,7 +41,11 @@ final class RequestRedactor {
   private final WireCursor keys = new WireCursor();
   private final WireWriter value = new WireWriter(64);
   private final List<WireCursor> cursors = new ArrayList<>();
+  private final TextRedactor texts;
   private int level;
+
+  /** In kube-state-metrics the label {@code secret} names an object; a mask would merge series. */
+  private boolean isInKubernetesMetric;
 
   /**
    * @param counts are added to: one for each rule, and a last one for unknown fields
@@ -52,6 +58,7 @@ final class RequestRedactor {
     this.counts = counts;
     this.edited = new EditedRequest(sent);
     this.matches = new WordMatches(rules);
+    this.texts = new TextRedactor(bytes, rules, matches, hash, edited, counts);
   }
 
   /** As {@link EditedRequest#finish}. */
@@ -84,7 +91,7 @@ final class RequestRedactor {
         switch (shape.field(cursor.tag()).kind()) {
           case UNKNOWN -> removeUnknown(start, cursor.end());
           case NUMBERS -> {}
-          case TEXT, TRACE_ID, SPAN_ID, KEY_VALUE, ANY_VALUE, MESSAGE ->
+          case TEXT, TRACE_ID, SPAN_ID, KEY_VALUE, ANY_VALUE, METRIC, MESSAGE ->
               field(shape, cursor, start, depth, keyRule);
         }
       }
@@ -129,12 +136,29 @@ final class RequestRedactor {
   private void content(FieldShape shape, int from, int to, int depth, int keyRule)
       throws FullException {
     switch (shape.kind()) {
-      case TEXT -> text(from, to);
+      case TEXT -> texts.redact(from, to);
       case TRACE_ID -> id(from, to, TRACE_ID_BYTES);
       case SPAN_ID -> id(from, to, SPAN_ID_BYTES);
       case KEY_VALUE, ANY_VALUE, MESSAGE -> message(shape, from, to, depth, keyRule);
+      case METRIC -> {
+        isInKubernetesMetric = hasKubernetesName(from, to);
+        message(shape, from, to, depth, keyRule);
+        isInKubernetesMetric = false;
+      }
       case NUMBERS, UNKNOWN -> {}
     }
+  }
+
+  private boolean hasKubernetesName(int from, int to) {
+    keys.reset(bytes, from, to - from);
+    while (keys.nextField()) {
+      if (keys.tag() == OtlpTag.Metric.NAME) {
+        int end = Math.min(keys.end(), keys.offset() + KUBERNETES_PREFIX.length);
+        return Arrays.equals(
+            bytes, keys.offset(), end, KUBERNETES_PREFIX, 0, KUBERNETES_PREFIX.length);
+      }
+    }
+    return false;
   }
 
   /** The strongest rule for any key of a KeyValue, which may come after the value, and twice. */
@@ -143,7 +167,9 @@ final class RequestRedactor {
     keys.reset(bytes, from, to - from);
     while (keys.nextField()) {
       if (keys.tag() == OtlpTag.KeyValue.KEY) {
-        rule = rules.stronger(rule, rules.ofKey(bytes, keys.offset(), keys.end()));
+        rule =
+            rules.stronger(
+                rule, rules.ofKey(bytes, keys.offset(), keys.end(), !isInKubernetesMetric));
       }
     }
     return rule;
@@ -154,20 +180,6 @@ final class RequestRedactor {
         rules.action(rule) == RedactionAction.HASH ? hash.ofValue(bytes, from, to - from) : MASK;
     edited.replace(
         from, to, value.reset().bytes(OtlpTag.AnyValue.STRING_VALUE, text).toByteArray());
-  }
-
-  private void text(int from, int to) throws FullException {
-    matches.reset(bytes, from, to);
-    while (matches.next()) {
-      counts[matches.rule()]++;
-      byte[] replacement =
-          switch (rules.action(matches.rule())) {
-            case DROP -> NOTHING;
-            case MASK -> MASK;
-            case HASH -> hash.ofText(bytes, matches.start(), matches.end());
-          };
-      edited.replace(matches.start(), matches.end(), replacement);
-    }
   }
 
   /** An ID of the wrong length may be any text. As zeros of that length it is as wrong. */

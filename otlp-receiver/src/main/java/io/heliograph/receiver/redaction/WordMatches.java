@@ -1,17 +1,25 @@
 package io.heliograph.receiver.redaction;
 
+import io.heliograph.receiver.redaction.words.Colours;
 import io.heliograph.receiver.redaction.words.WordFinder;
+import java.util.Arrays;
 
 /**
- * Steps over what all rules find in a text. Each rule sees the text as it was sent; words that
- * overlap become one, under the strongest of their rules.
+ * Steps over what all rules find in a text. Each rule sees the text as it was sent, and a coloured
+ * text also without its colours. Words that overlap become one, under the strongest of their rules.
  *
  * <p>Mutable and reusable. Confined to one thread.
  */
 final class WordMatches {
 
   private final RuleSet rules;
-  private final WordFinder[] finders;
+  private final Colours colours = new Colours();
+  private final int wordRules;
+
+  /**
+   * One for each rule; after the first coloured text, a second one for each that ignores colours.
+   */
+  private WordFinder[] finders;
 
   /** The first {@link #pendingCount} are the finders that are at a word. */
   private final int[] pending;
@@ -24,20 +32,43 @@ final class WordMatches {
   WordMatches(RuleSet rules) {
     this.rules = rules;
     this.finders = rules.newFinders();
-    this.pending = new int[finders.length];
+    this.wordRules = finders.length;
+    this.pending = new int[2 * wordRules];
   }
 
   /** Starts before the first match in {@code array[from, to)}. */
   void reset(byte[] array, int from, int to) {
     pendingCount = 0;
-    long triggered = finders.length == 0 ? 0 : rules.triggered(array, from, to);
-    for (int i = 0; triggered != 0 && i < finders.length; i++) {
-      if ((triggered & 1L << i) != 0) {
-        finders[i].reset(array, from, to);
-        if (finders[i].next()) {
-          pending[pendingCount++] = i;
+    long triggered = wordRules == 0 ? 0 : rules.triggered(array, from, to);
+    boolean isColoured =
+        (triggered & RuleSet.MAY_BE_COLOURED) != 0 && colours.strip(array, from, to);
+    if (isColoured && finders.length == wordRules) {
+      addUncolouredFinders();
+    }
+    for (int i = 0; triggered != 0 && i < wordRules; i++) {
+      if ((triggered & RuleSet.bitOf(i)) != 0) {
+        if (isColoured) {
+          startFinder(wordRules + i, array, from, to);
+        }
+        if (!isColoured || !finders[i].needsUncolouredText()) {
+          startFinder(i, array, from, to);
         }
       }
+    }
+  }
+
+  private void addUncolouredFinders() {
+    WordFinder[] others = rules.newFinders();
+    finders = Arrays.copyOf(finders, 2 * wordRules);
+    for (int i = 0; i < wordRules; i++) {
+      finders[wordRules + i] = colours.ignoredBy(others[i]);
+    }
+  }
+
+  private void startFinder(int finder, byte[] array, int from, int to) {
+    finders[finder].reset(array, from, to);
+    if (finders[finder].next()) {
+      pending[pendingCount++] = finder;
     }
   }
 
@@ -54,7 +85,7 @@ final class WordMatches {
         break;
       }
       end = Math.max(end, finder.end());
-      rule = rules.stronger(rule, rules.ruleOfFinder(pending[first]));
+      rule = rules.stronger(rule, rules.ruleOfFinder(pending[first] % wordRules));
       if (!finder.next()) {
         pending[first] = pending[--pendingCount];
       }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.prometheus.ProtobufMessage;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -46,7 +47,24 @@ final class DefaultRulesTest {
           "[",
           ":",
           "ä",
-          "cookie:");
+          "cookie:",
+          "cookie:a ",
+          "cookie:a; ",
+          "authorization=A b=",
+          "authorization:A b=\"",
+          "token:",
+          "password=[",
+          "password=(a ",
+          "\"secret\":[{",
+          "x-token:a1b2c3,",
+          "<secret>",
+          "-----BEGIN PRIVATE KEY-----\"",
+          "\u001B[",
+          "\u001B[0mpassword=a ",
+          "\\u001b[1m",
+          "{\"a\":4111111111111111,",
+          "]",
+          ",");
 
   /** What is between « and » is masked, and nothing else. */
   @ParameterizedTest
@@ -68,7 +86,7 @@ final class DefaultRulesTest {
         "where password = ? or password = '«it»' and db_password: «x» y",
         "password=\"«cut off»",
         "Authorization: «Basic YTpi»\r\nAccept: */*\nSet-Cookie: «a=b; Path=/»\nX-Api-Key: «k»",
-        "unexpected token: } max_tokens=5 Password::check password== password=&a",
+        "unexpected token: } max_tokens=5 Password::check password== password=&a=1",
         "a «-----BEGIN RSA PRIVATE KEY-----\nAAAA\n-----END RSA PRIVATE KEY-----» b",
         "«-----BEGIN PRIVATE KEY-----\\nAAAA cut off»",
         "-----BEGIN PUBLIC KEY-----\nAAAA\n-----END PUBLIC KEY----- V",
@@ -97,7 +115,18 @@ final class DefaultRulesTest {
     "apiKey, true",
     "AWS_SECRET_ACCESS_KEY, true",
     "gen_ai.usage.input_tokens, false",
-    "secret, false",
+    "secret, true",
+    "token, true",
+    "vault.Token, true",
+    "webhook_secret, true",
+    "headers.set-cookie.1, true",
+    "user[password], true",
+    "token0, false",
+    "developertoken, true",
+    "gen_ai.latency.time_to_first_token, false",
+    "costPerToken, false",
+    "k8s.secret.name, false",
+    "pwd, false",
     "password.length, false"
   })
   void attribute_isMaskedByItsKey(String key, boolean isMasked) {
@@ -107,6 +136,35 @@ final class DefaultRulesTest {
 
     assertThat(new String(Redactions.apply(DEFAULTS, Signal.LOGS, TENANT, sent), UTF_8))
         .endsWith(isMasked ? "[REDACTED]" : "plain");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kube_secret_info, false", "logins_total, true"})
+  void secretLabel_staysInKubeStateMetricsOnly(String name, boolean isMasked) {
+    ProtobufMessage attribute =
+        new ProtobufMessage().text(1, "secret").message(2, new ProtobufMessage().text(1, "plain"));
+    ProtobufMessage gauge =
+        new ProtobufMessage().message(1, new ProtobufMessage().message(7, attribute));
+    ProtobufMessage metric = new ProtobufMessage().text(1, name).message(5, gauge);
+    byte[] sent =
+        new ProtobufMessage()
+            .message(1, new ProtobufMessage().message(2, new ProtobufMessage().message(2, metric)))
+            .toByteArray();
+
+    assertThat(new String(Redactions.apply(DEFAULTS, Signal.METRICS, TENANT, sent), UTF_8))
+        .endsWith(isMasked ? "[REDACTED]" : "plain");
+  }
+
+  @Test
+  void genericKey_thatAnotherRuleHashes_isNotMasked() {
+    List<RedactionRule> rules = new ArrayList<>(DefaultRules.all());
+    rules.add(Redactions.keys("own", RedactionAction.HASH, "token"));
+    ProtobufMessage attribute =
+        new ProtobufMessage().text(1, "token").message(2, new ProtobufMessage().text(1, "plain"));
+    byte[] sent = Redactions.logs(new ProtobufMessage().message(6, attribute).toByteArray());
+
+    assertThat(new String(Redactions.apply(Redactions.of(rules), Signal.LOGS, TENANT, sent), UTF_8))
+        .contains("hash:");
   }
 
   @Test

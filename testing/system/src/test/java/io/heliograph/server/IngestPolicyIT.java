@@ -137,6 +137,7 @@ class IngestPolicyIT {
             .setName("by-grpc " + WORDS)
             .setStartTimeUnixNano(nowNanos)
             .setEndTimeUnixNano(nowNanos)
+            .addEvents(Span.Event.newBuilder().addAttributes(attribute("token", text("private"))))
             .addAttributes(attribute("user.name", text("private")))
             .addAttributes(attribute("http.request.header.cookie", text("private")));
     ScopeSpans.Builder scope = ScopeSpans.newBuilder().addSpans(span.build());
@@ -157,7 +158,8 @@ class IngestPolicyIT {
             .formatted(nowNanos, WORDS);
     String zipkin =
         """
-        [{"traceId":"1","id":"2","name":"by-zipkin","tags":{"user.name":"private","error":"%s"}}]\
+        [{"traceId":"1","id":"2","name":"by-zipkin","tags":{"user.name":"private",
+          "secret":"private","error":"%s"}}]\
         """
             .formatted(WORDS);
     String lines = "[\"%d\",\"by-loki %s\"],[\"-1\",\"a\"]".formatted(nowNanos, WORDS);
@@ -167,7 +169,14 @@ class IngestPolicyIT {
             RemoteWrite.version1(
                 List.of(
                     PrometheusSeries.of(
-                        Map.of("__name__", "by_prometheus", "user_name", "private"), sample),
+                        Map.of(
+                            "__name__",
+                            "by_prometheus",
+                            "user_name",
+                            "private",
+                            "token",
+                            "private"),
+                        sample),
                     PrometheusSeries.of(Map.of("user_name", "private"), sample))));
     List<HttpResponse<String>> answers = new ArrayList<>();
     answers.add(post(server, "default", "/v1/logs", JSON, logs));
@@ -188,7 +197,9 @@ class IngestPolicyIT {
   }
 
   private static String push(String lines) {
-    return "{\"streams\":[{\"stream\":{\"user_name\":\"private\"},\"values\":[" + lines + "]}]}";
+    return "{\"streams\":[{\"stream\":{\"user_name\":\"private\",\"token\":\"private\"},\"values\":["
+        + lines
+        + "]}]}";
   }
 
   /**

@@ -21,7 +21,7 @@ public final class CredentialFinders {
       while (seek(' ')) {
         if (endsWith(position - 1, "bearer")) {
           int from = skip(position, c -> c == ' ');
-          int to = skip(from, c -> isBase64Url(c) || ".~+/=|:%".indexOf(c) >= 0);
+          int to = endOfToken(from);
           if (to - from >= BYTES_MIN && !isOrdinaryWord(from, to)) {
             return found(from, to);
           }
@@ -30,11 +30,24 @@ public final class CredentialFinders {
       return false;
     }
 
+    /** Some JSON encoders escape slashes and equals signs. */
+    private int endOfToken(int from) {
+      int end = from;
+      while (true) {
+        end = skip(end, c -> isBase64Url(c) || isOneOf(c, ".~+/=|:%"));
+        int escaped = afterBackslashes(end);
+        if (escaped == end || !(at(escaped) == '/' || has(escaped, "u003d"))) {
+          return end;
+        }
+        end = escaped;
+      }
+    }
+
     private boolean isOrdinaryWord(int from, int to) {
       int end = text[to - 1] == '.' || text[to - 1] == ':' ? to - 1 : to;
       return end - from <= ORDINARY_WORD_BYTES_MAX
           && !isDigit(text[from])
-          && skip(from + 1, WordFinder::isLowerCase) == end;
+          && skip(from + 1, TextView::isLowerCase) == end;
     }
   }
 
@@ -54,7 +67,7 @@ public final class CredentialFinders {
       while (seek('J')) {
         int from = position - 3;
         if (has(from, "eyJ")) {
-          position = skip(position, WordFinder::isBase64Url);
+          position = skip(position, TextView::isBase64Url);
           int to = endOfParts(position);
           if (position - from >= HEADER_BYTES_MIN && to > position && !continuesWord(from)) {
             return found(from, to);
@@ -69,7 +82,7 @@ public final class CredentialFinders {
       int end = headerEnd;
       int index = headerEnd;
       for (int part = 1; part < PARTS_MAX && at(index) == '.'; part++) {
-        int next = skip(index + 1, WordFinder::isBase64Url);
+        int next = skip(index + 1, TextView::isBase64Url);
         end = next > index + 1 ? next : end;
         index = next;
       }
@@ -88,9 +101,10 @@ public final class CredentialFinders {
     @Override
     public boolean next() {
       while (seek(':')) {
-        if (has(position, "//")) {
-          int authorityEnd = skip(position + 2, c -> c > ' ' && c != '/' && c != '"');
-          int colon = position + 2;
+        int slash = afterBackslashes(position);
+        if (at(slash) == '/' && at(afterBackslashes(slash + 1)) == '/') {
+          int colon = afterBackslashes(slash + 1) + 1;
+          int authorityEnd = skip(colon, c -> c > ' ' && c != '/' && c != '"');
           while (colon < authorityEnd && text[colon] != ':') {
             colon++;
           }
@@ -98,12 +112,18 @@ public final class CredentialFinders {
           while (sign > colon && text[sign] != '@') {
             sign--;
           }
-          if (sign > colon + 1) {
+          if (sign > colon + 1 && !isPortBeforeQuery(colon + 1, sign)) {
             return found(colon + 1, sign);
           }
         }
       }
       return false;
+    }
+
+    /** {@code http://host:80?to=ann@example.org} has no password. */
+    private boolean isPortBeforeQuery(int from, int to) {
+      int end = skip(from, TextView::isDigit);
+      return end > from && at(end) == '?' && skip(end, c -> c != '=' && c != '@') < to;
     }
   }
 
@@ -112,6 +132,15 @@ public final class CredentialFinders {
 
     private static final String BEGIN = "-----BEGIN ";
     private static final String END = "-----END ";
+    private static final int LINE_BYTES_MIN = 60;
+
+    private boolean mayHaveEnd;
+
+    @Override
+    public void reset(byte[] array, int from, int to) {
+      super.reset(array, from, to);
+      mayHaveEnd = true;
+    }
 
     @Override
     public boolean isTrigger(int character) {
@@ -132,13 +161,29 @@ public final class CredentialFinders {
       return false;
     }
 
+    /** A key that was cut off ends with the string that it is in. */
     private int endOfKey() {
-      while (seek('-')) {
+      int from = position;
+      while (mayHaveEnd && seek('-')) {
         if (has(position - 1, END)) {
           return skip(endOfLabel(position - 1 + END.length()), c -> c == '-');
         }
       }
-      return limit;
+      mayHaveEnd = false;
+      position = skip(from, c -> c != '"');
+      // The lines of the key may be the items of a list.
+      while (continuesInNextString(position)) {
+        position = skip(skip(position + 1, c -> c != '"') + 1, c -> c != '"');
+      }
+      return position - backslashesBefore(position);
+    }
+
+    private boolean continuesInNextString(int quote) {
+      int opening = afterBackslashes(skip(quote + 2, TextView::isBlank));
+      return at(quote + 1) == ','
+          && at(opening) == '"'
+          && skip(opening + 1, c -> isAlphanumeric(c) || isOneOf(c, "+/"))
+              > opening + LINE_BYTES_MIN;
     }
 
     private int endOfLabel(int from) {
@@ -162,7 +207,7 @@ public final class CredentialFinders {
         int from = position - 3;
         if (has(from, "hg_") && !continuesWord(from)) {
           int nameEnd = skip(position, c -> isLowerCase(c) || c == '_');
-          position = skip(nameEnd, WordFinder::isBase64Url);
+          position = skip(nameEnd, TextView::isBase64Url);
           if (position - from >= BYTES_MIN && position > nameEnd) {
             return found(from, position);
           }

@@ -1,125 +1,173 @@
 package io.heliograph.receiver.redaction.words;
 
-import java.util.List;
+import io.heliograph.receiver.redaction.words.Parameter.Style;
 
 /**
- * Finds the value of a credential that stands after its name: in a query string, a connection
- * string, a header, or JSON that is a text, also once escaped.
+ * Finds the values of credentials that follow their name: in JSON at any depth of escaping, logfmt,
+ * headers, query strings, connection strings, XML, and the maps that programs print. This class
+ * finds the names; {@link ParameterValues} finds the values.
  */
 public final class ParameterFinder extends WordFinder {
 
-  /* Names are known by their end, without the signs between words: X-Api-Key is an apikey. */
+  private static final int NAME_BYTES_MAX = 64;
 
-  private static final List<String> NAMES =
-      List.of(
-          "password",
-          "passwd",
-          "passphrase",
-          "apikey",
-          "accesstoken",
-          "refreshtoken",
-          "authtoken",
-          "sessiontoken",
-          "securitytoken",
-          "clientsecret",
-          "secretkey",
-          "secretaccesskey",
-          "privatekey");
+  /** Gson writes an equals sign like this. */
+  private static final String ESCAPED_EQUALS = "u003d";
 
-  /** Ordinary words, which count only right before an equals sign or in quotes. */
-  private static final List<String> SHORT_NAMES =
-      List.of("pwd", "token", "secret", "signature", "sig");
-
-  /** Their values have spaces in them. */
-  private static final List<String> HEADERS = List.of("authorization", "cookie");
+  private final QuoteContext context = new QuoteContext();
+  private final ParameterValues values = new ParameterValues();
+  private boolean isInValue;
 
   @Override
   public boolean isTrigger(int character) {
-    return character == '=' || character == ':';
+    return character == '='
+        || character == ':'
+        || character == '>'
+        || character == '%'
+        || character == '\\';
+  }
+
+  @Override
+  public boolean needsUncolouredText() {
+    return true;
+  }
+
+  @Override
+  public void reset(byte[] array, int from, int to) {
+    super.reset(array, from, to);
+    context.reset(array, from, to);
+    values.reset(array, from, to);
+    isInValue = false;
   }
 
   @Override
   public boolean next() {
-    while (position < limit) {
-      int sign = position++;
-      if (isTrigger(text[sign]) && at(sign + 1) != text[sign] && hasValue(sign)) {
-        return true;
+    while (isInValue || position < limit) {
+      if (!isInValue) {
+        int sign = position++;
+        isInValue = isTrigger(text[sign]) && startValue(sign);
+      } else if (values.next()) {
+        return found(values.start(), values.end());
+      } else {
+        isInValue = false;
+        position = Math.max(position, values.position);
       }
     }
     return false;
   }
 
-  private boolean hasValue(int sign) {
-    int nameEnd = at(sign - 1) == ' ' ? sign - 1 : sign;
-    boolean isQuoted = isQuote(at(nameEnd - 1));
-    if (isQuoted) {
-      nameEnd -= at(nameEnd - 2) == '\\' ? 2 : 1;
-    }
-    if (!isLowerCase(at(nameEnd - 1) | 0x20)) {
+  /** Starts {@link #values} if the name of a credential and a sign meet at an index. */
+  private boolean startValue(int sign) {
+    int signEnd = endOfSign(sign);
+    if (signEnd == sign) {
       return false;
     }
-    boolean isHeader = isOneOf(HEADERS, nameEnd);
-    boolean mayBeShort = isQuoted || (text[sign] == '=' && nameEnd == sign);
-    return (isHeader || isOneOf(NAMES, nameEnd) || (mayBeShort && isOneOf(SHORT_NAMES, nameEnd)))
-        && value(at(sign + 1) == '>' ? sign + 2 : sign + 1, isHeader && !isQuoted);
+    int nameEnd = skipBack(sign, TextView::isSpace);
+    boolean isTight = nameEnd == sign;
+    int quote = isQuote(at(nameEnd - 1)) ? nameEnd - 1 : -1;
+    nameEnd = beforeBrackets(quote < 0 ? nameEnd : quote - backslashesBefore(quote));
+    CredentialName name = CredentialName.endingAt(text, begin, nameEnd);
+    if (name == null) {
+      return false;
+    }
+    int nameStart = startOfName(nameEnd);
+    Style style = quote >= 0 && text[sign] != '>' ? Style.QUOTED : style(nameStart, sign);
+    boolean isCredential =
+        switch (style) {
+          case QUOTED -> true;
+          case ELEMENT -> name != CredentialName.PARAMETER && isOpeningTag(nameStart);
+          case COLON -> isCredentialInProse(name, nameStart, signEnd);
+          default ->
+              isTight
+                  || (name == CredentialName.GENERIC
+                      ? looksLikeValue(signEnd)
+                      : name != CredentialName.PARAMETER);
+        };
+    if (isCredential) {
+      context.advanceTo(sign);
+      boolean hasDoubleQuotes = at(quote) == '"';
+      values.startAt(
+          signEnd,
+          isTight,
+          new Parameter(
+              name,
+              style,
+              hasDoubleQuotes ? QuoteContext.level(backslashesBefore(quote)) - 1 : context.depth(),
+              context.isInSingleQuotes(),
+              style == Style.QUOTED || context.isInBrackets(),
+              endsWith(nameStart + 1, "x") && at(nameStart + 1) == '-'));
+    }
+    return isCredential;
   }
 
-  private boolean isOneOf(List<String> names, int nameEnd) {
-    for (int i = 0; i < names.size(); i++) {
-      if (isName(names.get(i), nameEnd)) {
-        return true;
+  /** The end of the sign between a name and its value; the index itself if there is none. */
+  private int endOfSign(int sign) {
+    int next = at(sign + 1);
+    return switch (text[sign]) {
+      case '=' -> next == '=' ? sign : next == '>' ? sign + 2 : sign + 1;
+      case ':' -> next == ':' ? sign : sign + 1;
+      case '%' -> next == '3' && (at(sign + 2) | 0x20) == 'd' ? sign + 3 : sign;
+      case '\\' -> {
+        int escape = at(sign - 1) == '\\' ? sign : afterBackslashes(sign);
+        yield has(escape, ESCAPED_EQUALS) ? escape + ESCAPED_EQUALS.length() : sign;
       }
-    }
-    return false;
+      default -> sign + 1;
+    };
   }
 
-  private boolean isName(String name, int nameEnd) {
-    int index = nameEnd;
-    for (int i = name.length() - 1; i >= 0; i--) {
-      int c = at(--index);
-      if (c == '_' || c == '-' || c == '.') {
-        c = at(--index);
+  /** Forms send {@code user[password]} and {@code token[]}. */
+  private int beforeBrackets(int nameEnd) {
+    int end = has(nameEnd - 2, "[]") ? nameEnd - 2 : nameEnd;
+    end = has(end - 6, "%5B%5D") ? end - 6 : end;
+    return at(end - 1) == ']' ? end - 1 : has(end - 3, "%5D") ? end - 3 : end;
+  }
+
+  private int startOfName(int nameEnd) {
+    int start = nameEnd;
+    while (nameEnd - start < NAME_BYTES_MAX && isNameCharacter(at(start - 1))) {
+      start--;
+    }
+    return start;
+  }
+
+  private Style style(int nameStart, int sign) {
+    int before = at(nameStart - 1);
+    return switch (text[sign]) {
+      case ':' -> Style.COLON;
+      case '>' -> Style.ELEMENT;
+      case '%' -> Style.ENCODED_QUERY;
+      default -> {
+        if (before == '?'
+            || before == '&'
+            || has(nameStart - 1, "\\u0026")
+            || has(nameStart - 5, "&amp;")) {
+          yield Style.QUERY;
+        }
+        yield before == ';' ? Style.CONNECTION_STRING : Style.ASSIGNMENT;
       }
-      if ((c | 0x20) != name.charAt(i)) {
-        return false;
-      }
-    }
-    return true;
+    };
   }
 
-  private boolean value(int after, boolean isRestOfLine) {
-    int from = skip(after, c -> c == ' ' || c == '\t');
-    int quote = at(from) == '[' ? from + 1 : from;
-    boolean isEscaped = at(quote) == '\\';
-    if (isEscaped) {
-      quote++;
-    }
-    if (isQuote(at(quote))) {
-      int to = closingQuote(quote, isEscaped);
-      return to > quote + 1 && found(quote + 1, to);
-    }
-    int to =
-        isRestOfLine
-            ? skip(from, c -> c != '\n' && c != '\r')
-            : skip(from, c -> c > ' ' && c != '&' && c != ';' && c != '"');
-    boolean isPlaceholder = to == from + 1 && text[from] == '?';
-    return to > from && !isPlaceholder && found(from, to);
+  private boolean isOpeningTag(int nameStart) {
+    return at(at(nameStart - 1) == ':' ? startOfName(nameStart - 1) - 1 : nameStart - 1) == '<';
   }
 
-  /** Where a quoted value ends; at the end of the text if that was cut off. */
-  private int closingQuote(int opening, boolean isEscaped) {
-    int backslashes = 0;
-    for (int index = opening + 1; index < limit; index++) {
-      if (text[index] == text[opening]
-          && (isEscaped ? backslashes % 4 == 1 : backslashes % 2 == 0)) {
-        return isEscaped ? index - 1 : index;
-      }
-      backslashes = text[index] == '\\' ? backslashes + 1 : 0;
+  /** {@code invalid token: expired} and {@code unexpected token: ','} have no credential. */
+  private boolean isCredentialInProse(CredentialName name, int nameStart, int signEnd) {
+    if (name != CredentialName.GENERIC) {
+      return name != CredentialName.PARAMETER;
     }
-    return limit;
+    int before = at(nameStart - 1);
+    if (before == ':' || before == '/' || endsWith(nameStart - 1, "unexpected")) {
+      return false;
+    }
+    boolean isCompound = signEnd - nameStart > "secret:".length();
+    return isCompound || isOpeningBracket(before) || looksLikeValue(signEnd);
   }
 
-  private static boolean isQuote(int c) {
-    return c == '"' || c == '\'';
+  private boolean looksLikeValue(int signEnd) {
+    int from = skip(signEnd, TextView::isSpace);
+    int first = at(afterBackslashes(from));
+    return isQuote(first) || isOpeningBracket(first) || values.looksRandom(from);
   }
 }

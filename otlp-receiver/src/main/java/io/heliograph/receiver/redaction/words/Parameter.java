@@ -1,0 +1,38 @@
+package io.heliograph.receiver.redaction.words;
+
+/**
+ * The name of a credential in a text, and the surroundings that decide where its value ends.
+ *
+ * @param depth of the strings around it, as {@link QuoteContext} counts them
+ * @param isCustomHeader whether the name starts with {@code X-}
+ */
+record Parameter(
+    CredentialName name,
+    Style style,
+    int depth,
+    boolean isInSingleQuotes,
+    boolean isInBrackets,
+    boolean isCustomHeader) {
+
+  /** The syntax in which a name and its value are written. */
+  enum Style {
+    /** {@code "name": value}, as in JSON and Python. */
+    QUOTED,
+    /** {@code ?name=value&next}. */
+    QUERY,
+    /** {@code name%3Dvalue%26next}: a query string within another. */
+    ENCODED_QUERY,
+    /** {@code ;name=a value;next}. */
+    CONNECTION_STRING,
+    /** {@code name=value next}, as in logfmt. */
+    ASSIGNMENT,
+    /** {@code name: value}, as in headers and prose. */
+    COLON,
+    /** {@code <name>value</name>}. */
+    ELEMENT
+  }
+
+  boolean isInQuery() {
+    return style == Style.QUERY || style == Style.ENCODED_QUERY;
+  }
+}
