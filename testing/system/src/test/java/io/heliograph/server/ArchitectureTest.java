@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.properties.CanBeAnnotated;
 import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import io.heliograph.query.call.GatewayApi;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -293,6 +295,20 @@ class ArchitectureTest {
         RECEIVER,
         LOG,
         STORAGE);
+  }
+
+  @Test
+  void gateway_uses_only_the_declared_api_of_the_query_service() {
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(GATEWAY)
+            .should()
+            .dependOnClassesThat(
+                JavaClass.Predicates.resideInAPackage(QUERY)
+                    .and(
+                        DescribedPredicate.not(
+                            CanBeAnnotated.Predicates.annotatedWith(GatewayApi.class)))));
   }
 
   @Test

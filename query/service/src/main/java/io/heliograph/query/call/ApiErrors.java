@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The errors that a caller can mend, in the API's form: the field and what was expected. */
+@GatewayApi
 public final class ApiErrors {
 
   private ApiErrors() {}

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  *
  * <p>Metadata and HTTP headers are ASCII: other characters come percent-encoded.
  */
+@GatewayApi
 public final class Principal {
 
   /** Metadata key and HTTP header. */

@@ -3,6 +3,7 @@ package io.heliograph.query.promql;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.promql.series.Labels;
+import io.heliograph.query.call.GatewayApi;
 import io.heliograph.query.call.StoredOtlp;
 import io.heliograph.syntax.GoNumbers;
 import io.opentelemetry.proto.common.v1.AnyValue;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
  * OTLP attributes as texts, by their own keys and by the labels that Prometheus makes of those.
  * Immutable.
  */
+@GatewayApi
 public record AttributeNaming(Map<String, String> values, Map<String, String> labels) {
 
   public AttributeNaming {

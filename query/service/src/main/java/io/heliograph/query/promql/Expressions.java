@@ -5,11 +5,13 @@ import io.heliograph.promql.syntax.Expr.VectorSelector;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.GatewayApi;
 import java.util.List;
 
 /**
  * Reads the PromQL in requests. An invalid expression is an INVALID_ARGUMENT that has the place.
  */
+@GatewayApi
 public final class Expressions {
 
   /** As long as queries of the other languages can be, in UTF-16 code units. */

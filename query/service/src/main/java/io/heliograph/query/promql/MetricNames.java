@@ -1,12 +1,14 @@
 package io.heliograph.query.promql;
 
 import io.heliograph.api.v1.Metric;
+import io.heliograph.query.call.GatewayApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /** The names that Prometheus gives to OTLP metrics: words and units, joined by underscores. */
+@GatewayApi
 public final class MetricNames {
 
   private static final Map<String, String> UNITS =

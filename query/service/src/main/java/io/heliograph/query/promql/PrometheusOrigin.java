@@ -1,6 +1,7 @@
 package io.heliograph.query.promql;
 
 import io.heliograph.metricstore.series.Metric;
+import io.heliograph.query.call.GatewayApi;
 import io.heliograph.query.call.StoredOtlp;
 import io.heliograph.wire.metric.PrometheusMetadata;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -14,6 +15,7 @@ import java.util.List;
  *     from elsewhere
  * @param type that it had there, such as counter; empty if nothing is said of it
  */
+@GatewayApi
 public record PrometheusOrigin(String series, String type) {
 
   public static PrometheusOrigin of(List<KeyValue> metadata) {
