@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.util.JsonFormat;
 import io.heliograph.api.v1.FlushRequest;
 import io.heliograph.api.v1.GetStatusResponse;
+import io.heliograph.api.v1.GetWatermarkRequest;
+import io.heliograph.api.v1.GetWatermarkResponse;
 import io.heliograph.api.v1.StoreStatus;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.otlp.OtlpTruth;
@@ -67,12 +69,23 @@ class StatusIT {
       var _ = client.send(truth.trace());
       client.send(truth.logs(7));
       client.send(truth.metrics(1));
+      long acknowledged = watermark(client).getAcknowledged(0).getOffset();
       var _ =
           client
               .admin()
               .withDeadlineAfter(Duration.ofSeconds(25))
               .flush(FlushRequest.getDefaultInstance());
+      assertThat(watermark(client).getStoresList())
+          .hasSizeGreaterThanOrEqualTo(3)
+          .allSatisfy(store ->
+              assertThat(store.getCheckpointed(0).getOffset())
+                  .as(store.getSignal())
+                  .isGreaterThanOrEqualTo(acknowledged));
     }
+  }
+
+  private static GetWatermarkResponse watermark(ServerClient client) {
+    return client.admin().getWatermark(GetWatermarkRequest.getDefaultInstance());
   }
 
   @Test
