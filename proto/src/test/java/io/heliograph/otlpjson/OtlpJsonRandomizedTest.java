@@ -5,18 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.heliograph.wire.OtlpSignal;
 import io.heliograph.wire.RandomOtlp;
+import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Writes random messages as JSON and reads them back by the schema. */
 final class OtlpJsonRandomizedTest {
-  private static final long SEED = Long.getLong("heliograph.test.seed", System.nanoTime());
+  private static final long SEED =
+      HexFormat.fromHexDigitsToLong(System.getProperty("heliograph.test.seed", "1"));
 
   @ParameterizedTest
   @EnumSource
   void json_randomMessage_holdsEveryField(OtlpSignal signal) throws Exception {
-    System.out.println("heliograph.test.seed=" + SEED);
+    System.out.println("heliograph.test.seed=" + Long.toHexString(SEED));
     Random random = new Random(SEED);
     OtlpJsonWriter writer = new OtlpJsonWriter();
     for (int round = 0; round < 1_000; round++) {

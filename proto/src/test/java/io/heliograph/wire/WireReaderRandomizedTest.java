@@ -1,13 +1,15 @@
 package io.heliograph.wire;
 
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reads random messages with the views and with the generated classes, and compares. */
 final class WireReaderRandomizedTest {
-  private static final long SEED = Long.getLong("heliograph.test.seed", System.nanoTime());
+  private static final long SEED =
+      HexFormat.fromHexDigitsToLong(System.getProperty("heliograph.test.seed", "1"));
 
   @ParameterizedTest
   @EnumSource
@@ -49,7 +51,7 @@ final class WireReaderRandomizedTest {
   }
 
   private static Random random() {
-    System.out.println("heliograph.test.seed=" + SEED);
+    System.out.println("heliograph.test.seed=" + Long.toHexString(SEED));
     return new Random(SEED);
   }
 }

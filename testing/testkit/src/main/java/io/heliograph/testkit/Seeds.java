@@ -4,13 +4,15 @@ import java.util.HexFormat;
 import java.util.SplittableRandom;
 
 /**
- * Seeds of random tests. {@code -Dheliograph.test.seed=<hex>} repeats a run; without it every run
- * draws its own seed. The seed is printed once for each test that asks. Immutable.
+ * Seeds of random tests. The default is fixed, so that one commit always gets the same verdict;
+ * {@code -Dheliograph.test.seed=<hex>} sets another. Each test prints the seed. Immutable.
  */
 public final class Seeds {
 
   /** System property that fixes the seed, in hexadecimal. */
   public static final String PROPERTY = "heliograph.test.seed";
+
+  private static final long DEFAULT_SEED = 0x1de57a51c0ffee01L;
 
   private static final long RUN_SEED = runSeed();
 
@@ -18,7 +20,7 @@ public final class Seeds {
 
   private static long runSeed() {
     String fixed = System.getProperty(PROPERTY);
-    return fixed == null ? new SplittableRandom().nextLong() : HexFormat.fromHexDigitsToLong(fixed);
+    return fixed == null ? DEFAULT_SEED : HexFormat.fromHexDigitsToLong(fixed);
   }
 
   /** The seed of this run. */
@@ -34,6 +36,11 @@ public final class Seeds {
   @SuppressWarnings("SystemOut") // a failed test must be repeatable from its console output
   public static SplittableRandom random(String test) {
     System.out.println(test + ": -D" + PROPERTY + "=" + HexFormat.of().toHexDigits(RUN_SEED));
-    return new SplittableRandom(RUN_SEED ^ ((long) test.hashCode() << 32));
+    return random(test, RUN_SEED);
+  }
+
+  /** The random numbers that {@code test} gets in a run with {@code seed}, for regression cases. */
+  public static SplittableRandom random(String test, long seed) {
+    return new SplittableRandom(seed ^ ((long) test.hashCode() << 32));
   }
 }

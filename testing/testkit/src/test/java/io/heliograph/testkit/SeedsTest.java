@@ -12,6 +12,13 @@ class SeedsTest {
   }
 
   @Test
+  void random_withTheSeedOfARun_repeatsThatRun() {
+    assertThat(Seeds.random("a", Seeds.seed()).nextLong())
+        .isEqualTo(Seeds.random("a").nextLong())
+        .isNotEqualTo(Seeds.random("a", Seeds.seed() + 1).nextLong());
+  }
+
+  @Test
   void random_otherTest_otherNumbers() {
     assertThat(Seeds.random("a").nextLong()).isNotEqualTo(Seeds.random("b").nextLong());
   }

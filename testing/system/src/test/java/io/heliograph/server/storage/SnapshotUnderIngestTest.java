@@ -365,7 +365,7 @@ class SnapshotUnderIngestTest {
         new Storage.Environment(
             clock,
             System::nanoTime,
-            new SplittableRandom(),
+            Seeds.random("SnapshotUnderIngestTest.fetch"),
             LaneThreads.ofConsumer(maintenance),
             compaction,
             1,
