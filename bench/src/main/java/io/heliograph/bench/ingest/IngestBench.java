@@ -74,7 +74,6 @@ public final class IngestBench {
     for (Peer peer : Peer.of(file.signal())) {
       peers.measure(peer, file, figures, notes);
     }
-    figures.addAll(EarlierFigures.of(file.signal()));
     notes.add(
         String.format(
             Locale.ROOT,
@@ -84,7 +83,6 @@ public final class IngestBench {
             file.payloadBytes(),
             options.senders(),
             options.isHttp() ? "HTTP" : options.connections() + " gRPC connections"));
-    notes.addAll(EarlierFigures.NOTES);
     return new Section(signal, figures, notes);
   }
 
