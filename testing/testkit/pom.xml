@@ -9,6 +9,8 @@
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-proto</artifactId><version>${project.version}</version></dependency>
     <!-- For tests of modules that have commands. -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><optional>true</optional></dependency>
+    <!-- Only to skip a test; JUnit brings it wherever tests run. -->
+    <dependency><groupId>org.opentest4j</groupId><artifactId>opentest4j</artifactId><version>1.3.0</version><optional>true</optional></dependency>
   </dependencies>
 
 </project>

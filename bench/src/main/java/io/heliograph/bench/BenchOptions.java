@@ -55,10 +55,10 @@ final class BenchOptions {
   private @Nullable Path work;
 
   @Option(
-      names = "--shared",
+      names = {"--third-party", "--shared"},
       paramLabel = "DIR",
-      description = "where shared tools and test data are looked for (../shared)")
-  private @Nullable Path shared;
+      description = "third-party data sets, as CONTRIBUTING.md lists them")
+  private @Nullable Path thirdParty;
 
   @Option(
       names = "--built-in-data",
@@ -96,9 +96,9 @@ final class BenchOptions {
     return Files.createDirectories(directory);
   }
 
-  /** Where shared test data is, if it is there at all. */
-  Path shared() {
-    return shared == null ? root().resolve("../shared") : shared.toAbsolutePath();
+  /** The directory of third-party data sets, if one was given. */
+  Optional<Path> thirdParty() {
+    return Optional.ofNullable(thirdParty).map(Path::toAbsolutePath);
   }
 
   /** Makes the data set; it is as old as the run. */
@@ -113,7 +113,7 @@ final class BenchOptions {
 
   /** The same in this size, whatever the run. */
   DataSet dataSetOf(DataSetSize size) throws IOException, InterruptedException {
-    Optional<Path> otlpload = isBuiltIn ? Optional.empty() : Otlpload.find(shared());
+    Optional<Path> otlpload = isBuiltIn ? Optional.empty() : Otlpload.find(root());
     if (otlpload.isEmpty() && !isBuiltIn) {
       System.err.println("skipped: no otlpload with Go; the built-in generator makes the data");
     }

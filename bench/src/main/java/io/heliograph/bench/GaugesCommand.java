@@ -3,7 +3,9 @@ package io.heliograph.bench;
 import io.heliograph.bench.gauge.GaugeBench;
 import io.heliograph.bench.gauge.LabelledSeries;
 import io.heliograph.bench.result.Circumstances;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,11 +21,14 @@ final class GaugesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Circumstances circumstances = options.circumstances("data/detection of the shared test data");
+    Circumstances circumstances = options.circumstances("data/detection of the third-party data");
+    Optional<Path> thirdParty = options.thirdParty();
     List<LabelledSeries> series =
-        LabelledSeries.read(options.shared(), options.workDirectory("gauges"));
+        thirdParty.isEmpty()
+            ? List.of()
+            : LabelledSeries.read(thirdParty.get(), options.workDirectory("gauges"));
     if (series.isEmpty()) {
-      System.err.println("skipped: no shared test data in " + options.shared());
+      System.err.println("skipped: no labelled series; pass their directory as --third-party DIR");
       return 0;
     }
     options.write(

@@ -24,11 +24,10 @@ final class OtlpJsonExamplesTest {
     "metrics.json, METRICS"
   })
   void json_officialExample_holdsTheSame(String file, OtlpSignal signal) throws IOException {
-    Path example = Path.of(System.getProperty("heliograph.shared", "../shared"), "data/otlp", file);
-    if (!Files.exists(example)) {
-      System.out.println("skipped: no ../shared");
-    }
-    assumeTrue(Files.exists(example), "no ../shared");
+    // The testkit, which has ThirdPartyData, depends on this module.
+    String thirdParty = System.getProperty("heliograph.test.thirdParty", "");
+    assumeTrue(!thirdParty.isEmpty(), "no third-party data; pass --third-party DIR");
+    Path example = Path.of(thirdParty, "data/otlp", file);
 
     Message expected =
         new JsonToMessage(true).read(Json.parse(Files.readString(example)), builder(signal));

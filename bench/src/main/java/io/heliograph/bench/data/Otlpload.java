@@ -12,9 +12,9 @@ public final class Otlpload {
 
   private Otlpload() {}
 
-  /** The folder of its sources, beside the clone, where it and Go are there. */
-  public static Optional<Path> find(Path shared) {
-    Path sources = shared.resolve("tools/otlpload");
+  /** The folder of its sources in the clone {@code root}; empty if Go is not installed. */
+  public static Optional<Path> find(Path root) {
+    Path sources = root.resolve("bench/otlpload");
     boolean isUsable = Files.exists(sources.resolve("main.go")) && Programs.isOnPath("go");
     return isUsable ? Optional.of(sources) : Optional.empty();
   }

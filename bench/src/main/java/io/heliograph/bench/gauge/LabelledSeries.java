@@ -21,13 +21,13 @@ public record LabelledSeries(
   private static final String ARCHIVE = "data/detection/real.tar.zst";
 
   /**
-   * All series of the shared test data, in the order of their names; none if it is absent.
+   * All series of the third-party data, in the order of their names; none if it is absent.
    *
    * @param work an empty directory
    */
-  public static List<LabelledSeries> read(Path shared, Path work)
+  public static List<LabelledSeries> read(Path thirdParty, Path work)
       throws IOException, InterruptedException {
-    Path archive = shared.resolve(ARCHIVE);
+    Path archive = thirdParty.resolve(ARCHIVE);
     if (!Files.exists(archive)) {
       return List.of();
     }

@@ -1,10 +1,10 @@
 package io.heliograph.metricstore.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.testkit.ThirdPartyData;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,10 +74,6 @@ class RealDataTest {
   }
 
   private static Path sharedMetrics() {
-    return SharedMetrics.directory()
-        .orElseGet(() -> {
-          System.out.println("skipped: no ../shared");
-          return abort("no ../shared");
-        });
+    return ThirdPartyData.resolve("data/metrics");
   }
 }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
@@ -19,14 +18,6 @@ import java.util.zip.GZIPInputStream;
 final class SharedMetrics {
 
   private SharedMetrics() {}
-
-  static Optional<Path> directory() {
-    String shared = System.getProperty("heliograph.shared", "");
-    Path metrics = Path.of(shared, "data", "metrics");
-    return shared.isEmpty() || !Files.isDirectory(metrics)
-        ? Optional.empty()
-        : Optional.of(metrics);
-  }
 
   /** Series of values by data set. */
   static Map<String, List<long[]>> dataSets(Path metrics) throws IOException {

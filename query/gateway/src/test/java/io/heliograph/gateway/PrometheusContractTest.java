@@ -4,12 +4,11 @@ import static io.heliograph.gateway.PrometheusFixture.END;
 import static io.heliograph.gateway.PrometheusFixture.START;
 import static io.heliograph.gateway.PrometheusFixture.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.heliograph.gateway.OpenApiContract.Operation;
 import io.heliograph.gateway.OpenApiContract.Parameter;
+import io.heliograph.testkit.ThirdPartyData;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,24 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** The answers fit Prometheus's own description of its API. */
 class PrometheusContractTest {
 
-  private static final Path DOCUMENT =
-      Path.of(
-          System.getProperty("heliograph.shared", "../shared"),
-          "conformance/http-api/prometheus-openapi_3.2.yaml");
-
   @TempDir static Path directory;
 
   private static PrometheusFixture prometheus;
   private static OpenApiContract contract;
 
   @BeforeAll
-  @SuppressWarnings("SystemOut") // a skipped test must say so
   static void open() throws Exception {
-    if (!Files.exists(DOCUMENT)) {
-      System.out.println("skipped: no ../shared");
-    }
-    assumeTrue(Files.exists(DOCUMENT), "no ../shared");
-    contract = OpenApiContract.read(DOCUMENT);
+    contract =
+        OpenApiContract.read(
+            ThirdPartyData.resolve("conformance/http-api/prometheus-openapi_3.2.yaml"));
     prometheus = new PrometheusFixture(directory);
   }
 

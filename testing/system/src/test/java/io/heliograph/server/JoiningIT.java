@@ -4,7 +4,6 @@ import static io.heliograph.server.ClusterFixture.send;
 import static io.heliograph.server.GatedServer.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.heliograph.cluster.snapshot.SnapshotList;
 import io.heliograph.cluster.snapshot.SnapshotProtocol;
@@ -244,14 +243,8 @@ class JoiningIT {
 
   /** The release was killed: some of its data is in its log alone. */
   @Test
-  @SuppressWarnings("SystemOut") // a skipped test must say so
   void released_data_joins_and_is_copied_with_every_answer_as_it_was() throws Exception {
-    Path release =
-        Path.of(System.getProperty("heliograph.shared", "../shared"), "released/48d3dc6");
-    if (!Files.isDirectory(release)) {
-      System.out.println("skipped: no " + release);
-    }
-    assumeTrue(Files.isDirectory(release), "no " + release);
+    Path release = ReleasedDataIT.RELEASES.resolve("48d3dc6");
     ReleasedData data = new ReleasedData(release);
     data.unpack(directory);
     Map<String, String> settings = new HashMap<>(ReleasedDataIT.KEEP_ALL);

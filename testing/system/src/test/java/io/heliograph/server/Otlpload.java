@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.heliograph.testkit.Repository;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,8 +18,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The load generator that is kept beside the source tree, which knows by itself what a backend must
- * hold. Thread-safe.
+ * The load generator in {@code bench/otlpload}, which computes the expected results itself.
+ * Thread-safe.
  */
 final class Otlpload {
 
@@ -30,25 +31,14 @@ final class Otlpload {
     this.program = program;
   }
 
-  /** Builds it; the test is skipped where its sources or Go are missing. */
-  @SuppressWarnings("SystemOut") // a skipped test must say so
+  /** Builds it; the test is skipped where Go is missing. */
   static Otlpload build() throws IOException, InterruptedException {
-    Path sources = Path.of(System.getProperty("heliograph.shared", "../shared"), "tools/otlpload");
-    for (var needed :
-        List.of(
-            new Needed(Files.isRegularFile(sources.resolve("go.mod")), "no ../shared"),
-            new Needed(isOnPath("go"), "no go"))) {
-      if (!needed.isThere()) {
-        System.out.println("skipped: " + needed.complaint());
-      }
-      assumeTrue(needed.isThere(), needed.complaint());
-    }
+    assumeTrue(isOnPath("go"), "no go");
+    Path sources = Repository.resolve("bench/otlpload");
     Path program = Path.of("target", "otlpload").toAbsolutePath();
     run(List.of("go", "build", "-C", sources.toString(), "-o", program.toString(), "."));
     return new Otlpload(program);
   }
-
-  private record Needed(boolean isThere, String complaint) {}
 
   private static boolean isOnPath(String name) {
     for (String directory : System.getenv("PATH").split(File.pathSeparator)) {

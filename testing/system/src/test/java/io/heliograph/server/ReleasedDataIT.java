@@ -1,13 +1,13 @@
 package io.heliograph.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.heliograph.archive.log.RunMarks.Ending;
 import io.heliograph.server.archive.Restoration;
 import io.heliograph.server.storage.DirectoryVerifier;
+import io.heliograph.testkit.Repository;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,19 +21,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Data that releases have stored, which is kept beside the source tree, and what they answered. */
+/** Data that releases have stored, and its query results. */
 @Timeout(300)
 class ReleasedDataIT {
 
-  private static final Path RELEASES =
-      Path.of(System.getProperty("heliograph.shared", "../shared"), "released");
+  static final Path RELEASES = Repository.resolve("testing/data/released");
 
   /** The data is of one day, which is long ago some day. */
   static final Map<String, String> KEEP_ALL =
@@ -50,15 +48,6 @@ class ReleasedDataIT {
       """;
 
   @TempDir Path directory;
-
-  @BeforeAll
-  @SuppressWarnings("SystemOut") // a skipped test must say so
-  static void findReleases() {
-    if (!Files.isDirectory(RELEASES)) {
-      System.out.println("skipped: no " + RELEASES);
-    }
-    assumeTrue(Files.isDirectory(RELEASES), "no " + RELEASES);
-  }
 
   static List<Path> releases() throws IOException {
     try (Stream<Path> found = Files.list(RELEASES)) {

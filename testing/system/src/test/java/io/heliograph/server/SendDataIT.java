@@ -16,6 +16,7 @@ import io.grpc.Metadata;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.MetadataUtils;
 import io.heliograph.kafkabrokers.ReservedPorts;
+import io.heliograph.testkit.ThirdPartyData;
 import io.heliograph.testkit.prometheus.PrometheusSeries;
 import io.heliograph.testkit.prometheus.RemoteWrite;
 import io.heliograph.testkit.tls.TestAuthority;
@@ -399,9 +400,7 @@ class SendDataIT {
   }
 
   private static List<JsonNode> captured(String source) throws IOException {
-    Path folder =
-        Path.of(System.getProperty("heliograph.shared", "../shared"), "conformance/grafana");
-    require(Files.isDirectory(folder), "no ../shared");
+    Path folder = ThirdPartyData.resolve("conformance/grafana");
     List<JsonNode> requests = new ArrayList<>();
     try (Stream<Path> files = Files.list(folder)) {
       for (Path one : files.filter(path -> path.toString().endsWith(".json")).sorted().toList()) {

@@ -1,14 +1,11 @@
 package io.heliograph.alerting.unittest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.heliograph.alerting.unittest.RuleTests.Options;
 import io.heliograph.alerting.unittest.RuleTests.Result;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.heliograph.testkit.ThirdPartyData;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,20 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The files that promtool is tested with pass where they pass there, and fail where they fail. */
 class PromtoolFilesTest {
 
-  private static final Path DIRECTORY =
-      Path.of(System.getProperty("heliograph.shared", "../shared"), "conformance/promql-rules");
-
-  @SuppressWarnings("SystemOut") // a skipped test must be seen
-  @BeforeAll
-  static void requireFiles() {
-    if (!Files.isDirectory(DIRECTORY)) {
-      System.out.println("skipped: no ../shared");
-    }
-    assumeTrue(Files.isDirectory(DIRECTORY), "no ../shared");
-  }
-
   private static Result run(String file, String group) {
-    return RuleTests.run(DIRECTORY.resolve(file), new Options(name -> name.contains(group), false));
+    return RuleTests.run(
+        ThirdPartyData.resolve("conformance/promql-rules").resolve(file),
+        new Options(name -> name.contains(group), false));
   }
 
   @ParameterizedTest

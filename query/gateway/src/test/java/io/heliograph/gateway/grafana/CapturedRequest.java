@@ -2,9 +2,9 @@ package io.heliograph.gateway.grafana;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.heliograph.gateway.GatewayFixture;
+import io.heliograph.testkit.ThirdPartyData;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * A request that Grafana was seen to make, and what must hold of the answer so that Grafana can
- * show it: a file of {@code ../shared}. Immutable.
+ * show it: a file of the third-party data. Immutable.
  *
  * @param request its method, path, parameters ({@code query}) and headers
  * @param expected the answer's status, who reads it ({@code decode}), and what must hold of it
@@ -56,14 +56,8 @@ record CapturedRequest(String name, Map<?, ?> request, Map<?, ?> expected) {
    *
    * @param datasource {@code prom}, {@code loki} or {@code tempo}
    */
-  @SuppressWarnings("SystemOut") // a skipped test must say so
   static List<CapturedRequest> of(String datasource) throws IOException {
-    Path directory =
-        Path.of(System.getProperty("heliograph.shared", "../shared"), "conformance/grafana");
-    if (!Files.isDirectory(directory)) {
-      System.out.println("skipped: no ../shared");
-    }
-    assumeTrue(Files.isDirectory(directory), "no ../shared");
+    Path directory = ThirdPartyData.resolve("conformance/grafana");
     List<CapturedRequest> requests = new ArrayList<>();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.filter(path -> path.toString().endsWith(".json")).sorted().toList()) {

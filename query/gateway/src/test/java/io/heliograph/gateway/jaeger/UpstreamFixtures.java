@@ -1,11 +1,10 @@
 package io.heliograph.gateway.jaeger;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import com.google.protobuf.ListValue;
 import com.google.protobuf.Message;
 import com.google.protobuf.Struct;
 import com.google.protobuf.util.JsonFormat;
+import io.heliograph.testkit.ThirdPartyData;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +17,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The data of Jaeger's own tests, in {@code ../shared}. */
+/** The data of Jaeger's own tests, from the third-party data. */
 final class UpstreamFixtures {
 
   private static final Pattern ID =
@@ -31,14 +30,8 @@ final class UpstreamFixtures {
   }
 
   /** Skips the test if there is no such directory. */
-  @SuppressWarnings("SystemOut") // a skipped test must say so
   static UpstreamFixtures find() {
-    Path directory =
-        Path.of(System.getProperty("heliograph.shared", "../shared"), "conformance/jaeger");
-    if (!Files.isDirectory(directory)) {
-      System.out.println("skipped: no ../shared");
-    }
-    assumeTrue(Files.isDirectory(directory), "no ../shared");
+    Path directory = ThirdPartyData.resolve("conformance/jaeger");
     return new UpstreamFixtures(directory);
   }
 

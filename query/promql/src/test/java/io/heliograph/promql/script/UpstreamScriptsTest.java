@@ -1,8 +1,8 @@
 package io.heliograph.promql.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.heliograph.testkit.ThirdPartyData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,15 +12,10 @@ import org.junit.jupiter.api.Test;
 /** The evaluations in Prometheus's own tests give what they expect. */
 class UpstreamScriptsTest {
 
-  @SuppressWarnings("SystemOut") // a skipped test must say so, and the counts are of interest
+  @SuppressWarnings("SystemOut") // the counts are of interest
   @Test
   void evaluations_giveWhatIsExpected() throws IOException {
-    Path directory =
-        Path.of(System.getProperty("heliograph.shared", "../shared"), "conformance/promql");
-    if (!Files.isDirectory(directory)) {
-      System.out.println("skipped: no ../shared");
-    }
-    assumeTrue(Files.isDirectory(directory), "no ../shared");
+    Path directory = ThirdPartyData.resolve("conformance/promql");
     ScriptRunner runner = new ScriptRunner();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.filter(path -> path.toString().endsWith(".test")).sorted().toList()) {

@@ -1,9 +1,9 @@
 package io.heliograph.promql.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.heliograph.syntax.SyntaxException;
+import io.heliograph.testkit.ThirdPartyData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,15 +24,9 @@ class UpstreamQueriesTest {
   /** A query, and whether the test expects it to fail, be it here or later. */
   private record Case(String file, String query, boolean mayFail) {}
 
-  @SuppressWarnings(
-      "SystemOut") // a skipped test must say so, and how many there are is of interest
+  @SuppressWarnings("SystemOut") // how many there are is of interest
   private static List<Case> cases() throws IOException {
-    Path directory =
-        Path.of(System.getProperty("heliograph.shared", "../shared"), "conformance/promql");
-    if (!Files.isDirectory(directory)) {
-      System.out.println("skipped: no ../shared");
-    }
-    assumeTrue(Files.isDirectory(directory), "no ../shared");
+    Path directory = ThirdPartyData.resolve("conformance/promql");
     List<Case> cases = new ArrayList<>();
     try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.filter(path -> path.toString().endsWith(".test")).sorted().toList()) {

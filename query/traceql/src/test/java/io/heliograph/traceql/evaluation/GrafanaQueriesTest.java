@@ -1,8 +1,8 @@
 package io.heliograph.traceql.evaluation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.heliograph.testkit.ThirdPartyData;
 import io.heliograph.traceql.metrics.SeriesQuery;
 import io.heliograph.traceql.metrics.Steps;
 import io.heliograph.traceql.syntax.Parser;
@@ -22,9 +22,7 @@ class GrafanaQueriesTest {
   private static final Pattern QUERY = Pattern.compile("\"q\": \"((?:[^\"\\\\]|\\\\.)*)\"");
 
   private static List<String> queries() throws IOException {
-    Path directory =
-        Path.of(System.getProperty("heliograph.shared", "../../shared"), "conformance/grafana");
-    assumeTrue(Files.isDirectory(directory), "no ../shared");
+    Path directory = ThirdPartyData.resolve("conformance/grafana");
     try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(file -> file.toString().endsWith(".json"))

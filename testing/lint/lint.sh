@@ -1,0 +1,42 @@
+# Lints the tools that are written in Go and Python. Prints a line "ok", "not ok" or "skipped:" for
+# each check.
+#
+# usage: sh testing/lint/lint.sh
+set -eu
+
+cd "$(dirname -- "$0")/../.."
+tools=target/lint
+python_sources=testing/data
+
+check() {
+  name=$1
+  shift
+  if "$@" >&2; then echo "ok lint: $name"; else echo "not ok lint: $name"; fi
+}
+
+is_formatted_go() {
+  ! gofmt -l "$1" | grep .
+}
+
+install_python_tools() {
+  cmp -s testing/lint/requirements.txt "$tools/requirements.txt" || {
+    python3 -m venv "$tools" &&
+      "$tools/bin/pip" install --quiet --disable-pip-version-check -r testing/lint/requirements.txt &&
+      cp testing/lint/requirements.txt "$tools/"
+  }
+}
+
+if command -v go >/dev/null; then
+  check "gofmt of otlpload" is_formatted_go bench/otlpload
+  check "go vet of otlpload" go -C bench/otlpload vet .
+else
+  echo "skipped: lint: no go"
+fi
+
+if command -v python3 >/dev/null && install_python_tools >&2; then
+  check "ruff check" "$tools/bin/ruff" check --quiet --no-cache --line-length 100 "$python_sources"
+  check "ruff format" "$tools/bin/ruff" format --quiet --no-cache --line-length 100 --diff "$python_sources"
+  check mypy "$tools/bin/mypy" --strict --no-error-summary --cache-dir "$tools/cache" "$python_sources"
+else
+  echo "skipped: lint: no python3 with venv"
+fi
