@@ -75,6 +75,8 @@
     <jvm.options>--enable-native-access=ALL-UNNAMED -XX:+UseCompactObjectHeaders</jvm.options>
     <!-- Most test classes are over before what the optimizing compiler makes would pay. -->
     <test.jvm.options>-ea -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.options>
+    <!-- Set by the profile coverage. -->
+    <coverage.agent/>
   </properties>
 
   <dependencyManagement>
@@ -90,6 +92,7 @@
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${aws-sdk.version}</version><type>pom</type><scope>import</scope></dependency>
 
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.6</version></dependency>
+      <!-- Pins a dependency of Kafka's brokers. -->
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.7-28</version></dependency>
       <dependency><groupId>com.google.cloud.tools</groupId><artifactId>jib-core</artifactId><version>0.28.1</version></dependency>
@@ -130,7 +133,6 @@
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.0</version></dependency>
       <!-- Tests run it on Netty; its other server needs JUnit 4. -->
       <dependency><groupId>no.nav.security</groupId><artifactId>mock-oauth2-server</artifactId><version>6.0.2</version><exclusions><exclusion><groupId>junit</groupId><artifactId>junit</artifactId></exclusion></exclusions></dependency>
-      <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-test-framework</artifactId><version>${lucene.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>1.37</version></dependency>
@@ -158,7 +160,10 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
           <!-- Modules depend on each other's test-jars: a build without tests must make them, too, if empty. -->
-          <configuration><skip>false</skip></configuration>
+          <configuration>
+            <skip>false</skip>
+            <archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
@@ -184,26 +189,20 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
           <configuration>
-            <argLine>${jvm.options} ${test.jvm.options}</argLine>
+            <argLine>${jvm.options} ${test.jvm.options} @{coverage.agent}</argLine>
             <!-- Test classes run side by side in JVMs of their own: none sees another's log or threads. -->
             <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>false</redirectTestOutputToFile>
-            <systemPropertyVariables>
-              <heliograph.shared>${maven.multiModuleProjectDirectory}/../shared</heliograph.shared>
-            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version>
           <configuration>
-            <argLine>${jvm.options} ${test.jvm.options}</argLine>
+            <argLine>${jvm.options} ${test.jvm.options} @{coverage.agent}</argLine>
             <!-- Test classes run side by side in JVMs of their own: none sees another's log or threads. -->
             <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
-            <systemPropertyVariables>
-              <heliograph.shared>${maven.multiModuleProjectDirectory}/../shared</heliograph.shared>
-            </systemPropertyVariables>
           </configuration>
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
@@ -282,6 +281,36 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <!-- "heliograph test MODULE" builds a module's dependencies without testing them. -->
+    <profile>
+      <id>unselected</id>
+      <activation>
+        <property><name>heliograph.test.selected</name></property>
+        <file><missing>${basedir}/target/selected</missing></file>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.16</version>
+            <configuration>
+              <propertyName>coverage.agent</propertyName>
+              <excludes><exclude>io/heliograph/api/**</exclude></excludes>
+            </configuration>
+            <executions>
+              <execution><id>agent</id><goals><goal>prepare-agent</goal></goals><configuration><includes><include>io.heliograph.*</include></includes></configuration></execution>
+              <execution><id>report</id><goals><goal>report</goal></goals></execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
   </profiles>

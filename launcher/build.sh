@@ -113,8 +113,15 @@ collect_jars() {
   done
 }
 
+# A distribution has no pom.xml, and the image has no sed.
 version() {
-  sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$root/pom.xml" | head -n 1
+  if [ -n "$packaged" ]; then
+    read -r server_jar <"$(jars)/server.classpath"
+    server_jar=${server_jar#heliograph-server-}
+    echo "${server_jar%.jar}"
+  else
+    sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$root/pom.xml" | head -n 1
+  fi
 }
 
 ui_sources() {

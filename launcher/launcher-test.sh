@@ -351,7 +351,7 @@ END
 soak_adds_slices_up() {
   stub_crash_tests 6
   result=$work/clone/bench/results/soak.md
-  heliograph soak --zone-rounds 0 --restart --storage-kills 600 --kills 25 --power-losses 11000 &&
+  heliograph soak --seeds 0 --zone-rounds 0 --restart --storage-kills 600 --kills 25 --power-losses 11000 &&
     grep -qF '| storage kills | 600 | 6000 | 0 | 0 |' "$result" &&
     grep -qF '| page cut | 300 |' "$result" &&
     grep -qF '| kills | 25 | 250 | 0 | 0 |' "$result" &&
@@ -362,14 +362,26 @@ test_that "soak runs slices until there are enough, and writes the result" soak_
 
 soak_goes_on() {
   stub_crash_tests 1
-  ! heliograph soak --zone-rounds 0 --restart --storage-kills 0 --kills 0 --power-losses 13000 || return 1
+  ! heliograph soak --seeds 0 --zone-rounds 0 --restart --storage-kills 0 --kills 0 --power-losses 13000 || return 1
   grep -q 'failed.*target/soak/failed-[0-9a-f]\{16\}.log' "$work/stderr" &&
     grep -q 'mvnw .*-Dheliograph.test.seed=[0-9a-f]\{16\} ' "$work/stderr" || return 1
   stub_crash_tests 1
-  heliograph soak --zone-rounds 0 --storage-kills 0 --kills 0 --power-losses 13000 && grep -q '10000 of 13000' "$work/stderr" &&
+  heliograph soak --seeds 0 --zone-rounds 0 --storage-kills 0 --kills 0 --power-losses 13000 && grep -q '10000 of 13000' "$work/stderr" &&
     [ ! -s "$work/slices-left" ]
 }
 test_that "soak tells the seed of a failed slice, and goes on after it" soak_goes_on
+
+soak_explores() {
+  stub_clone
+  mkdir -p "$work/clone/proto/src/test"
+  printf '%s\n' '  @FuzzTest' '  void reads(byte[] bytes) {' >"$work/clone/proto/src/test/AFuzzer.java"
+  set -- soak --storage-kills 0 --kills 0 --power-losses 0 --zone-rounds 0
+  heliograph "$@" --seeds 2 --fuzz-seconds 0 && [ "$(builds)" = 2 ] &&
+    grep -q -e '-Dheliograph.test.seed=[0-9a-f]\{16\} ' "$work/clone/last-build" &&
+    heliograph "$@" --seeds 0 --fuzz-seconds 7 &&
+    grep -q -e '-pl proto -am -Dtest=AFuzzer#reads .*max_duration=7s' "$work/clone/last-build"
+}
+test_that "soak runs the unit tests with new seeds, and each fuzzer" soak_explores
 
 soak_wants_numbers() {
   ! heliograph soak --kills many && grep -q "kills: 'many' (expected: a number)" "$work/stderr"

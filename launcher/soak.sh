@@ -4,12 +4,14 @@
 soak_usage() {
   cat <<'END'
 ./heliograph soak [--storage-kills N] [--kills N] [--power-losses N] [--restart]
-                  [--zone-rounds N] [--zones-only]
+                  [--seeds N] [--fuzz-seconds N] [--zone-rounds N] [--zones-only]
 
 Kills a process with the server's storage N times (2000), a whole server N times (200), and loses the
 power of a simulated machine N times (100000), and finds after each that what was acknowledged is there
 exactly once. What is done is kept in target/soak: a run that was stopped goes on there. The result is
 written to bench/results/soak.md.
+
+Then it runs the unit tests with new seeds, and each fuzzer.
 
 Then three zones, each with a Kafka broker and a server in a network namespace, are cut off, killed,
 paused and emptied in turn; how soon the others go on is written to bench/results/zones.md. That needs
@@ -19,6 +21,8 @@ root and ip of iproute2, and is skipped without them.
   --kills N          real SIGKILLs of a server that is sent to
   --power-losses N   power losses of log and stores on a fault-injecting file system
   --restart          forget what earlier runs have done
+  --seeds N          runs of all unit tests, each with a new seed (3)
+  --fuzz-seconds N   time for each fuzzer (300)
   --zone-rounds N    rounds of nine faults in the zones, some minutes each (1)
   --zones-only       nothing but the zones
 END
@@ -32,16 +36,20 @@ run_soak() {
   storage_kills=2000
   kills=200
   losses=100000
+  seeds=3
+  fuzz_seconds=300
   zone_rounds=1
   zones_only=
   restart=
   while [ $# -gt 0 ]; do
     case $1 in
-      --storage-kills | --kills | --power-losses | --zone-rounds)
+      --storage-kills | --kills | --power-losses | --seeds | --fuzz-seconds | --zone-rounds)
         is_count "${2:-}" || fail "$1: '${2:-}' (expected: a number)"
         case $1 in
           --storage-kills) storage_kills=$2 ;;
           --kills) kills=$2 ;;
+          --seeds) seeds=$2 ;;
+          --fuzz-seconds) fuzz_seconds=$2 ;;
           --zone-rounds) zone_rounds=$2 ;;
           *) losses=$2 ;;
         esac
@@ -63,7 +71,13 @@ run_soak() {
     esac
   done
   require_java
-  [ -n "$zones_only" ] || soak_crashes
+  if [ -z "$zones_only" ]; then
+    soak_crashes
+    # shellcheck source=launcher/explore.sh
+    . "$parts/explore.sh"
+    soak_seeds "$seeds"
+    soak_fuzzers "$fuzz_seconds"
+  fi
   if [ "$zone_rounds" -gt 0 ]; then
     # shellcheck source=launcher/brokers.sh
     . "$parts/brokers.sh"

@@ -1,7 +1,57 @@
-# The command test: every test of every part, and one closing line with their number.
+# The command test: all tests or those of some modules, and one closing line with their number.
+
+test_usage() {
+  cat <<'END'
+Usage: heliograph test [--quick | MODULE...] [--third-party DIR] [--seed HEX] [--coverage]
+
+Without a module, builds and tests everything: Java, packages, clients and the UI.
+
+  MODULE             lint and all tests of a module, such as promql, query/gateway, ui or launcher
+  --quick            lint and unit tests of the modules changed on this branch, and their dependents
+  --third-party DIR  other projects' conformance suites (CONTRIBUTING.md); skipped without it
+  --seed HEX         another seed for randomized tests than the fixed default
+  --coverage         write a report to target/site/jacoco in each Java module
+END
+}
+
+read_test_options() {
+  selected=
+  quick=
+  third_party=
+  maven_options=
+  while [ $# -gt 0 ]; do
+    case $1 in
+      --quick) quick=yes ;;
+      --coverage) maven_options="$maven_options -Pcoverage" ;;
+      --third-party)
+        [ -d "${2:-}" ] || fail "--third-party: '${2:-}' is not a directory"
+        third_party=$(cd "$2" && pwd)
+        shift
+        ;;
+      --seed)
+        case ${2:-} in
+          '' | *[!0-9a-f]* | ?????????????????*) fail "--seed: '${2:-}' (expected: 1 to 16 hexadecimal digits)" ;;
+        esac
+        maven_options="$maven_options -Dheliograph.test.seed=$2"
+        shift
+        ;;
+      -h | --help) test_usage && exit ;;
+      -*) fail "unknown option: $1 (./heliograph test --help lists them)" ;;
+      *)
+        named=$(modules_named "$1")
+        [ -n "$named" ] || fail "unknown module: $1 (expected: one of $(all_modules | xargs))"
+        selected="$selected $(echo "$named" | xargs)"
+        ;;
+    esac
+    shift
+  done
+  [ -z "$quick" ] || [ -z "$selected" ] || fail "--quick selects modules itself; omit it or the modules"
+}
 
 run_test() {
-  [ $# -eq 0 ] || fail "unknown option: $1 (expected: heliograph test, without any)"
+  # shellcheck source=launcher/modules.sh
+  . "$parts/modules.sh"
+  read_test_options "$@"
   require_java
   forget_access
   # shellcheck source=launcher/reports.sh
@@ -14,23 +64,65 @@ run_test() {
   times=$stamps/times.txt
   mkdir -p "$stamps"
   : >"$times"
-  rm -f "$stamps/clients.txt" "$stamps/packages.txt"
+  rm -f "$stamps/lint.txt" "$stamps/clients.txt" "$stamps/packages.txt"
+  : >"$stamps/test.txt"
+  rm -rf "$root"/*/target/*-reports "$root"/*/*/target/*-reports "$root/ui/test-output"
+  java_output=
+  if [ -n "$quick" ]; then
+    changed=$(changed_files) || fail "--quick needs a git clone; name a module instead"
+    selected=$(printf '%s\n' "$changed" | owning_modules | with_dependents | xargs)
+    say "changed modules and their dependents: ${selected:-none}"
+  fi
+  if [ -n "$quick$selected" ]; then test_selected; else test_everything; fi
+  print_times
+  repeat_java_failures
+  repeat_failed_tests "$stamps/test.txt" "$root"/*/target/*-reports/TEST-*.xml \
+    "$root"/*/*/target/*-reports/TEST-*.xml \
+    "$stamps/lint.txt" "$stamps/clients.txt" "$stamps/packages.txt" "$root"/ui/test-output/*.xml
+  echo "$passed passed, $failed failed, $skipped skipped"
+  [ "$failed" -eq 0 ]
+}
+
+test_everything() {
   timed "the launcher" test_launcher
   build_meanwhile
   timed "the Java modules" test_java
   timed "the rest of the other builds" wait "$other_builds"
+  timed "lint of the tools" lint_tools
   timed "the packages" test_packages
   start_test_server
   timed "the clients of other languages" test_clients
   timed "the UI" test_ui
   stop_test_server
-  print_times
-  repeat_java_failures
-  repeat_failed_tests "$stamps/test.txt" "$root"/*/target/*-reports/TEST-*.xml \
-    "$root"/*/*/target/*-reports/TEST-*.xml \
-    "$stamps/clients.txt" "$stamps/packages.txt" "$root"/ui/test-output/*.xml
-  echo "$passed passed, $failed failed, $skipped skipped"
-  [ "$failed" -eq 0 ]
+}
+
+test_selected() {
+  selected_java=
+  for module in $selected; do
+    case $module in ui | launcher) ;; *) selected_java="$selected_java $module" ;; esac
+  done
+  ! is_selected launcher || timed "the launcher" test_launcher
+  # shellcheck disable=SC2086 # names have no spaces
+  [ -z "$selected_java" ] || timed "the Java modules" test_java_modules $selected_java
+  is_selected ui || return 0
+  if [ -n "$quick" ]; then
+    timed "the UI" test_ui --quick
+  else
+    start_test_server
+    timed "the UI" test_ui
+    stop_test_server
+  fi
+}
+
+is_selected() {
+  case " $selected " in *" $1 "*) ;; *) return 1 ;; esac
+}
+
+lint_tools() {
+  results=$stamps/lint.txt
+  sh "$root/testing/lint/lint.sh" >"$results" || echo "not ok lint: ended early" >>"$results"
+  cat "$results"
+  count_lines "$results"
 }
 
 test_launcher() {
@@ -38,6 +130,7 @@ test_launcher() {
   results=$stamps/test.txt
   {
     sh "$parts/released-test.sh" || true
+    sh "$parts/modules-test.sh" || echo "not ok launcher: modules-test.sh ended early"
     sh "$parts/launcher-test.sh" || true
   } >"$results"
   cat "$results"
@@ -47,17 +140,32 @@ test_launcher() {
 
 # The checked classes are those that the rest is tested with.
 test_java() {
-  say "testing the Java modules"
-  rm -rf "$root"/*/target/*-reports "$root"/*/*/target/*-reports
-  java_output=$stamps/java.txt
   begin_stamp "$stamps/java" java_sources
-  maven "$java_output" --fail-at-end verify
-  status=1
+  verify_java
   if maven_has_passed "$java_output"; then
-    status=0
     collect_jars target
     end_stamp "$stamps/java"
   fi
+}
+
+# Tests the given modules. The modules that they depend on are built, but not tested.
+test_java_modules() {
+  mark_selected "$@"
+  set -- -Dheliograph.test.selected -pl "$(echo "$*" | tr ' ' ,)" -am
+  # shellcheck disable=SC2016 # Surefire's pattern for nested classes
+  [ -z "$quick" ] || set -- "$@" -DskipITs '-Dsurefire.excludes=**/*CrashTest.java,**/*$*'
+  verify_java "$@"
+}
+
+verify_java() {
+  say "testing the Java modules"
+  java_output=$stamps/java.txt
+  mkdir -p "$stamps"
+  # shellcheck disable=SC2086 # options are separated by spaces
+  maven "$java_output" --fail-at-end ${maven_options:-} \
+    "-Dheliograph.test.thirdParty=${third_party:-}" "$@" verify
+  status=0
+  maven_has_passed "$java_output" || status=1
   count_reports "$status" "the Java build" \
     "$root"/*/target/*-reports/TEST-*.xml "$root"/*/*/target/*-reports/TEST-*.xml
 }
@@ -65,7 +173,7 @@ test_java() {
 # Says at the end, where it is looked for, why the Java build has failed: the errors that Maven
 # printed and what a JVM left that died.
 repeat_java_failures() {
-  ! maven_has_passed "$java_output" || return 0
+  [ -n "$java_output" ] && ! maven_has_passed "$java_output" || return 0
   say "why the Java build failed (all of it: $java_output)"
   awk '/<<< (FAILURE|ERROR)!/ { left = 6 }
     /COMPILATION ERROR|Failed to execute goal/ { left = 12 }
@@ -148,15 +256,16 @@ test_clients() {
   count_lines "$results"
 }
 
+# With --quick: types, lint and unit tests, which need no build and no server.
 test_ui() {
   has_ui || return 0
   say "testing the UI"
-  rm -rf "$root/ui/test-output"
   status=0
   # In a shell of its own: what fails there ends the UI's tests, not the count.
   (
-    [ -z "$query" ] || export HELIOGRAPH_URL="http://127.0.0.1:$query"
-    build_ui && npm --prefix "$root/ui" run test -- --built
+    [ -z "${query:-}" ] || export HELIOGRAPH_URL="http://127.0.0.1:$query"
+    if [ $# -eq 0 ]; then build_ui; else install_ui; fi &&
+      npm --prefix "$root/ui" run test -- "${1:---built}"
   ) || status=$?
   # shellcheck disable=SC2046 # the names are ours and have no spaces
   count_reports "$status" "the UI's test run" \

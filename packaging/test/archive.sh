@@ -28,6 +28,12 @@ test_that "the server starts on the archive's runtime, with its compile commands
 test_that "a trace is taken and found" takes_and_finds_a_trace
 test_that "the UI is served" serves_the_ui
 
+reports_its_version() {
+  [ "$(exec_heliograph version)" = "heliograph $version" ] &&
+    request "$query/api/heliograph/v1/status" | grep -F "\"version\":\"$version\""
+}
+test_that "the launcher and the server report the package's version" reports_its_version
+
 demo_and_client_run() {
   (exec_heliograph load --endpoint "$otlp" --control 127.0.0.1:0 --seed 1 --duration 1s) &&
     (exec_heliograph services --server "$query" --strong) | grep ledger

@@ -1,0 +1,46 @@
+# The part of soak that looks for new failures: unit tests with new seeds, and the fuzzers.
+
+# Runs all unit tests $1 times, each time with a new seed.
+soak_seeds() {
+  round=1
+  while [ "$round" -le "$1" ]; do
+    seed=$(new_seed)
+    say "unit tests with seed $seed: $round of $1"
+    explore "seed-$seed" "-Dheliograph.test.seed=$seed" -DskipITs verify
+    round=$((round + 1))
+  done
+}
+
+# shellcheck disable=SC2030,SC2031 # JAZZER_FUZZ is set for one command
+# Runs each fuzzer for $1 seconds. Jazzer saves a failing input among the test's resources, where
+# every later test run replays it.
+soak_fuzzers() {
+  [ "$1" -gt 0 ] || return 0
+  for source in $(cd "$root" && find . -name node_modules -prune -o -name '*Fuzzer.java' -print); do
+    module=${source%%/src/*}
+    fuzzer=$(basename -- "$source" .java)
+    # Jazzer fuzzes one method per JVM.
+    for method in $(fuzz_methods "$root/$source"); do
+      say "fuzzing $fuzzer#$method for $1 s"
+      (
+        export JAZZER_FUZZ=1
+        explore "$fuzzer-$method" -pl "${module#./}" -am "-Dtest=$fuzzer#$method" \
+          -Dsurefire.failIfNoSpecifiedTests=false "-Djazzer.max_duration=$1s" package
+      ) || exit 1
+    done
+  done
+}
+
+fuzz_methods() {
+  awk '/@FuzzTest/ { isNext = 1 } isNext && sub(/.*void /, "") { sub(/\(.*/, ""); print; isNext = 0 }' "$1"
+}
+
+# Runs Maven and keeps its output if it fails. Takes a name for the output, then Maven's arguments.
+explore() {
+  mkdir -p "$root/target/soak"
+  log=target/soak/failed-$1.log
+  shift
+  "$root/mvnw" -q -f "$root/pom.xml" --batch-mode "$@" >"$root/$log" 2>&1 ||
+    fail "a test failed, see $log; to repeat it: ${JAZZER_FUZZ:+JAZZER_FUZZ=1 }./mvnw $*"
+  rm "$root/$log"
+}

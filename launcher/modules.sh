@@ -1,0 +1,85 @@
+# Selects the modules that "heliograph test" runs. A module is a directory: one of pom.xml's, or ui,
+# or launcher. Lists have one module per line.
+
+java_modules() {
+  sed -n 's|^ *<module>\(.*\)</module>$|\1|p' "$root/pom.xml"
+}
+
+all_modules() {
+  java_modules
+  printf '%s\n' ui launcher
+}
+
+artifact_of() {
+  sed -n 's|^  <artifactId>\(.*\)</artifactId>$|\1|p' "$root/$1/pom.xml"
+}
+
+# The modules that a name stands for: a module, a folder of modules, or an artifact ID with or
+# without "heliograph-". Prints nothing for an unknown name.
+modules_named() {
+  for module in $(all_modules); do
+    case $module in
+      "${1%/}" | "${1%/}"/* | */"$1") echo "$module" ;;
+      ui | launcher) ;;
+      *) [ "$(artifact_of "$module")" != "heliograph-${1#heliograph-}" ] || echo "$module" ;;
+    esac
+  done
+}
+
+# Files that differ from the point where this branch left its upstream (or main), including
+# uncommitted and new ones.
+changed_files() {
+  base=$(git -C "$root" merge-base HEAD '@{upstream}' 2>/dev/null ||
+    git -C "$root" merge-base HEAD main 2>/dev/null || echo HEAD)
+  git -C "$root" diff --name-only --no-renames "$base" &&
+    git -C "$root" ls-files --others --exclude-standard
+}
+
+# The modules that own the files on standard input.
+owning_modules() {
+  known=$(all_modules)
+  while IFS= read -r file; do
+    case $file in
+      pom.xml | .mvn/*) java_modules ;;
+      heliograph) echo launcher ;;
+      proto/heliograph/*) echo ui ;;
+    esac
+    for module in $known; do
+      case $file in "$module"/*) echo "$module" ;; esac
+    done
+  done | sort -u
+}
+
+# The modules on standard input and all that depend on them, in build order. The system tests depend
+# on every module and are no unit tests, so they are selected only by a change of their own.
+with_dependents() {
+  given=$(cat)
+  artifacts=
+  for module in $(java_modules); do
+    if printf '%s\n' "$given" | grep -qxF "$module" || depends_on "$module" "$artifacts"; then
+      artifacts="$artifacts $(artifact_of "$module")"
+      echo "$module"
+    fi
+  done
+  printf '%s\n' "$given" | grep -x 'ui\|launcher' || true
+}
+
+depends_on() {
+  [ "$1" != testing/system ] || return 1
+  for artifact in $2; do
+    ! grep -qF "<artifactId>$artifact</artifactId>" "$root/$1/pom.xml" || return 0
+  done
+  return 1
+}
+
+# Marks the given Java modules for the profile "unselected" of pom.xml, which skips the tests of
+# all others.
+mark_selected() {
+  for module in $(java_modules); do
+    rm -f "$root/$module/target/selected"
+  done
+  for module in "$@"; do
+    mkdir -p "$root/$module/target"
+    : >"$root/$module/target/selected"
+  done
+}
