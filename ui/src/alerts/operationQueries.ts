@@ -9,6 +9,6 @@ export function operationQueries(service: string, operation = ""): readonly Rule
   return [
     { name: `Errors of ${name}`, summary: "{{ $value | humanizePercentage }} of calls fail", labels, language: "promql", text: `(${calls(`${own},status_code="STATUS_CODE_ERROR"`)} or vector(0)) / ${calls(own)}` },
     { name: `p99 of ${name}`, summary: "1 of 100 calls takes more than {{ $value | humanizeDuration }}", labels, language: "promql", text: `histogram_quantile(0.99, sum by (le) (rate(traces_spanmetrics_latency_bucket{${own}}[5m])))` },
-    { name: `Calls of ${name}`, summary: "{{ $value | humanize }} calls a second", labels, language: "promql", text: calls(own) },
+    { name: `Calls of ${name}`, summary: "{{ $value | humanize }} calls a second", labels, language: "promql", text: `${calls(own)} or vector(0)` },
   ];
 }

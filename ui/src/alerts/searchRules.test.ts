@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { unitOfQuery } from "../series/quantity";
 import { logRule } from "./logRule";
 import { operationQueries } from "./operationQueries";
 import { draftOf } from "./ruleDraft";
@@ -13,7 +14,13 @@ test("searches become values over time; what already has some stays", () => {
 });
 
 test("names of operations are quoted", () => {
-  expect(operationQueries("shop", 'GET "/a"')[2].text).toBe('sum(rate(traces_spanmetrics_calls_total{service="shop",span_name="GET \\"/a\\""}[5m]))');
+  expect(operationQueries("shop", 'GET "/a"')[2].text).toBe('sum(rate(traces_spanmetrics_calls_total{service="shop",span_name="GET \\"/a\\""}[5m])) or vector(0)');
+});
+
+test("calls are a rate per second that is 0 when they stop", () => {
+  const { text } = operationQueries("shop")[2];
+  expect(text).toMatch(/ or vector\(0\)$/);
+  expect(unitOfQuery(text)).toBe("1/s");
 });
 
 test("where nothing fails, the share of errors is 0 and not unknown; the message says whose it is", () => {

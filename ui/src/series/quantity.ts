@@ -47,7 +47,7 @@ const NAME = /(?<![\w"=~])[a-zA-Z_:][\w:]*?_(seconds|milliseconds|bytes|ratio|to
 
 /** The unit of an expression as far as the name of its one metric tells; empty where it cannot be known. */
 export function unitOfQuery(query: string): string {
-  const bare = query.replace(/\{[^}]*\}/g, "").replace(/\[[^\]]*\]/g, "");
+  const bare = query.replace(/\bor vector\(0\)\s*$/, "").replace(/\{[^}]*\}/g, "").replace(/\[[^\]]*\]/g, "");
   const found = [...bare.matchAll(NAME)];
   if (found.length !== 1 || /[-+*/^%]|\b(?:and|or|unless)\b/.test(bare) || CHANGES_UNIT.test(bare)) {
     return "";
