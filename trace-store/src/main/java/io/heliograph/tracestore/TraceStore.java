@@ -43,6 +43,8 @@ import io.heliograph.tracestore.read.TraceRead;
 import io.heliograph.tracestore.read.TraceReader;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.read.TreeReader;
+import io.heliograph.tracestore.search.EndedSpanScan;
+import io.heliograph.tracestore.search.EndedSpanScanner;
 import io.heliograph.tracestore.search.SearchGaps;
 import io.heliograph.tracestore.search.SlowestTraces;
 import io.heliograph.tracestore.search.SpanRows;
@@ -180,6 +182,12 @@ public final class TraceStore implements AutoCloseable {
   public ReadOutcome scan(
       String tenant, SpanScan scan, SearchBudget budget, Consumer<SpanRows> sink) {
     return read(tenant, scan.range(), budget, reads -> SpanScanner.scan(reads, scan, sink));
+  }
+
+  /** As {@link #scan}, but selects spans by their end time. */
+  public EndedSpanScan.Outcome scanEnded(
+      String tenant, EndedSpanScan scan, SearchBudget budget, Consumer<SpanRows> sink) {
+    return read(tenant, scan.ends(), budget, reads -> EndedSpanScanner.scan(reads, scan, sink));
   }
 
   /**

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Shows the spans of a scan, pages side by side on as many threads as there are cores. */
 public final class SpanScanner {
@@ -43,20 +44,30 @@ public final class SpanScanner {
    * @throws IllegalArgumentException if the filter is malformed
    */
   public static ReadOutcome scan(TraceReads reads, SpanScan scan, Consumer<SpanRows> sink) {
-    SpanScanner scanner = new SpanScanner(reads, scan, sink);
-    reads.run(scanner::scan);
+    reads.run(() -> sweep(reads, scan, page -> true, sink));
     return reads.outcome();
   }
 
-  private void scan() {
+  /** The same as one part of a read; opens only the pages that are wanted. */
+  static void sweep(
+      TraceReads reads, SpanScan scan, Predicate<PageSummary> isWanted, Consumer<SpanRows> sink) {
+    SpanScanner scanner = new SpanScanner(reads, scan, sink);
     reads
         .snapshot()
         .sweep(
-            rows.scan(ScanOrder.OLDEST_FIRST),
-            switch (scan.extent()) {
-              case SPANS -> this::showSpans;
-              case TRACES -> scanned -> rows.evaluate(scanned).ifPresent(this::showTraces);
+            scanner.rows.scan(ScanOrder.OLDEST_FIRST),
+            scanned -> {
+              if (isWanted.test(scanned.summary())) {
+                scanner.show(scanned);
+              }
             });
+  }
+
+  private void show(ScannedPage scanned) {
+    switch (scan.extent()) {
+      case SPANS -> showSpans(scanned);
+      case TRACES -> rows.evaluate(scanned).ifPresent(this::showTraces);
+    }
   }
 
   private void showSpans(ScannedPage scanned) {

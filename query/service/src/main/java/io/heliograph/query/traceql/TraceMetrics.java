@@ -73,7 +73,7 @@ public final class TraceMetrics {
   }
 
   /** One accumulator for each thread that is shown spans at a time. Thread-safe. */
-  private static final class Accumulators {
+  static final class Accumulators {
 
     private final SeriesQuery query;
     private final Call call;

@@ -31,7 +31,7 @@ public final class SpansetCandidates {
   }
 
   /** A filter that holds for each span that is found. */
-  static Filter ofSpans(SpansetExpr expression) {
+  public static Filter ofSpans(SpansetExpr expression) {
     return switch (expression) {
       case SpansetExpr.Filter filter -> CandidateFilter.of(filter.condition());
       case SpansetExpr.Logical logical ->

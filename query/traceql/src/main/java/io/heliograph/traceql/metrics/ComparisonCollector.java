@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 
 /** Collects how often the values of each field occur in a selection of spans and in the others. */
 final class ComparisonCollector implements Collector {
@@ -66,10 +67,13 @@ final class ComparisonCollector implements Collector {
 
   /** The step of each row. */
   private int[] steps(SpanTable spans) {
-    StepCursor cursor = new StepCursor(comparison.steps(), spans);
+    IntUnaryOperator stepOf =
+        comparison.steps().areWindows()
+            ? new WindowCursor(comparison.steps(), spans)::first
+            : new StepCursor(comparison.steps(), spans)::of;
     int[] steps = new int[spans.rowCount()];
     for (int row = 0; row < steps.length; row++) {
-      steps[row] = cursor.of(row);
+      steps[row] = stepOf.applyAsInt(row);
     }
     return steps;
   }

@@ -41,8 +41,14 @@ final class OverTimeCollector implements Collector {
   @Override
   public void add(TableView table, RowSet inRange) {
     RowSet rows = OverTime.rows(function.spans(), table, inRange);
-    if (!rows.isEmpty()) {
-      add(table, rows, Groups.of(function.by(), table), values(table, rows));
+    if (rows.isEmpty()) {
+      return;
+    }
+    Groups groups = Groups.of(function.by(), table);
+    if (function.steps().areWindows()) {
+      addToWindows(table, rows, groups, values(table, rows));
+    } else {
+      add(table, rows, groups, values(table, rows));
     }
   }
 
@@ -61,16 +67,41 @@ final class OverTimeCollector implements Collector {
       int step = steps.of(row);
       double value = values.length == 0 ? 0 : values[row];
       if (step != Steps.NONE && !Double.isNaN(value)) {
-        int group = groups.byRow()[row];
-        Collected collected = ofGroups[group];
-        if (collected == null) {
-          collected = series(groups.values().apply(group));
-          ofGroups[group] = collected;
-        }
+        Collected collected = series(row, groups, ofGroups);
         collected.state.add(step, value);
         collected.exemplars.offer(table, row, step, value);
       }
     }
+  }
+
+  private void addToWindows(TableView table, RowSet rows, Groups groups, double[] values) {
+    WindowCursor windows = new WindowCursor(function.steps(), table.spans());
+    @Nullable Collected[] ofGroups = new Collected[groups.count()];
+    for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
+      double value = values.length == 0 ? 0 : values[row];
+      if (!Double.isNaN(value)) {
+        StepState state = series(row, groups, ofGroups).state;
+        int last = windows.last(row);
+        for (int step = windows.first(row); step <= last; step++) {
+          state.add(step, value);
+        }
+      }
+    }
+  }
+
+  /**
+   * The series of a row.
+   *
+   * @param ofGroups caches the series of the table's groups
+   */
+  private Collected series(int row, Groups groups, @Nullable Collected[] ofGroups) {
+    int group = groups.byRow()[row];
+    Collected collected = ofGroups[group];
+    if (collected == null) {
+      collected = series(groups.values().apply(group));
+      ofGroups[group] = collected;
+    }
+    return collected;
   }
 
   /** The series with some values of the fields. */

@@ -85,13 +85,18 @@ final class OverTimeSeries {
   private void counts(List<Label> labels, Counts counts, List<Exemplar> exemplars) {
     double seconds =
         function.function() == MetricExpr.Function.RATE ? function.steps().stepSeconds() : 1;
-    IntToDoubleFunction values = step -> counts.at(step) / seconds;
+    IntToDoubleFunction values = step -> count(labels, counts.at(step) / seconds);
     add(
         labels,
         values,
         exemplars.stream()
             .map(exemplar -> exemplar.with(values.applyAsDouble(step(exemplar))))
             .toList());
+  }
+
+  /** A group exists only in the windows in which it has spans. */
+  private double count(List<Label> labels, double value) {
+    return value == 0 && !labels.isEmpty() && function.steps().areWindows() ? Double.NaN : value;
   }
 
   private int step(Exemplar exemplar) {
@@ -151,7 +156,8 @@ final class OverTimeSeries {
           exemplars.stream()
               .filter(exemplar -> Buckets.doublingBound(Buckets.of(exemplar.value())) == bound)
               .toList();
-      add(with(labels, BUCKET, bound / unit), step -> values[step], own);
+      List<Label> ofBucket = with(labels, BUCKET, bound / unit);
+      add(ofBucket, step -> count(ofBucket, values[step]), own);
     });
   }
 }

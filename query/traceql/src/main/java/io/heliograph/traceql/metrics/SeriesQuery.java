@@ -87,6 +87,14 @@ public final class SeriesQuery {
             .toArray(Filter[]::new));
   }
 
+  /** A filter that holds for each span that counts. */
+  public Filter countedSpans() {
+    return CandidateFilter.or(
+        functions.keySet().stream()
+            .map(function -> SpansetCandidates.ofSpans(function.spans()))
+            .toArray(Filter[]::new));
+  }
+
   /** Whether tables must have whole traces; else any parts of them will do. */
   public boolean needsWholeTraces() {
     return functions.keySet().stream().anyMatch(SeriesQuery::needsTraces);

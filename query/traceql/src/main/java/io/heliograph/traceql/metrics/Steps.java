@@ -9,8 +9,9 @@ import static com.google.common.base.Preconditions.checkArgument;
  * @param startUnixNanos where the first step begins
  * @param stepNanos length of a step
  * @param count how many steps there are
+ * @param windowNanos 0 unless the steps are {@link #windows}
  */
-public record Steps(long startUnixNanos, long stepNanos, int count) {
+public record Steps(long startUnixNanos, long stepNanos, int count, long windowNanos) {
 
   /** As many as Prometheus gives. */
   public static final int COUNT_MAX = 11_000;
@@ -24,7 +25,28 @@ public record Steps(long startUnixNanos, long stepNanos, int count) {
   public Steps {
     checkStep(stepNanos);
     checkArgument(
-        count > 0 && count <= COUNT_MAX, "steps: %s (expected: 1 to %s)", count, COUNT_MAX);
+        count > 0 && (count <= COUNT_MAX || windowNanos > 0),
+        "steps: %s (expected: 1 to %s)",
+        count,
+        COUNT_MAX);
+  }
+
+  /** Adjacent steps, in which spans count by their start time. */
+  public Steps(long startUnixNanos, long stepNanos, int count) {
+    this(startUnixNanos, stepNanos, count, 0);
+  }
+
+  /**
+   * Windows that may overlap, in which spans count by their end time. Each has the result of a
+   * query of its own: a group without spans in it has no value there.
+   */
+  public static Steps windows(long firstEndUnixNanos, long stepNanos, int count, long windowNanos) {
+    checkStep(windowNanos);
+    return new Steps(firstEndUnixNanos - stepNanos, stepNanos, count, windowNanos);
+  }
+
+  boolean areWindows() {
+    return windowNanos > 0;
   }
 
   /**
@@ -78,6 +100,6 @@ public record Steps(long startUnixNanos, long stepNanos, int count) {
   }
 
   double stepSeconds() {
-    return stepNanos / 1e9;
+    return (areWindows() ? windowNanos : stepNanos) / 1e9;
   }
 }

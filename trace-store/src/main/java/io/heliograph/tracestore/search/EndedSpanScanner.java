@@ -1,0 +1,106 @@
+package io.heliograph.tracestore.search;
+
+import com.google.common.math.LongMath;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
+import io.heliograph.storage.index.PageRange;
+import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.read.TraceReads;
+import io.heliograph.tracestore.span.SpanField;
+import io.heliograph.tracestore.span.SpanFields;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Finds spans by their end time. Pages are indexed by start time and duration, so there is one scan
+ * per class of durations: the further back it looks, the longer a span must be.
+ */
+public final class EndedSpanScanner {
+
+  /** The upper bounds of the classes. A span that is longer than the last may not be found. */
+  private static final List<Duration> LOOKBACKS =
+      List.of(Duration.ofMinutes(1), Duration.ofHours(1), Duration.ofDays(1), Duration.ofDays(7));
+
+  private final TraceReads reads;
+  private final EndedSpanScan scan;
+  private final Consumer<SpanRows> sink;
+
+  private EndedSpanScanner(TraceReads reads, EndedSpanScan scan, Consumer<SpanRows> sink) {
+    this.reads = reads;
+    this.scan = scan;
+    this.sink = sink;
+  }
+
+  /**
+   * Shows the spans as {@link SpanRows#inRange}.
+   *
+   * @param sink as in {@link SpanScanner#scan}
+   */
+  public static EndedSpanScan.Outcome scan(
+      TraceReads reads, EndedSpanScan scan, Consumer<SpanRows> sink) {
+    return new EndedSpanScanner(reads, scan, sink).run();
+  }
+
+  private EndedSpanScan.Outcome run() {
+    reads.run(() ->
+        byDuration().forEach(part -> SpanScanner.sweep(reads, part, this::canMatch, this::show)));
+    return new EndedSpanScan.Outcome(reads.outcome(), reads.snapshot().applied().end(0));
+  }
+
+  /** Scans of disjoint ranges of start times. */
+  private List<SpanScan> byDuration() {
+    List<SpanScan> scans = new ArrayList<>();
+    long end = scan.ends().endUnixNanos();
+    Filter filter = scan.filter();
+    for (Duration lookback : LOOKBACKS) {
+      long start = scan.earliestEndUnixNanos() - lookback.toNanos();
+      scans.add(new SpanScan(new TimeRange(start, end), filter, scan.extent()));
+      end = start;
+      filter = Filter.and(scan.filter(), longerThan(lookback));
+    }
+    return scans;
+  }
+
+  private static Filter longerThan(Duration duration) {
+    return new Filter.Compare(
+        Field.intrinsic(SpanField.DURATION.label()),
+        Filter.Comparison.GREATER,
+        new Value.Int(duration.toNanos()));
+  }
+
+  private boolean canMatch(PageSummary page) {
+    long longest =
+        page.ranges().stream()
+            .filter(range -> range.name().equals(SpanFields.DURATION_RANGE))
+            .mapToLong(PageRange::max)
+            .findFirst()
+            .orElse(Long.MAX_VALUE);
+    return scan.reaches(end(page.maxTimeUnixNanos(), longest), page.maxLogOffset());
+  }
+
+  private void show(SpanRows rows) {
+    LongColumn starts = rows.page().starts();
+    LongColumn durations = rows.page().durations();
+    LongColumn offsets = rows.page().logOffsets();
+    RowSet ended =
+        rows.inRange()
+            .where(row -> {
+              long end = end(starts.at(row), durations.at(row));
+              return end < scan.ends().endUnixNanos() && scan.reaches(end, offsets.at(row));
+            });
+    if (!ended.isEmpty()) {
+      sink.accept(
+          new SpanRows(rows.page(), rows.visible(), ended, rows.isWhole(), rows.startRange()));
+    }
+  }
+
+  private static long end(long startUnixNanos, long durationNanos) {
+    return LongMath.saturatedAdd(startUnixNanos, Math.max(0, durationNanos));
+  }
+}
