@@ -3,7 +3,7 @@ package io.heliograph.alerting.evaluation;
 import com.google.common.collect.Lists;
 import io.heliograph.alerting.query.SeriesAccess;
 import io.heliograph.alerting.query.StoreExpression;
-import io.heliograph.alerting.query.VectorSample;
+import io.heliograph.alerting.query.StoreQuery;
 import io.heliograph.promql.evaluation.EvaluationBudget;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SampleRange;
@@ -104,6 +104,11 @@ final class GroupOutput implements SeriesAccess {
   }
 
   @Override
+  public StoreQuery open(StoreExpression expression, Duration interval) {
+    return ports.series().open(expression, interval);
+  }
+
+  @Override
   public Reading begin() {
     Reading reading = ports.series().begin();
     return new Reading() {
@@ -118,8 +123,8 @@ final class GroupOutput implements SeriesAccess {
       }
 
       @Override
-      public List<VectorSample> evaluate(StoreExpression expression, long unixMillis) {
-        return reading.evaluate(expression, unixMillis);
+      public Set<String> warnings() {
+        return reading.warnings();
       }
 
       @Override

@@ -27,6 +27,7 @@ final class RunningRule {
   private final Rule rule;
   private final RuleSettings settings;
   private final FiringSeries firingSeries;
+  private final RuleInput input;
   private final ActiveAlerts alerts = new ActiveAlerts();
   private Set<Labels> series = Set.of();
 
@@ -48,6 +49,7 @@ final class RunningRule {
     this.rule = rule;
     this.settings = settings;
     this.firingSeries = new FiringSeries(group, rule);
+    this.input = new RuleInput(rule, group.interval());
     this.isRestored = isRestored;
   }
 
@@ -68,6 +70,7 @@ final class RunningRule {
   void takeOver(RunningRule earlier) {
     series = earlier.series;
     alerts.takeOver(earlier.alerts);
+    input.takeOver(earlier.input);
     succeededAt = earlier.succeededAt;
     isRestored = earlier.isRestored;
   }
@@ -163,12 +166,16 @@ final class RunningRule {
   }
 
   private List<RuleSample> results(EvaluationTime time, InstantQueries queries) {
-    List<VectorSample> vector = queries.evaluate(rule.expression(), time.queryMillis());
+    List<VectorSample> vector = input.query(queries, time.queryMillis(), alerts.all());
+    input.incompleteness().ifPresent(this::fail);
     return switch (rule) {
       case Rule.Recording recording -> recorded(recording, vector, time);
       case Rule.Alerting alerting -> {
         AlertResults results = new AlertResults(alerting, settings, queries, time.unixMillis());
-        alerts.update(alerting, results.of(vector), time.unixMillis(), group.limit());
+        List<Alert> active =
+            input.withHeld(
+                results.of(vector), alerts.all(), alerting.holdDuration(), time.unixMillis());
+        alerts.update(alerting, active, time.unixMillis(), group.limit());
         yield alertSamples(time);
       }
     };

@@ -1,5 +1,6 @@
 package io.heliograph.alerting.query;
 
+import com.google.common.collect.Sets;
 import io.heliograph.promql.engine.QueryEvaluation;
 import io.heliograph.promql.evaluation.Answer;
 import io.heliograph.promql.evaluation.Query;
@@ -7,7 +8,16 @@ import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.evaluation.Steps;
 import io.heliograph.promql.series.Labels;
+import io.heliograph.promql.series.SampleRange;
+import io.heliograph.promql.series.SeriesSource;
+import io.heliograph.promql.series.StoredSeries;
+import io.heliograph.promql.syntax.LabelMatcher;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Evaluates expressions, each at one time. As thread-safe as its access. */
 public final class InstantQueries {
@@ -26,26 +36,53 @@ public final class InstantQueries {
    * @param unixMillis when it is evaluated
    * @throws RuntimeException if it has no answer, takes too much, or the series can't be read
    */
-  public List<VectorSample> evaluate(Expression expression, long unixMillis) {
+  public List<VectorSample> evaluate(PromqlExpression expression, long unixMillis) {
+    return query(expression, unixMillis, Set.of()).samples();
+  }
+
+  /**
+   * The same, with the warnings about incomplete data.
+   *
+   * @param labels that all series get from their resource or scope, as if a {@code by} clause named
+   *     them
+   */
+  public QueryResult query(PromqlExpression expression, long unixMillis, Set<String> labels) {
     try (SeriesAccess.Reading reading = access.begin()) {
-      return switch (expression) {
-        case PromqlExpression promql -> evaluate(promql, unixMillis, reading);
-        case StoreExpression other -> reading.evaluate(other, unixMillis);
-      };
+      Query query =
+          new Query(
+              expression.text(),
+              expression.tree(),
+              Steps.at(unixMillis),
+              labels.isEmpty() ? reading.series() : new WithLabels(reading.series(), labels),
+              settings,
+              reading.budget());
+      List<VectorSample> samples = samples(QueryEvaluation.evaluate(query).value());
+      return new QueryResult(samples, reading.warnings());
     }
   }
 
-  private List<VectorSample> evaluate(
-      PromqlExpression expression, long unixMillis, SeriesAccess.Reading reading) {
-    Query query =
-        new Query(
-            expression.text(),
-            expression.tree(),
-            Steps.at(unixMillis),
-            reading.series(),
-            settings,
-            reading.budget());
-    return samples(QueryEvaluation.evaluate(query).value());
+  /** As {@link SeriesAccess#open}. */
+  public StoreQuery open(StoreExpression expression, Duration interval) {
+    return access.open(expression, interval);
+  }
+
+  /** Requests more labels with each selection. */
+  private record WithLabels(SeriesSource source, Set<String> labels) implements SeriesSource {
+
+    @Override
+    public void select(
+        List<LabelMatcher> matchers, long from, long to, Consumer<StoredSeries> sink) {
+      evaluate(matchers, SampleRange.of(from, to), Optional::of, sink);
+    }
+
+    @Override
+    public <T> void evaluate(
+        List<LabelMatcher> matchers,
+        SampleRange range,
+        Function<StoredSeries, Optional<T>> evaluation,
+        Consumer<T> sink) {
+      source.evaluate(matchers, range.with(Sets.union(range.labels(), labels)), evaluation, sink);
+    }
   }
 
   /**

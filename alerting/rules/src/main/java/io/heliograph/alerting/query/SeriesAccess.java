@@ -2,7 +2,8 @@ package io.heliograph.alerting.query;
 
 import io.heliograph.promql.evaluation.EvaluationBudget;
 import io.heliograph.promql.series.SeriesSource;
-import java.util.List;
+import java.time.Duration;
+import java.util.Set;
 
 /** The port to the series that rules are evaluated on. Thread-safe. */
 @FunctionalInterface
@@ -11,6 +12,17 @@ public interface SeriesAccess {
   /** Begins one evaluation, whose caller closes what it gets. May wait for its turn. */
   Reading begin();
 
+  /**
+   * Prepares an expression that the PromQL engine alone cannot evaluate, for one rule.
+   *
+   * @param interval of the rule
+   * @throws RuntimeException if the expression is invalid
+   */
+  default StoreQuery open(StoreExpression expression, Duration interval) {
+    throw new IllegalArgumentException(
+        "language: %s (expected: promql)".formatted(expression.language().text()));
+  }
+
   /** One evaluation's view of the series, and its budget. Confined to one thread. */
   interface Reading extends AutoCloseable {
 
@@ -18,15 +30,9 @@ public interface SeriesAccess {
 
     EvaluationBudget budget();
 
-    /**
-     * The series that an expression in another language than PromQL gives, filtered by its
-     * condition.
-     *
-     * @throws RuntimeException if it has no answer, takes too much, or the store can't be read
-     */
-    default List<VectorSample> evaluate(StoreExpression expression, long unixMillis) {
-      throw new IllegalArgumentException(
-          "language: %s (expected: promql)".formatted(expression.language().text()));
+    /** Why the series that were read so far may be incomplete. */
+    default Set<String> warnings() {
+      return Set.of();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.heliograph.alertingruntime.rules;
 
 import io.heliograph.alerting.query.Unusual;
 import io.heliograph.detection.gauge.GaugeModel;
+import io.heliograph.detection.gauge.UsualRange;
 import io.heliograph.promql.evaluation.Steps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.AlertQueries;
@@ -9,7 +10,9 @@ import io.heliograph.query.alert.ValueSeries;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.usual.UsualValues;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,14 +20,16 @@ import java.util.Optional;
 
 /**
  * The usual values of the series of a rule's expression: learned from stored data when the rule is
- * evaluated first, and followed from then on. Thread-safe.
+ * evaluated first, and followed from then on. Confined to one thread at a time.
  */
 final class FollowedExpression {
 
   /** A series that had no value for so long has ended. */
   private static final long ENDED_MILLIS = Duration.ofDays(1).toMillis();
 
+  private final AlertQueries queries;
   private final String text;
+  private final Unusual condition;
   private final Map<Labels, Followed> series = new HashMap<>();
 
   /** Up to when values are learned; 0 before the first evaluation. */
@@ -35,21 +40,18 @@ final class FollowedExpression {
     long lastUnixMillis;
   }
 
-  FollowedExpression(String text) {
+  FollowedExpression(AlertQueries queries, String text, Unusual condition) {
+    this.queries = queries;
     this.text = text;
+    this.condition = condition;
   }
 
   /**
    * The values at a time, no earlier than the previous call's, that are alerts.
    *
-   * @param warnings gets what the answer lacks, a sentence each; then nothing is learned
+   * @param warnings gets the reasons why the current values may be incomplete
    */
-  synchronized List<ValueSeries> unusual(
-      AlertQueries queries,
-      Call call,
-      Unusual condition,
-      long unixMillis,
-      Collection<String> warnings) {
+  List<ValueSeries> alerts(Call call, long unixMillis, Collection<String> warnings) {
     List<ValueSeries> seen =
         UnusualValues.checked(queries.promql(call, text, Steps.at(unixMillis), warnings));
     Optional<Steps> due =
@@ -57,19 +59,36 @@ final class FollowedExpression {
             ? Optional.of(UsualValues.history(unixMillis, unixMillis))
             : UsualValues.next(learnedUnixMillis, unixMillis);
     if (due.isPresent()) {
-      List<ValueSeries> values = queries.promql(call, text, due.get(), warnings);
-      if (warnings.isEmpty()) {
-        learn(values, unixMillis);
-      }
+      // A gap in two weeks of history must not disable the rule; the baseline uses quantiles.
+      learn(queries.promql(call, text, due.get(), new ArrayList<>()), unixMillis);
     }
     return seen.stream()
         .filter(one ->
-            UnusualValues.isAlert(
-                condition,
-                Optional.ofNullable(series.get(one.labels()))
-                    .flatMap(known -> known.model.usual(unixMillis / 1_000)),
-                one.values()[0]))
+            UnusualValues.isAlert(condition, baseline(one.labels(), unixMillis), one.values()[0]))
         .toList();
+  }
+
+  /**
+   * The baseline of a series. Its labels change when a second replica starts or stops; until it has
+   * a model under the new labels, that of the old ones applies.
+   */
+  private Optional<UsualRange> baseline(Labels labels, long unixMillis) {
+    return Optional.ofNullable(series.get(labels))
+        .flatMap(own -> own.model.usual(unixMillis / 1_000))
+        .or(() ->
+            series.entrySet().stream()
+                .filter(
+                    other -> contains(labels, other.getKey()) || contains(other.getKey(), labels))
+                .sorted(
+                    Comparator.comparingLong(
+                            (Map.Entry<Labels, Followed> other) -> -other.getValue().lastUnixMillis)
+                        .thenComparing(Map.Entry::getKey))
+                .flatMap(other -> other.getValue().model.usual(unixMillis / 1_000).stream())
+                .findFirst());
+  }
+
+  private static boolean contains(Labels labels, Labels part) {
+    return labels.only(part.toMap().keySet()).equals(part);
   }
 
   private void learn(List<ValueSeries> values, long unixMillis) {

@@ -1,15 +1,13 @@
 package io.heliograph.alertingruntime.rules;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
-import io.heliograph.alerting.query.Language;
+import io.heliograph.alerting.query.QueryResult;
 import io.heliograph.alerting.query.SeriesAccess;
 import io.heliograph.alerting.query.StoreExpression;
+import io.heliograph.alerting.query.StoreQuery;
 import io.heliograph.alerting.query.Unusual;
 import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.promql.evaluation.EvaluationBudget;
-import io.heliograph.promql.evaluation.Steps;
 import io.heliograph.promql.series.SeriesSource;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.alert.ValueSeries;
@@ -19,8 +17,10 @@ import io.heliograph.query.promql.PromqlQueries;
 import io.heliograph.query.promql.StoreSeries;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -29,21 +29,11 @@ import java.util.concurrent.Semaphore;
  */
 final class RuleSeries implements SeriesAccess {
 
-  /** Senders gather spans for some seconds before they export them. */
-  private static final long SPAN_DELAY_MILLIS = 10_000;
-
-  /** Rules are evaluated once a day at least. */
-  private static final Duration FORGOTTEN = Duration.ofHours(25);
-
   private final MetricStore store;
   private final AlertQueries others;
   private final String tenant;
   private final Budgets budgets;
   private final Semaphore turns;
-
-  /** By what they say; rules that are evaluated no more leave theirs to be forgotten. */
-  private final Cache<String, FollowedExpression> followed =
-      CacheBuilder.newBuilder().expireAfterAccess(FORGOTTEN).build();
 
   /**
    * @param others evaluates what isn't PromQL
@@ -60,14 +50,42 @@ final class RuleSeries implements SeriesAccess {
 
   @Override
   public Reading begin() {
+    return read();
+  }
+
+  private BudgetedReading read() {
     turns.acquireUninterruptibly();
     return new BudgetedReading(budgets.begin(() -> false));
+  }
+
+  /** Finds the alerts of one evaluation. */
+  @FunctionalInterface
+  private interface AlertSearch {
+    List<ValueSeries> alerts(Call call, long unixMillis, Collection<String> warnings);
+  }
+
+  @Override
+  public StoreQuery open(StoreExpression expression, Duration interval) {
+    AlertSearch search =
+        expression.condition().orElse(null) instanceof Unusual unusual
+            ? new FollowedExpression(others, expression.text(), unusual)::alerts
+            : new LiveWindows(new WindowedQuery(others, expression, interval), interval)::alerts;
+    return unixMillis -> {
+      try (BudgetedReading reading = read()) {
+        Set<String> warnings = new HashSet<>();
+        List<VectorSample> samples =
+            search.alerts(new Call(tenant, reading.budget), unixMillis, warnings).stream()
+                .map(one -> VectorSample.of(one.labels(), one.values()[0]))
+                .toList();
+        return new QueryResult(samples, warnings);
+      }
+    };
   }
 
   private final class BudgetedReading implements Reading {
 
     private final SearchBudget budget;
-    private final SeriesSource series;
+    private final StoreSeries series;
 
     BudgetedReading(SearchBudget budget) {
       this.budget = budget;
@@ -84,24 +102,9 @@ final class RuleSeries implements SeriesAccess {
       return PromqlQueries.budget(new Call(tenant, budget));
     }
 
-    /** An answer that lacks something could hide an alert, or end one. */
     @Override
-    public List<VectorSample> evaluate(StoreExpression expression, long unixMillis) {
-      List<String> warnings = new ArrayList<>();
-      long time =
-          expression.language() == Language.TRACEQL ? unixMillis - SPAN_DELAY_MILLIS : unixMillis;
-      Call call = new Call(tenant, budget);
-      List<ValueSeries> series =
-          expression.condition().orElse(null) instanceof Unusual unusual
-              ? followed
-                  .asMap()
-                  .computeIfAbsent(expression.text(), FollowedExpression::new)
-                  .unusual(others, call, unusual, time, warnings)
-              : StoreQueries.evaluate(others, call, expression, Steps.at(time), warnings);
-      if (!warnings.isEmpty()) {
-        throw new IllegalStateException("incomplete answer: " + String.join("; ", warnings));
-      }
-      return series.stream().map(one -> VectorSample.of(one.labels(), one.values()[0])).toList();
+    public Set<String> warnings() {
+      return series.warnings();
     }
 
     @Override

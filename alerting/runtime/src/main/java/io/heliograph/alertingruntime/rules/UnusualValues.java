@@ -45,9 +45,9 @@ final class UnusualValues {
           ValueSeries none = new ValueSeries(series.labels(), new long[0], new double[0]);
           List<Optional<UsualRange>> usual =
               UsualValues.of(histories.getOrDefault(series.labels(), none), series.unixMillis());
-          return StoreQueries.chosen(
-              series, i -> isAlert(condition, usual.get(i), series.values()[i]));
+          return series.where(i -> isAlert(condition, usual.get(i), series.values()[i]));
         })
+        .filter(series -> series.values().length > 0)
         .toList();
   }
 

@@ -1,8 +1,5 @@
 package io.heliograph.query.alert;
 
-import io.heliograph.api.v1.QueryTraceMetricsRequest;
-import io.heliograph.api.v1.QueryTraceMetricsResponse;
-import io.heliograph.api.v1.TimeRange;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.promql.engine.QueryEvaluation;
@@ -18,30 +15,33 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.logql.LogqlQueries;
 import io.heliograph.query.promql.PromqlQueries;
 import io.heliograph.query.promql.StoreSeries;
-import io.heliograph.query.traceql.TraceMetrics;
+import io.heliograph.query.traceql.SpanWindows;
 import io.heliograph.tracestore.TraceStore;
+import io.heliograph.tracestore.search.EndedSpanScan;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Evaluates what rules look at, at one time or at many. Thread-safe. */
 public final class AlertQueries {
 
-  /** The window of a TraceQL query's value: it covers the spans that began this long before it. */
-  public static final long SPAN_WINDOW_MILLIS = 60_000;
+  /** How long before its window a late span may have ended. Older ones are a backfill. */
+  private static final Duration LATENESS_MAX = Duration.ofMinutes(10);
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final MetricStore metrics;
   private final LogqlQueries logs;
-  private final TraceMetrics traces;
+  private final SpanWindows traces;
 
   public AlertQueries(TraceStore traces, LogIndex logs, MetricStore metrics, InstantSource clock) {
     this.metrics = metrics;
     this.logs = new LogqlQueries(logs, clock);
-    this.traces = new TraceMetrics(traces);
+    this.traces = new SpanWindows(traces);
   }
 
   /**
@@ -71,34 +71,46 @@ public final class AlertQueries {
   }
 
   /**
-   * The same of a metrics query in TraceQL. A single step looks at {@link #SPAN_WINDOW_MILLIS}, of
-   * several each at the time since the one before it.
+   * The series of a TraceQL query.
+   *
+   * @param logOffset up to where the query saw the ingest log
    */
-  public List<ValueSeries> traceql(
-      Call call, String text, Steps steps, Collection<String> warnings) {
-    long window = steps.count() == 1 ? SPAN_WINDOW_MILLIS : steps.interval();
-    long end = steps.start() + (steps.count() - 1) * steps.interval();
-    QueryTraceMetricsRequest.Builder request =
-        QueryTraceMetricsRequest.newBuilder()
-            .setQuery(text)
-            .setRange(
-                TimeRange.newBuilder()
-                    .setStartUnixNano((steps.start() - window) * NANOS_PER_MILLI)
-                    .setEndUnixNano(end * NANOS_PER_MILLI));
-    if (steps.count() > 1) {
-      request.setStepNanos(window * NANOS_PER_MILLI);
+  public record SpanSeries(List<ValueSeries> series, long logOffset) {}
+
+  /**
+   * The same of a metrics query in TraceQL. Each value covers the spans that ended in the window
+   * before its step.
+   *
+   * @param seenLogOffset of an earlier query: spans that have arrived since, too late for their own
+   *     window, count in the first step
+   */
+  public SpanSeries traceql(
+      Call call,
+      String text,
+      Steps steps,
+      long windowMillis,
+      OptionalLong seenLogOffset,
+      Collection<String> warnings) {
+    SpanWindows.Result result =
+        traces.evaluate(
+            call,
+            text,
+            io.heliograph.traceql.metrics.Steps.windows(
+                steps.start() * NANOS_PER_MILLI,
+                steps.interval() * NANOS_PER_MILLI,
+                steps.count(),
+                windowMillis * NANOS_PER_MILLI),
+            seenLogOffset.isPresent()
+                ? new EndedSpanScan.Late(seenLogOffset.getAsLong(), LATENESS_MAX.toNanos())
+                : EndedSpanScan.Late.NONE);
+    warnings.addAll(result.outcome().read().warnings());
+    List<ValueSeries> series = new ArrayList<>();
+    for (SpanWindows.Values one : result.series()) {
+      ValueSeries values = ValueSeries.of(SpanLabels.of(one.labels()), steps, one.values());
+      call.budget().reserve((long) (Long.BYTES + Double.BYTES) * values.values().length);
+      series.add(values);
     }
-    QueryTraceMetricsResponse response = traces.answer(call, request.build());
-    warnings.addAll(response.getStatistics().getWarningsList());
-    return response.getSeriesList().stream()
-        .map(series ->
-            new ValueSeries(
-                SpanLabels.of(series.getLabelsList()),
-                series.getTimesUnixNanoList().stream()
-                    .mapToLong(time -> time / NANOS_PER_MILLI)
-                    .toArray(),
-                series.getValuesList().stream().mapToDouble(Double::doubleValue).toArray()))
-        .toList();
+    return new SpanSeries(series, result.outcome().logOffset());
   }
 
   private static List<ValueSeries> series(Answer.Value value, Steps steps) {

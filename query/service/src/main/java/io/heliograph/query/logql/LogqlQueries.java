@@ -92,16 +92,22 @@ public final class LogqlQueries {
    * @param warnings gets what the answer lacks, a sentence each
    */
   public Answer series(Call call, String text, Steps steps, Collection<String> warnings) {
-    if (!(parse(FIELD, text) instanceof MetricExpr metric)) {
-      throw ApiErrors.invalid(
-          FIELD, "selects lines (expected: a metric query, such as count_over_time({...}[1m]))");
-    }
+    MetricExpr metric = metric(text);
     StoredLines source = new StoredLines(index, call);
     Answer answer =
         new MetricSearch(text, metric, steps, SERIES_MAX)
             .run(source, new Execution(call.budget(), clock));
     warnings.addAll(source.warnings());
     return answer;
+  }
+
+  /** Reads a metric query; any other text is an INVALID_ARGUMENT. */
+  public static MetricExpr metric(String text) {
+    if (!(parse(FIELD, text) instanceof MetricExpr metric)) {
+      throw ApiErrors.invalid(
+          FIELD, "selects lines (expected: a metric query, such as count_over_time({...}[1m]))");
+    }
+    return metric;
   }
 
   /**

@@ -1,0 +1,136 @@
+package io.heliograph.alerting.evaluation;
+
+import io.heliograph.alerting.query.Expression;
+import io.heliograph.alerting.query.InstantQueries;
+import io.heliograph.alerting.query.Language;
+import io.heliograph.alerting.query.PromqlExpression;
+import io.heliograph.alerting.query.QueryResult;
+import io.heliograph.alerting.query.StoreExpression;
+import io.heliograph.alerting.query.StoreQuery;
+import io.heliograph.alerting.query.VectorSample;
+import io.heliograph.alerting.rulefile.Rule;
+import io.heliograph.promql.series.Labels;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the query of one rule, and keeps its alerts from ending for reasons other than their
+ * condition: a change in the number of replicas, or incomplete data. Confined to the group's
+ * thread.
+ */
+final class RuleInput {
+
+  private static final Logger log = LoggerFactory.getLogger(RuleInput.class);
+
+  private final Rule rule;
+  private final Duration interval;
+  private final ReplicaLabels replicas;
+  private HeldAlerts held = new HeldAlerts();
+  private @Nullable StoreQuery storeQuery;
+
+  /** Of the last query. */
+  private Set<String> warnings = Set.of();
+
+  /** The time of the last query; 0 before the first. */
+  private long queriedAt;
+
+  RuleInput(Rule rule, Duration interval) {
+    this.rule = rule;
+    this.interval = interval;
+    this.replicas = new ReplicaLabels(rule.writtenLabels().keySet());
+  }
+
+  /** Continues with the state of the rule that this one replaces. */
+  void takeOver(RuleInput earlier) {
+    replicas.takeOver(earlier.replicas);
+    held = earlier.held;
+    queriedAt = earlier.queriedAt;
+    if (rule.expression().equals(earlier.rule.expression()) && interval.equals(earlier.interval)) {
+      storeQuery = earlier.storeQuery;
+    }
+  }
+
+  /**
+   * The results of the rule's query.
+   *
+   * @param alerts of the rule before this evaluation
+   */
+  List<VectorSample> query(InstantQueries queries, long unixMillis, List<Alert> alerts) {
+    QueryResult result = run(queries, unixMillis);
+    long previous = queriedAt == 0 ? unixMillis - interval.toMillis() : queriedAt;
+    warnings = result.warnings();
+    queriedAt = unixMillis;
+    if (rule instanceof Rule.Recording || rule.expression().language() != Language.PROMQL) {
+      return result.samples();
+    }
+    return replicas.stabilize(
+        result.samples(), active(alerts), new RepeatedQuery(rule, queries, unixMillis, previous));
+  }
+
+  private QueryResult run(InstantQueries queries, long unixMillis) {
+    return switch (rule.expression()) {
+      case PromqlExpression promql -> queries.query(promql, unixMillis, Set.of());
+      case StoreExpression other -> {
+        if (storeQuery == null) {
+          storeQuery = queries.open(other, interval);
+        }
+        yield storeQuery.evaluate(unixMillis);
+      }
+    };
+  }
+
+  /** The rule's error if the data of the last query was incomplete. */
+  Optional<String> incompleteness() {
+    return warnings.isEmpty()
+        ? Optional.empty()
+        : Optional.of("incomplete data: " + String.join("; ", new TreeSet<>(warnings)));
+  }
+
+  /**
+   * The alerts of the last query, and those that must not end because its data was incomplete.
+   *
+   * @param alerts of the rule before this evaluation
+   */
+  List<Alert> withHeld(List<Alert> results, List<Alert> alerts, Duration holdDuration, long now) {
+    return held.addTo(results, warnings, active(alerts), holdDuration, now);
+  }
+
+  private static List<Alert> active(List<Alert> alerts) {
+    return alerts.stream().filter(alert -> !alert.isResolved()).toList();
+  }
+
+  private record RepeatedQuery(Rule rule, InstantQueries queries, long time, long previous)
+      implements ReplicaLabels.Probe {
+
+    @Override
+    public List<Labels> now(Set<String> names) {
+      return at(time, names);
+    }
+
+    @Override
+    public List<Labels> before(Set<String> names) {
+      return at(previous, names);
+    }
+
+    private List<Labels> at(long unixMillis, Set<String> names) {
+      try {
+        return queries
+            .query(Expression.parse(rule.expression().text()), unixMillis, names)
+            .samples()
+            .stream()
+            .map(VectorSample::labels)
+            .toList();
+      } catch (RuntimeException e) {
+        // More labels can break a join. The rule's own result is valid all the same.
+        log.debug("cannot match the alerts of {} to series with labels {}", rule.name(), names, e);
+        return List.of();
+      }
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.heliograph.alertingruntime.rules;
+
+import io.heliograph.promql.evaluation.Steps;
+import io.heliograph.promql.series.Labels;
+import io.heliograph.query.alert.ValueSeries;
+import io.heliograph.storage.budget.SearchBudget;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The groups that a count has had lately. A query returns no value for a group without lines or
+ * spans; a rule with a lower threshold needs a zero there. Confined to one thread.
+ */
+final class KnownGroups {
+
+  /** How long a group is expected after its last value. Pods and hosts do end for good. */
+  static final Duration RETENTION = Duration.ofDays(1);
+
+  /** As many series as a LogQL query may have. */
+  private static final int GROUPS_MAX = 10_000;
+
+  private static final long NEVER = Long.MIN_VALUE;
+
+  private final boolean isGrouped;
+  private final Map<Labels, Long> lastValueAt = new HashMap<>();
+
+  /**
+   * @param isGrouped whether the query has a {@code by} clause. Without one, it counts zero even if
+   *     no series is known
+   */
+  KnownGroups(boolean isGrouped) {
+    this.isGrouped = isGrouped;
+  }
+
+  /** Remembers the groups of a result, and forgets those that have expired at its last step. */
+  void remember(List<ValueSeries> result, Steps steps) {
+    lastValueAt.values().removeIf(last -> !isExpected(last, steps.end()));
+    for (ValueSeries series : result) {
+      boolean hasRoom = lastValueAt.size() < GROUPS_MAX || lastValueAt.containsKey(series.labels());
+      if (hasRoom && series.unixMillis().length > 0) {
+        lastValueAt.put(series.labels(), series.unixMillis()[series.unixMillis().length - 1]);
+      }
+    }
+  }
+
+  /** A result with a zero at each step where an expected group has no value. */
+  List<ValueSeries> withZeros(List<ValueSeries> result, Steps steps, SearchBudget budget) {
+    SortedMap<Labels, double[]> dense = new TreeMap<>();
+    lastValueAt.keySet().forEach(labels -> dense.put(labels, empty(steps, budget)));
+    for (ValueSeries series : result) {
+      double[] values = dense.computeIfAbsent(series.labels(), _ -> empty(steps, budget));
+      for (int i = 0; i < series.values().length; i++) {
+        values[(int) ((series.unixMillis()[i] - steps.start()) / steps.interval())] =
+            series.values()[i];
+      }
+    }
+    dense.forEach((labels, values) -> fill(values, lastValueAt.getOrDefault(labels, NEVER), steps));
+    if (!isGrouped) {
+      double[] total = dense.computeIfAbsent(Labels.EMPTY, _ -> empty(steps, budget));
+      for (int step = 0; step < total.length; step++) {
+        int at = step;
+        if (dense.values().stream().allMatch(values -> Double.isNaN(values[at]))) {
+          total[step] = 0;
+        }
+      }
+    }
+    List<ValueSeries> filled = new ArrayList<>();
+    dense.forEach((labels, values) -> filled.add(ValueSeries.of(labels, steps, values)));
+    return filled;
+  }
+
+  private static double[] empty(Steps steps, SearchBudget budget) {
+    // This array, and the times and values that are made of it.
+    budget.reserve(3L * Double.BYTES * steps.count());
+    double[] values = new double[steps.count()];
+    Arrays.fill(values, Double.NaN);
+    return values;
+  }
+
+  private static void fill(double[] values, long lastBefore, Steps steps) {
+    long last = lastBefore;
+    for (int step = 0; step < values.length; step++) {
+      if (!Double.isNaN(values[step])) {
+        last = steps.time(step);
+      } else if (isExpected(last, steps.time(step))) {
+        values[step] = 0;
+      }
+    }
+  }
+
+  private static boolean isExpected(long lastValueAt, long unixMillis) {
+    return lastValueAt > unixMillis - RETENTION.toMillis();
+  }
+}

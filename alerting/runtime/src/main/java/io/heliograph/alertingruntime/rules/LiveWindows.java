@@ -1,0 +1,52 @@
+package io.heliograph.alertingruntime.rules;
+
+import io.heliograph.promql.evaluation.Steps;
+import io.heliograph.query.alert.ValueSeries;
+import io.heliograph.query.call.Call;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Evaluates a live LogQL or TraceQL rule over the time since its last successful evaluation.
+ * Confined to one thread at a time.
+ */
+final class LiveWindows {
+
+  /** How far back an evaluation makes up for those that were missed or have failed. */
+  private static final Duration CATCH_UP_MAX = Duration.ofHours(1);
+
+  /** How long incomplete data keeps a "fewer than" rule from raising alerts. */
+  private static final Duration GAP_GRACE = Duration.ofMinutes(10);
+
+  private final WindowedQuery query;
+  private final long intervalMillis;
+
+  /** 0 before the first evaluation. */
+  private long evaluatedAt;
+
+  /** The last evaluation with complete data, or else the first. */
+  private long completeAt;
+
+  LiveWindows(WindowedQuery query, Duration interval) {
+    this.query = query;
+    this.intervalMillis = interval.toMillis();
+  }
+
+  /**
+   * The values that are alerts.
+   *
+   * @param warnings empty; gets the reasons why data may be missing
+   */
+  List<ValueSeries> alerts(Call call, long unixMillis, Collection<String> warnings) {
+    long elapsed = evaluatedAt == 0 ? 0 : unixMillis - evaluatedAt;
+    long covered = Math.clamp(elapsed, intervalMillis, intervalMillis + CATCH_UP_MAX.toMillis());
+    List<ValueSeries> alerts = query.alerts(call, new Steps(unixMillis, covered, 1), warnings);
+    if (warnings.isEmpty() || evaluatedAt == 0) {
+      completeAt = unixMillis;
+    }
+    evaluatedAt = unixMillis;
+    boolean isNewGap = !warnings.isEmpty() && unixMillis - completeAt < GAP_GRACE.toMillis();
+    return isNewGap && query.alertsOnAbsence() ? List.of() : alerts;
+  }
+}

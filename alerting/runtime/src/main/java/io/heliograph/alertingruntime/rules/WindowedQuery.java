@@ -1,0 +1,207 @@
+package io.heliograph.alertingruntime.rules;
+
+import io.heliograph.alerting.query.Language;
+import io.heliograph.alerting.query.StoreExpression;
+import io.heliograph.alerting.query.Threshold;
+import io.heliograph.promql.evaluation.Steps;
+import io.heliograph.promql.series.Labels;
+import io.heliograph.query.alert.AlertQueries;
+import io.heliograph.query.alert.QueryShape;
+import io.heliograph.query.alert.ValueSeries;
+import io.heliograph.query.call.Call;
+import io.heliograph.storage.budget.SearchBudgetExceededException;
+import io.heliograph.storage.file.CapacityExceededException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the alerts of a LogQL or TraceQL rule, for the live rule and for its preview. Each value
+ * covers a window of time. Keeps state from one call to the next; confined to one thread.
+ */
+final class WindowedQuery {
+
+  private static final Logger log = LoggerFactory.getLogger(WindowedQuery.class);
+
+  /** Exporters batch spans and log records for some seconds. */
+  private static final long EXPORT_DELAY_MILLIS = 10_000;
+
+  /** LogQL windows that overlap by this much see a late record without a delay. */
+  private static final long OVERLAP_MILLIS = 30_000;
+
+  /** Enough for a preview of 31 days in windows of a minute. */
+  private static final int WINDOWS_MAX = 50_000;
+
+  /** Of the budget, for finding the groups that existed before the first evaluation. */
+  private static final double HISTORY_SHARE = 0.6;
+
+  private final AlertQueries queries;
+  private final StoreExpression expression;
+  private final Optional<Threshold> threshold;
+  private final Duration interval;
+  private final QueryShape shape;
+  private final KnownGroups groups;
+  private boolean hasReadHistory;
+
+  /** Up to where the last call saw the ingest log; spans behind it are new. */
+  private OptionalLong seenLogOffset = OptionalLong.empty();
+
+  /**
+   * @param interval of the rule
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the query is invalid
+   */
+  WindowedQuery(AlertQueries queries, StoreExpression expression, Duration interval) {
+    this.queries = queries;
+    this.expression = expression;
+    this.threshold = expression.condition().map(Threshold.class::cast);
+    this.interval = interval;
+    this.shape =
+        isOfSpans()
+            ? QueryShape.ofTraceql(expression.text(), interval)
+            : QueryShape.ofLogql(expression.text());
+    this.groups = new KnownGroups(shape.kind() == QueryShape.Kind.GROUPED_COUNT);
+  }
+
+  private boolean isOfSpans() {
+    return expression.language() == Language.TRACEQL;
+  }
+
+  /** Whether missing lines or spans cause alerts, as with "fewer than". */
+  boolean alertsOnAbsence() {
+    boolean isBelow = threshold.filter(one -> one.side() == Threshold.Side.BELOW).isPresent();
+    return shape.kind() == QueryShape.Kind.ABSENCE || (isBelow && shape.kind().isCount());
+  }
+
+  /**
+   * The values that are alerts, at the times of their evaluations.
+   *
+   * @param evaluations each covers the {@link Steps#interval} before it, also if there is one
+   * @param warnings gets the reasons why data may be missing
+   */
+  List<ValueSeries> alerts(Call call, Steps evaluations, Collection<String> warnings) {
+    return alertsOnAbsence()
+        ? ofAbsence(call, evaluations, warnings)
+        : ofAnyWindow(call, evaluations, warnings);
+  }
+
+  /** An evaluation has an alert if any window since the previous evaluation has one. */
+  private List<ValueSeries> ofAnyWindow(Call call, Steps evaluations, Collection<String> warnings) {
+    boolean isDelayed = isOfSpans() || shape.windowMillis() < interval.toMillis() + OVERLAP_MILLIS;
+    long delay = isDelayed ? EXPORT_DELAY_MILLIS : 0;
+    Steps windows = covering(earlier(evaluations, delay));
+    List<ValueSeries> values;
+    if (isOfSpans()) {
+      AlertQueries.SpanSeries spans = spans(call, windows, seenLogOffset, warnings);
+      seenLogOffset = OptionalLong.of(spans.logOffset());
+      values = spans.series();
+    } else {
+      values = values(call, windows, warnings);
+    }
+    return passing(values).stream().map(one -> at(evaluations, delay, one)).toList();
+  }
+
+  /**
+   * An evaluation has an alert if both the delayed window and the newest one have it. The first has
+   * the data that was still being exported, the second the data that has only just begun.
+   */
+  private List<ValueSeries> ofAbsence(Call call, Steps evaluations, Collection<String> warnings) {
+    long delay = Math.min(EXPORT_DELAY_MILLIS, shape.windowMillis());
+    Steps delayed = earlier(evaluations, delay);
+    List<ValueSeries> values = values(call, delayed, warnings);
+    readHistory(call, delayed.start(), values);
+    List<ValueSeries> alerts = passing(withZeros(call, values, delayed));
+    Map<Labels, long[]> newest = new HashMap<>();
+    if (!alerts.isEmpty()) {
+      passing(withZeros(call, values(call, evaluations, warnings), evaluations))
+          .forEach(one -> newest.put(one.labels(), one.unixMillis()));
+    }
+    groups.remember(values, delayed);
+    return alerts.stream()
+        .map(one -> at(evaluations, delay, one))
+        .map(one -> {
+          long[] confirmed = newest.getOrDefault(one.labels(), new long[0]);
+          return one.where(i -> Arrays.binarySearch(confirmed, one.unixMillis()[i]) >= 0);
+        })
+        .filter(one -> one.values().length > 0)
+        .toList();
+  }
+
+  private List<ValueSeries> withZeros(Call call, List<ValueSeries> values, Steps steps) {
+    return shape.kind().isCount() ? groups.withZeros(values, steps, call.budget()) : values;
+  }
+
+  /** Finds the groups that stopped before the first evaluation, as far as the budget allows. */
+  private void readHistory(Call call, long unixMillis, List<ValueSeries> current) {
+    boolean isTotal = current.size() == 1 && current.getFirst().labels().equals(Labels.EMPTY);
+    boolean isNeeded = !hasReadHistory && !isTotal && shape.kind().isCount();
+    hasReadHistory = true;
+    if (!isNeeded) {
+      return;
+    }
+    Steps history = covering(new Steps(unixMillis, KnownGroups.RETENTION.toMillis(), 1));
+    double allowed = call.budget().allowed();
+    call.budget().allow(HISTORY_SHARE * allowed);
+    try {
+      groups.remember(values(call, history, new ArrayList<>()), history);
+    } catch (SearchBudgetExceededException | CapacityExceededException e) {
+      log.warn(
+          "cannot read the last day's groups of {}; only groups with new data can alert: {}",
+          expression.text(),
+          e.getMessage());
+    } finally {
+      call.budget().allow(allowed);
+    }
+  }
+
+  /** Windows that leave out no time between the evaluations. */
+  private Steps covering(Steps evaluations) {
+    if (evaluations.interval() <= shape.windowMillis()) {
+      return evaluations;
+    }
+    long covered = evaluations.count() * evaluations.interval();
+    long spacing = Math.max(shape.windowMillis(), Math.ceilDiv(covered, WINDOWS_MAX));
+    int count = (int) Math.ceilDiv(covered, spacing);
+    return new Steps(evaluations.end() - (count - 1) * spacing, spacing, count);
+  }
+
+  private static Steps earlier(Steps steps, long millis) {
+    return new Steps(steps.start() - millis, steps.interval(), steps.count());
+  }
+
+  private List<ValueSeries> values(Call call, Steps windows, Collection<String> warnings) {
+    return isOfSpans()
+        ? spans(call, windows, OptionalLong.empty(), warnings).series()
+        : queries.logql(call, expression.text(), windows, warnings);
+  }
+
+  private AlertQueries.SpanSeries spans(
+      Call call, Steps windows, OptionalLong seen, Collection<String> warnings) {
+    return queries.traceql(call, expression.text(), windows, shape.windowMillis(), seen, warnings);
+  }
+
+  private List<ValueSeries> passing(List<ValueSeries> values) {
+    return values.stream()
+        .map(one -> threshold.map(it -> one.where(i -> it.isPassed(one.values()[i]))).orElse(one))
+        .filter(one -> one.values().length > 0)
+        .toList();
+  }
+
+  /** Moves each value to the first evaluation that sees its window; the newest value counts. */
+  private static ValueSeries at(Steps evaluations, long delay, ValueSeries windows) {
+    long[] times =
+        Arrays.stream(windows.unixMillis())
+            .map(end -> Math.ceilDiv(end + delay - evaluations.start(), evaluations.interval()))
+            .map(step -> evaluations.time((int) step))
+            .toArray();
+    return new ValueSeries(windows.labels(), times, windows.values())
+        .where(i -> i + 1 == times.length || times[i + 1] != times[i]);
+  }
+}

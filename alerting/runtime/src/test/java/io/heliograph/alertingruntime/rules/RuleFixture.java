@@ -1,0 +1,286 @@
+package io.heliograph.alertingruntime.rules;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.heliograph.alerting.evaluation.GroupEvaluation;
+import io.heliograph.alerting.evaluation.ResultWriter;
+import io.heliograph.alerting.evaluation.RulePorts;
+import io.heliograph.alerting.evaluation.RuleSample;
+import io.heliograph.alerting.evaluation.RuleSettings;
+import io.heliograph.alerting.evaluation.Watermark;
+import io.heliograph.api.v1.AlertRule;
+import io.heliograph.api.v1.AlertThreshold;
+import io.heliograph.api.v1.PreviewRuleResponse;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.LogConsumer;
+import io.heliograph.ingestlog.LogEntry;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.logindex.LogIndex;
+import io.heliograph.logindex.LogIndexConfig;
+import io.heliograph.metricstore.MetricStore;
+import io.heliograph.metricstore.MetricStoreConfig;
+import io.heliograph.query.alert.AlertQueries;
+import io.heliograph.query.call.Budgets;
+import io.heliograph.query.call.Call;
+import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.engine.shard.PageStoreEnvironment;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.testkit.VirtualClock;
+import io.heliograph.tracestore.TraceStore;
+import io.heliograph.tracestore.TraceStoreConfig;
+import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
+import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
+import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.resource.v1.Resource;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+
+/** Rules over real stores and a virtual clock. Times are seconds since {@link #START}. */
+final class RuleFixture implements ResultWriter, AutoCloseable {
+
+  static final Instant START = Instant.parse("2026-03-03T00:00:00Z");
+
+  private static final String TENANT = "default";
+  private static final long NANOS = 1_000_000_000;
+  private static final long MEMORY_BYTES = 256L << 20;
+
+  private final VirtualClock clock = new VirtualClock(START);
+  private final MemoryBudget memory = new MemoryBudget(MEMORY_BYTES);
+  private final Budgets budgets =
+      new Budgets(
+          new SearchBudget.Limits(Duration.ofMinutes(1), Long.MAX_VALUE, MEMORY_BYTES),
+          memory,
+          () -> 0,
+          SearchBudget.THREAD_EACH);
+  private final TraceStore traces;
+  private final LogIndex logs;
+  private final MetricStore metrics;
+  private final AlertQueries queries;
+  private long frames;
+
+  RuleFixture(Path directory) throws IOException {
+    PageStoreEnvironment pages =
+        PageStoreEnvironment.onConsumerThread(clock, clock::nanoTime, memory, Runnable::run, 1);
+    traces =
+        TraceStore.open(
+            TraceStoreConfig.DEFAULT, Files.createDirectory(directory.resolve("t")), pages);
+    logs =
+        LogIndex.open(LogIndexConfig.DEFAULT, Files.createDirectory(directory.resolve("l")), pages);
+    metrics = MetricStore.open(MetricStoreConfig.DEFAULT, directory.resolve("m"), clock);
+    queries = new AlertQueries(traces, logs, metrics, clock);
+  }
+
+  static AlertRule.Builder above(
+      String language, String query, double value, long intervalSeconds) {
+    return AlertRule.newBuilder()
+        .setTitle("Test")
+        .setLanguage(language)
+        .setExpression(query)
+        .setIntervalNanos(intervalSeconds * NANOS)
+        .setThreshold(
+            AlertThreshold.newBuilder().setSide(AlertThreshold.Side.SIDE_ABOVE).setValue(value));
+  }
+
+  static AlertRule.Builder below(
+      String language, String query, double value, long intervalSeconds) {
+    AlertRule.Builder rule = above(language, query, value, intervalSeconds);
+    rule.getThresholdBuilder().setSide(AlertThreshold.Side.SIDE_BELOW);
+    return rule;
+  }
+
+  /** A live rule. */
+  final class Live {
+
+    private final GroupEvaluation group;
+
+    private Live(GroupEvaluation group) {
+      this.group = group;
+    }
+
+    /** Evaluates the rule now, and returns its active alerts, such as {@code firing a=b 2.0}. */
+    List<String> evaluate() {
+      group.evaluate(clock.millis());
+      return group.status().rules().getFirst().activeAlerts().stream()
+          .map(alert -> {
+            StringBuilder text = new StringBuilder(alert.phase().text());
+            alert
+                .labels()
+                .without(List.of("alertname"))
+                .toMap()
+                .forEach((name, value) -> text.append(" " + name + "=" + value));
+            return text + " " + alert.value();
+          })
+          .toList();
+    }
+
+    String error() {
+      return group.status().rules().getFirst().error();
+    }
+  }
+
+  Live start(AlertRule.Builder rule) {
+    RuleSeries series = new RuleSeries(metrics, queries, TENANT, budgets, new Semaphore(1));
+    return new Live(
+        new GroupEvaluation(
+            AlertMessages.rule("alert-rule/test", rule.build()).group(),
+            new RulePorts(series, this, Watermark.IMMEDIATE, alerts -> {}, clock),
+            RuleSettings.of(Map.of(), URI.create("http://localhost")),
+            true));
+  }
+
+  /** The preview from a time until now, such as {@code {a=b} 20-80}. */
+  List<String> preview(AlertRule.Builder rule, long from) {
+    try (SearchBudget budget = budgets.begin(() -> false)) {
+      PreviewRuleResponse response =
+          new RulePreviews(queries)
+              .preview(
+                  new Call(TENANT, budget),
+                  rule.build(),
+                  new TimeRange(nanos(from), clock.unixNanos()));
+      return response.getSeriesList().stream()
+          .flatMap(series ->
+              series.getFiringList().stream()
+                  .map(firing ->
+                      "%s %d-%d"
+                          .formatted(
+                              series.getLabelsMap(),
+                              (firing.getStartUnixNano() - nanos(0)) / NANOS,
+                              (firing.getEndUnixNano() - nanos(0)) / NANOS)))
+          .toList();
+    }
+  }
+
+  private static long nanos(long seconds) {
+    return (START.getEpochSecond() + seconds) * NANOS;
+  }
+
+  /** Moves the clock forward. */
+  void at(long seconds) {
+    clock.advance(Duration.between(clock.instant(), START.plusSeconds(seconds)));
+  }
+
+  void span(String service, long start, long end) {
+    byte[] id = ByteBuffer.allocate(16).putLong(frames + 1).putLong(frames + 1).array();
+    ExportTraceServiceRequest.Builder request = ExportTraceServiceRequest.newBuilder();
+    request
+        .addResourceSpansBuilder()
+        .setResource(resource(Map.of("service.name", service)))
+        .addScopeSpansBuilder()
+        .addSpansBuilder()
+        .setTraceId(ByteString.copyFrom(id))
+        .setSpanId(ByteString.copyFrom(id, 0, 8))
+        .setName("work")
+        .setStartTimeUnixNano(nanos(start))
+        .setEndTimeUnixNano(nanos(end));
+    send(Signal.TRACES, traces.consumer(), request.build());
+  }
+
+  void line(String service, long time) {
+    ExportLogsServiceRequest.Builder request = ExportLogsServiceRequest.newBuilder();
+    request
+        .addResourceLogsBuilder()
+        .setResource(resource(Map.of("service.name", service)))
+        .addScopeLogsBuilder()
+        .addLogRecordsBuilder()
+        .setTimeUnixNano(nanos(time))
+        .setBody(AnyValue.newBuilder().setStringValue("done"));
+    send(Signal.LOGS, logs.consumer(), request.build());
+  }
+
+  /** A point of the gauge {@code queue} now. */
+  void queue(String pod, double value, Map<String, String> attributes) {
+    ExportMetricsServiceRequest.Builder request = ExportMetricsServiceRequest.newBuilder();
+    request
+        .addResourceMetricsBuilder()
+        .setResource(resource(Map.of("service.name", "shop", "k8s.pod.name", pod)))
+        .addScopeMetricsBuilder()
+        .addMetricsBuilder()
+        .setName("queue")
+        .getGaugeBuilder()
+        .addDataPointsBuilder()
+        .setTimeUnixNano(clock.unixNanos())
+        .addAllAttributes(resource(attributes).getAttributesList())
+        .setAsDouble(value);
+    send(Signal.METRICS, metrics.consumer(), request.build());
+  }
+
+  void queue(String pod, double value) {
+    queue(pod, value, Map.of());
+  }
+
+  private static Resource resource(Map<String, String> attributes) {
+    Resource.Builder resource = Resource.newBuilder();
+    attributes.forEach((key, value) ->
+        resource.addAttributes(
+            KeyValue.newBuilder()
+                .setKey(key)
+                .setValue(AnyValue.newBuilder().setStringValue(value))));
+    return resource.build();
+  }
+
+  private void send(Signal signal, LogConsumer store, Message request) {
+    byte[] payload = request.toByteArray();
+    store.apply(
+        new IngestFrame(
+            signal,
+            TENANT,
+            clock.unixNanos(),
+            IngestFrame.OTLP_PROTOBUF,
+            payload,
+            0,
+            payload.length),
+        new LogPosition(0, frames++));
+    store.publish(0, frames);
+    store.tick(0, frames);
+  }
+
+  /** Writes the spans that are in memory to pages. */
+  void checkpoint() {
+    traces.consumer().checkpoint(0, frames);
+  }
+
+  /** Loses the frames that were received between two times. */
+  void lose(long from, long to) {
+    LogEntry.Gap gap =
+        new LogEntry.Gap(
+            0,
+            frames,
+            ++frames,
+            LogEntry.GapReason.CORRUPT,
+            "lost at " + from,
+            nanos(from),
+            nanos(to));
+    List.of(traces.consumer(), logs.consumer(), metrics.consumer())
+        .forEach(store -> store.missing(gap));
+  }
+
+  @Override
+  public Optional<String> defect(RuleSample sample) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<String> write(List<RuleSample> samples) {
+    return Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    traces.close();
+    logs.close();
+    metrics.close();
+  }
+}
