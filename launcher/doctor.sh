@@ -148,7 +148,7 @@ check_memory() {
     mib=$(($(sysctl -n hw.memsize 2>/dev/null || echo 0) / 1048576))
   fi
   if [ "$mib" -lt 600 ]; then
-    check fail memory "$mib MiB available: the server takes up to 512 MiB of heap (HELIOGRAPH_JAVA_OPTS=-Xmx256m for less)"
+    check fail memory "$mib MiB available: the server needs 600 MiB under load (less with HELIOGRAPH_JAVA_OPTS=-Xmx256m)"
   elif [ "$mib" -lt 1500 ]; then
     check warn memory "$mib MiB available: enough for the server, tight for building it"
   else

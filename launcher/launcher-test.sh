@@ -5,7 +5,7 @@ set -eu
 repository=$(dirname -- "$(dirname -- "$(readlink -f -- "$0")")")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-unset JAVA_HOME HELIOGRAPH_JAVA_HOME HELIOGRAPH_JAVA_OPTS || true
+unset JAVA_HOME HELIOGRAPH_JAVA_HOME HELIOGRAPH_JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS || true
 
 # A Java of a version, whose java prints its arguments, one a line.
 stub_java() {
@@ -157,6 +157,52 @@ extra_jars_come_last() (
     training=yes heliograph run >"$work/out" && ! grep -q 'extra jars' "$work/out"
 )
 test_that "HELIOGRAPH_EXTRA_JARS ends the server's class path, except in training" extra_jars_come_last
+
+heap_follows_the_memory() {
+  heliograph run >"$work/out"
+  grep -qx -e -XX:MaxRAMPercentage=50 "$work/out" && ! grep -q -e '^-Xmx' "$work/out" &&
+    [ "$(grep -c -e '^-XX:+Use.*GC$' "$work/out")" = 1 ]
+}
+test_that "the server's heap follows the memory, with one collector" heap_follows_the_memory
+
+own_collector_is_the_only_one() {
+  HELIOGRAPH_JAVA_OPTS="-Xmx2g -XX:+UseZGC" heliograph run >"$work/out"
+  [ "$(grep -e '^-XX:+Use.*GC$' "$work/out")" = -XX:+UseZGC ]
+}
+test_that "a collector in HELIOGRAPH_JAVA_OPTS replaces the launcher's" own_collector_is_the_only_one
+
+# The collector for a machine with the CPUs $1 and $2 GiB, in the cgroup $3; then pairs of a file below
+# /sys/fs/cgroup and its content.
+collector_on() (
+  # shellcheck source=launcher/machine.sh
+  . "$repository/launcher/machine.sh"
+  system=$work/system
+  rm -rf "$system"
+  mkdir -p "$system/proc/self"
+  printf 'Name:\tsh\nCpus_allowed_list:\t%s\n' "$1" >"$system/proc/self/status"
+  echo "MemTotal:  $(($2 * 1048576)) kB" >"$system/proc/meminfo"
+  echo "$3" >"$system/proc/self/cgroup"
+  shift 3
+  while [ $# -gt 0 ]; do
+    mkdir -p "$(dirname "$system/sys/fs/cgroup/$1")"
+    echo "$2" >"$system/sys/fs/cgroup/$1"
+    shift 2
+  done
+  collector_options | sed 's/^-XX:+Use\([A-Za-z0-9]*\)GC.*/\1/'
+)
+
+collector_follows_the_machine() {
+  [ "$(collector_on 0-1 64 0::/)" = Serial ] &&
+    [ "$(collector_on 0-15 4 0::/)" = Serial ] &&
+    [ "$(collector_on 0,2,4-5 16 0::/)" = G1 ] &&
+    [ "$(collector_on 0-15 64 0::/ memory.max max cpu.max 'max 100000')" = G1 ] &&
+    [ "$(collector_on 0-15 64 0::/ cpu.max '200000 100000')" = Serial ] &&
+    [ "$(collector_on 0-15 64 0::/a.slice/b.service a.slice/memory.max 2147483648)" = Serial ] &&
+    [ "$(collector_on 0-15 64 4:memory:/docker/1 memory/memory.limit_in_bytes 2147483648)" = Serial ] &&
+    [ "$(collector_on 0-15 64 3:cpu,cpuacct:/ cpu/cpu.cfs_quota_us -1 cpu/cpu.cfs_period_us 100000)" = G1 ] &&
+    [ "$(collector_on 0-15 64 3:cpu,cpuacct:/ cpu/cpu.cfs_quota_us 50000 cpu/cpu.cfs_period_us 100000)" = Serial ]
+}
+test_that "the collector follows the CPUs and memory of the machine or its cgroup" collector_follows_the_machine
 
 old_java_is_passed_over() {
   HELIOGRAPH_JAVA_HOME="$work/jdk-17" heliograph run >/dev/null

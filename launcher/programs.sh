@@ -54,8 +54,9 @@ terminal_columns() {
 
 # Becomes the program: signals reach the JVM itself.
 #
-# The serial collector needs the least memory beside the heap and no threads of its own. Netty's
-# search for leaked buffers takes stack traces of those it watches; tests leave it on. Words of
+# The server's heap may grow to half of the memory of the machine or its cgroup, which the JVM reads
+# itself; -Xmx overrides that. The cap of 30 GiB keeps compressed pointers, which the AOT cache needs.
+# Netty's search for leaked buffers takes stack traces of those it watches; tests leave it on. Words of
 # HELIOGRAPH_JAVA_OPTS come last, so that they win. With print_only it prints the words of the
 # command, one a line, and becomes nothing.
 exec_program() {
@@ -68,8 +69,9 @@ exec_program() {
   set -- -cp "$class_path" "$main" "$@"
   case $module in
     server)
-      # shellcheck disable=SC2086 # options are separated by spaces
-      set -- -XX:+UseSerialGC -Xms64m -Xmx512m -XX:+ExitOnOutOfMemoryError \
+      # shellcheck disable=SC2046,SC2086 # options are separated by spaces
+      set -- $(collector_options) -Xms64m -XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=30g \
+        -XX:+ExitOnOutOfMemoryError \
         -Dio.netty.leakDetection.level=disabled -Dhttp.maxConnections=64 \
         "-Dheliograph.ui=$(ui_directory)" \
         "-XX:CompileCommandFile=$parts/compile-commands.txt" ${HELIOGRAPH_JAVA_OPTS:-} "$@"

@@ -10,7 +10,7 @@ stage_program() {
   build_all
   mkdir -p "$program_tree/bin/launcher"
   cp "$root/heliograph" "$program_tree/bin/"
-  for part in say jdk build programs demo doctor server train; do
+  for part in say jdk build machine programs demo doctor server train; do
     cp "$parts/$part.sh" "$program_tree/bin/launcher/"
   done
   cp "$parts/compile-commands.txt" "$program_tree/bin/launcher/"

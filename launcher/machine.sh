@@ -1,0 +1,97 @@
+# The CPUs and memory of the machine or its cgroup, and the server's garbage collector for them. Only
+# shell built-ins are used: the container image has few tools.
+
+# The root of /proc and /sys; tests set another.
+system=
+
+# Prints the options that select the collector; none if the user has selected one.
+#
+# The serial collector takes the least CPU and memory, but its pauses grow with the heap. G1 needs spare
+# CPUs; its periodic collection returns unused heap to the operating system.
+collector_options() {
+  for word in ${HELIOGRAPH_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}; do
+    case $word in
+      -XX:+UseSerialGC | -XX:+UseParallelGC | -XX:+UseG1GC | -XX:+UseZGC | -XX:+UseShenandoahGC) return 0 ;;
+    esac
+  done
+  read_machine
+  if [ "$cpus" -ge 4 ] && [ "$memory_mib" -ge 7168 ]; then
+    echo -XX:+UseG1GC -XX:G1PeriodicGCInterval=60000
+  else
+    echo -XX:+UseSerialGC
+  fi
+}
+
+# Sets cpus and memory_mib; 0 where they are not known.
+read_machine() {
+  cpus=0
+  memory_mib=0
+  if [ ! -r "$system/proc/meminfo" ]; then
+    cpus=$(sysctl -n hw.ncpu 2>/dev/null) || cpus=0
+    bytes=$(sysctl -n hw.memsize 2>/dev/null) || bytes=0
+    memory_mib=$((bytes / 1048576))
+    return 0
+  fi
+  while read -r name value _; do
+    case $name in
+      MemTotal:) memory_mib=$((value / 1024)) ;;
+      Cpus_allowed_list:) count_cpus "$value," ;;
+    esac
+  done <<END
+$(cat "$system/proc/meminfo" "$system/proc/self/status")
+END
+  [ -r "$system/proc/self/cgroup" ] || return 0
+  while IFS=: read -r _ controllers group; do
+    case ,$controllers, in
+      ,,) limit_to_cgroup "$system/sys/fs/cgroup" "$group" ;;
+      *,memory,*) limit_to_cgroup "$system/sys/fs/cgroup/memory" "$group" ;;
+      *,cpu,*) limit_to_cgroup "$system/sys/fs/cgroup/cpu" "$group" ;;
+    esac
+  done <"$system/proc/self/cgroup"
+}
+
+# Adds the CPUs of a list such as "0-3,8," to cpus.
+count_cpus() {
+  ranges=$1
+  while [ -n "$ranges" ]; do
+    range=${ranges%%,*}
+    ranges=${ranges#*,}
+    cpus=$((cpus + ${range#*-} - ${range%-*} + 1))
+  done
+}
+
+# Applies the limits of the cgroup $2, of version 1 or 2, and of its parents, below the mount point $1.
+limit_to_cgroup() {
+  group=${2%/}
+  while :; do
+    for file in memory.max memory.limit_in_bytes; do
+      if read_number "$1$group/$file" && [ $((number / 1048576)) -lt "$memory_mib" ]; then
+        memory_mib=$((number / 1048576))
+      fi
+    done
+    if read_number "$1$group/cpu.max"; then
+      limit_cpus "$number" "$rest"
+    elif read_number "$1$group/cpu.cfs_quota_us"; then
+      quota=$number
+      ! read_number "$1$group/cpu.cfs_period_us" || limit_cpus "$quota" "$number"
+    fi
+    case $group in
+      */*) group=${group%/*} ;;
+      *) return 0 ;;
+    esac
+  done
+}
+
+# Lowers cpus to a quota of $1 per period of $2.
+limit_cpus() {
+  allowed=$((($1 + $2 - 1) / $2))
+  [ "$allowed" -ge "$cpus" ] || cpus=$allowed
+}
+
+# Sets number and rest to the first line of a file; fails if there is no file, or no limit ("max", -1).
+read_number() {
+  [ -r "$1" ] && read -r number rest <"$1" || return 1
+  case $number in
+    '' | *[!0-9]*) return 1 ;;
+  esac
+}
