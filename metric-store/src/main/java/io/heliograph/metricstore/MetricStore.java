@@ -15,6 +15,7 @@ import io.heliograph.metricstore.state.GenerationView;
 import io.heliograph.metricstore.state.SealedBlocks;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.metricstore.write.DeletedSeries;
+import io.heliograph.metricstore.write.SeriesShares;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CorruptFileException;
@@ -125,7 +126,7 @@ public final class MetricStore implements AutoCloseable {
       Executor background,
       RemoteObjects remote,
       @Nullable ExecutorService owned) {
-    BlockCatalog catalog = BlockCatalog.open(directory, remote);
+    BlockCatalog catalog = BlockCatalog.open(directory, remote, config.capacity());
     PointIngest ingest = new PointIngest(config, clock, background, catalog);
     return new MetricStore(config, owned, catalog, ingest);
   }
@@ -267,6 +268,29 @@ public final class MetricStore implements AutoCloseable {
         .orElse(0);
   }
 
+  /** The series of all tenants that count towards {@link #seriesLimit}; long labels count more. */
+  public long totalSeries() {
+    return catalog.tenants().stream().mapToLong(SeriesShares::used).sum();
+  }
+
+  /** The server-wide series limit that applies now. */
+  public int seriesLimit() {
+    return ingest.seriesLimit();
+  }
+
+  /**
+   * The points of a tenant that were dropped since the start, by reason: {@code series_limit},
+   * {@code too_old}, {@code too_new}.
+   */
+  public Map<String, Long> droppedPoints(String tenant) {
+    return catalog.tenant(tenant).map(known -> known.limited().dropped()).orElse(Map.of());
+  }
+
+  /** When a tenant last sent a point that was dropped at a series limit; 0 if it has not. */
+  public long lastLimitDropUnixNanos(String tenant) {
+    return catalog.tenant(tenant).map(known -> known.limited().lastDropUnixNanos()).orElse(0L);
+  }
+
   /** Reads series of some resources with their exemplars, in the order of the filters. */
   public ReadStatistics readSeriesOfResources(
       String tenant,
@@ -308,7 +332,9 @@ public final class MetricStore implements AutoCloseable {
             .tenant(tenant)
             .map(known -> LimitedMetric.of(known.limited().counts()))
             .orElse(List.of());
-    try (ReadSession session = session(tenant, startUnixNanos, endUnixNanos, budget)) {
+    try (ReadSession session =
+        ReadSession.openWithoutPoints(
+            catalog.tenant(tenant), startUnixNanos, endUnixNanos, budget, environment)) {
       return new CardinalityReader(session, budget).read(limit, limited);
     }
   }

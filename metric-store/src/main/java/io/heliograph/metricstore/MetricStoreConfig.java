@@ -1,5 +1,6 @@
 package io.heliograph.metricstore;
 
+import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.TenantValues;
 import java.time.Duration;
@@ -20,6 +21,8 @@ import java.util.Map;
  * @param makesSpanMetrics whether metrics are made of the spans in the log
  * @param tenantSeries of single tenants, each instead of {@code maxSeriesPerTenant}; see {@link
  *     TenantValues} for {@code *}
+ * @param capacity of this server, for all tenants; the limit applies once a {@link
+ *     CapacityAnnouncement} has it in the log
  */
 public record MetricStoreConfig(
     Retention retention,
@@ -31,7 +34,8 @@ public record MetricStoreConfig(
     Duration futureTolerance,
     long indexCacheBytes,
     boolean makesSpanMetrics,
-    Map<String, Integer> tenantSeries) {
+    Map<String, Integer> tenantSeries,
+    SeriesCapacity capacity) {
 
   /** As the server starts without a configuration. */
   public static final MetricStoreConfig DEFAULT =
@@ -45,7 +49,7 @@ public record MetricStoreConfig(
           Duration.ofHours(1),
           64L << 20);
 
-  /** With metrics of spans, and one limit of series for all tenants. */
+  /** With metrics of spans, the same series limit for each tenant, and no server-wide one. */
   public MetricStoreConfig(
       Retention retention,
       Duration checkpointInterval,
@@ -65,7 +69,8 @@ public record MetricStoreConfig(
         futureTolerance,
         indexCacheBytes,
         true,
-        Map.of());
+        Map.of(),
+        SeriesCapacity.UNLIMITED);
   }
 
   public MetricStoreConfig {

@@ -26,6 +26,7 @@ import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.metricstore.write.HeadWriter;
 import io.heliograph.metricstore.write.SeriesCount;
 import io.heliograph.metricstore.write.SeriesDeletion;
+import io.heliograph.metricstore.write.SeriesShares;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.encoding.DamagedBytesException;
 import io.heliograph.storage.file.CorruptFileException;
@@ -80,6 +81,7 @@ final class PointIngest implements LogConsumer {
   /** Held while a frame is applied and while the heads are frozen. */
   private final Object applyLock = new Object();
 
+  private final LimitWarnings warnings;
   private final AppliedLog log;
   private Instant nextCheckpoint;
   private boolean isClosed;
@@ -93,6 +95,7 @@ final class PointIngest implements LogConsumer {
     this.config = config;
     this.clock = clock;
     this.catalog = catalog;
+    warnings = new LimitWarnings(clock);
     heads = new HeadWriter(config.headBytes(), config.retention(), catalog, background);
     log = new AppliedLog(catalog.log(), config.maxTenants(), config.retention());
     nextCheckpoint = clock.instant().plus(config.checkpointInterval());
@@ -187,23 +190,60 @@ final class PointIngest implements LogConsumer {
         return;
       }
       heads.makeRoom(log);
-      if (log.begin(frame, position)) {
-        log.advance(position.partition(), position.offset());
-        heads.endGenerations(log, position.partition(), position.offset());
+      boolean isInNewWindow = log.begin(frame, position);
+      if (isInNewWindow) {
+        endGenerations(position);
       }
       log.spans().pass(log.unixNanos(position.partition()), spanMetrics(frame, position));
       switch (frame.kind()) {
         case METRICS -> take(frame, position);
         case TRACES -> countSpans(frame, position);
         case DELETION -> delete(frame, position);
-        case TIME -> log.spans().endHistory();
+        case TIME ->
+            CapacityAnnouncement.in(frame)
+                .ifPresentOrElse(found -> announce(found, position), log.spans()::endHistory);
         case LOGS, DOCUMENT, LANES, HEARTBEAT, FENCED -> {}
       }
       log.end(frame, position);
       if (frame.kind() == FrameKind.DELETION && heads.isWaitedFor()) {
         var _ = startCheckpoint();
       }
+      if (isInNewWindow) {
+        heads.awaitSealing(log);
+      }
     }
+  }
+
+  private void endGenerations(LogPosition position) {
+    int partition = position.partition();
+    Map<String, Integer> series = SeriesShares.toReserve(catalog.tenants(), partition);
+    log.series(log.series().reserve(series, log.unixNanos(partition)));
+    log.advance(partition, position.offset());
+    heads.endGenerations(log, partition, position.offset());
+  }
+
+  private void announce(CapacityAnnouncement announcement, LogPosition position) {
+    int before = log.series().announced().limit();
+    long time = log.unixNanos(position.partition());
+    log.series(log.series().announce(announcement.server(), announcement.capacity(), time));
+    int limit = log.series().announced().limit();
+    if (limit != before) {
+      LOG.atInfo().addKeyValue("series", limit).log("server-wide series limit set");
+    }
+  }
+
+  /** The server-wide series limit that applies now. Any thread. */
+  int seriesLimit() {
+    return log.series().appliedBy(config.capacity()).limit();
+  }
+
+  private SeriesLimits limits(Tenant tenant, long unixNanos) {
+    return new SeriesLimits(
+        config.maxSeriesOf(tenant.name()),
+        config.maxSeriesPerMetric(),
+        () ->
+            SeriesShares.allowance(
+                tenant, catalog.tenants(), seriesLimit(), log.series().reservedAt(unixNanos)));
   }
 
   /** Takes the points of steps that close with a frame, as if they had come with it. */
@@ -266,9 +306,15 @@ final class PointIngest implements LogConsumer {
         new FrameApplier.Bounds(
             received - config.retention().ageOf(tenant.name()).toNanos(),
             received + config.futureTolerance().toNanos(),
-            new SeriesLimits(config.maxSeriesOf(tenant.name()), config.maxSeriesPerMetric()));
+            limits(tenant, time));
     try {
-      points.addAndGet(applier.apply(frame, position, generation, bounds, tenant.limited()));
+      FrameApplier.Applied applied =
+          applier.apply(frame, position, generation, bounds, tenant.limited());
+      points.addAndGet(applied.points());
+      if (applied.beyondLimits() > 0) {
+        long dropped = tenant.limited().droppedAtLimit(received);
+        warnings.dropped(tenant.name(), dropped, bounds.limits().reached(), seriesLimit());
+      }
     } finally {
       heads.grow(generation.bufferBytes() - before);
     }

@@ -173,6 +173,12 @@ public final class BlockReader {
     return known;
   }
 
+  /** The index for one use: if it has to be read, it does not stay in memory. */
+  public BlockIndex uncachedIndex() {
+    BlockIndex known = index;
+    return known == null ? loadIndex() : known;
+  }
+
   private BlockIndex loadIndex() {
     boolean isSealed = summary.kind() == BlockKind.SEALED;
     ByteInput none = new ByteInput(new byte[0]);

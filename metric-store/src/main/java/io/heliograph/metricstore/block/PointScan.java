@@ -55,10 +55,10 @@ public final class PointScan {
     this.exemplars = exemplars;
   }
 
-  /** Of a merge, which needs a block's exemplars once: they do not stay in its memory. */
+  /** Of a merge, which needs a block's indexes once: they do not stay in its memory. */
   public static PointScan forMerge(BlockReader block) {
     return new PointScan(
-        block, block.index(), Suppliers.memoize(() -> block.loadExemplarIndex(false)));
+        block, block.uncachedIndex(), Suppliers.memoize(() -> block.loadExemplarIndex(false)));
   }
 
   /** Another scan of the same block, for another thread. */

@@ -11,7 +11,7 @@ public final class GenerationSource implements SeriesSource {
 
   private final Generation generation;
   private final List<IncrementScan> increments;
-  private final BitSet withPoints = new BitSet();
+  private final BitSet withPoints;
 
   /**
    * @param increments oldest first
@@ -20,7 +20,23 @@ public final class GenerationSource implements SeriesSource {
     this.generation = generation;
     this.increments =
         increments.stream().map(increment -> new IncrementScan(generation, increment)).toList();
+    withPoints = new BitSet();
     this.increments.forEach(scan -> scan.addNumbers(withPoints));
+  }
+
+  private GenerationSource(GenerationSource all, BitSet withPoints) {
+    this.generation = all.generation;
+    this.increments = all.increments;
+    this.withPoints = withPoints;
+  }
+
+  /** The series in one of so many equal ranges of their numbers. */
+  public GenerationSource slice(int slice, int slices) {
+    long count = generation.seriesCount();
+    BitSet part = new BitSet();
+    part.set((int) (count * slice / slices), (int) (count * (slice + 1) / slices));
+    part.and(withPoints);
+    return new GenerationSource(this, part);
   }
 
   @Override

@@ -37,6 +37,13 @@ public final class FrameApplier {
    */
   public record Bounds(long leastTime, long greatestTime, SeriesLimits limits) {}
 
+  /**
+   * The outcome of a frame.
+   *
+   * @param beyondLimits points that were dropped at a series limit
+   */
+  public record Applied(long points, long beyondLimits) {}
+
   private final FrameReader frames;
   private final AtomicLongMap<String> refused;
   private final Visitor visitor = new Visitor();
@@ -50,11 +57,11 @@ public final class FrameApplier {
   }
 
   /**
-   * Adds the points of a frame and returns how many.
+   * Adds the points of a frame.
    *
    * @param limited is told of points beyond the limits
    */
-  public long apply(
+  public Applied apply(
       IngestFrame frame,
       LogPosition position,
       Generation generation,
@@ -65,7 +72,7 @@ public final class FrameApplier {
       visitor.begin(generation, bounds, limited);
       frames.read(frame, position, ItemValidator::metrics, visitor);
       visitor.end();
-      return visitor.taken;
+      return new Applied(visitor.taken, visitor.beyondLimits);
     } finally {
       generation.writeLock().unlock();
     }
@@ -80,7 +87,7 @@ public final class FrameApplier {
     private final Slice bytes = new Slice();
     private Generation generation = new Generation(0);
     private PointBuffer buffer = generation.buffer();
-    private Bounds bounds = new Bounds(0, 0, new SeriesLimits(0, 0));
+    private Bounds bounds = new Bounds(0, 0, new SeriesLimits(0, 0, () -> 0));
     private LimitedPoints limited = new LimitedPoints();
     private long taken;
     private long tooOld;
@@ -111,14 +118,15 @@ public final class FrameApplier {
 
     void end() {
       countLimited();
-      refuse("too_old", tooOld);
-      refuse("too_new", tooNew);
-      refuse("series_limit", beyondLimits);
+      refuse(LimitedPoints.TOO_OLD, tooOld);
+      refuse(LimitedPoints.TOO_NEW, tooNew);
+      refuse(LimitedPoints.SERIES_LIMIT, beyondLimits);
     }
 
     private void refuse(String reason, long points) {
       if (points > 0) {
         refused.addAndGet(reason, points);
+        limited.drop(reason, points);
       }
     }
 

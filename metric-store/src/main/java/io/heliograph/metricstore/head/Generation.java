@@ -6,6 +6,7 @@ import io.heliograph.metricstore.index.CountingSort;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.TermLookup;
+import io.heliograph.metricstore.series.CanonicalOtlp;
 import io.heliograph.metricstore.series.MetricType;
 import io.heliograph.metricstore.series.PointReader;
 import io.heliograph.metricstore.series.PointShape;
@@ -43,6 +44,11 @@ public final class Generation implements SeriesIndex {
    * on with what its increments define.
    */
 
+  /** The memory for labels that one series of the server-wide limit stands for. */
+  private static final int LABEL_BYTES_PER_SERIES = 256;
+
+  static final byte[] OVERFLOW_ATTRIBUTES = CanonicalOtlp.overflowAttributes();
+
   private final long number;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private final PartDictionary[] dictionaries = new PartDictionary[PartKind.COUNT];
@@ -52,6 +58,10 @@ public final class Generation implements SeriesIndex {
   private long[] leastTimes = new long[64];
   private long[] greatestTimes = new long[64];
   private int seriesCount;
+  private int overflowSeriesCount;
+  private long labelBytes;
+  private long partBytes;
+  private volatile int weight;
 
   /** By the metric's ordinal. */
   private int[] seriesOfMetric = new int[16];
@@ -201,6 +211,42 @@ public final class Generation implements SeriesIndex {
       seriesOfMetric = Arrays.copyOf(seriesOfMetric, 2 * metric);
     }
     seriesOfMetric[metric]++;
+    byte[] attributes = part(PartKind.ATTRIBUTES, parts[PartKind.ATTRIBUTES.index()]);
+    overflowSeriesCount += Arrays.equals(attributes, OVERFLOW_ATTRIBUTES) ? 1 : 0;
+    weigh();
+  }
+
+  private void weigh() {
+    labelBytes = 0;
+    partBytes = 0;
+    for (PartDictionary dictionary : dictionaries) {
+      labelBytes += dictionary.nominalBytes();
+      partBytes += dictionary.partBytes();
+    }
+    weight = Math.clamp(labelBytes / LABEL_BYTES_PER_SERIES, seriesCount, Integer.MAX_VALUE);
+  }
+
+  /**
+   * The series that the generation counts as in the server-wide limit: its series, or more if their
+   * labels are long. It follows from the definitions alone. Needs no lock.
+   */
+  public int weight() {
+    return weight;
+  }
+
+  /** The weight, less the overflow series' part of it. Not while a frame is applied. */
+  public int weightWithoutOverflow() {
+    return (int) ((long) weight * (seriesCount - overflowSeriesCount) / Math.max(1, seriesCount));
+  }
+
+  /** About the weight with one more series, whose new parts are also new terms. Write lock. */
+  long weightWith(long newPartBytes) {
+    return Math.max(seriesCount + 1L, (labelBytes + 2 * newPartBytes) / LABEL_BYTES_PER_SERIES);
+  }
+
+  /** The memory of all parts. Write lock. */
+  long partBytes() {
+    return partBytes;
   }
 
   /** Number of series of a metric. Write lock. */
@@ -251,6 +297,7 @@ public final class Generation implements SeriesIndex {
         grow(series);
       }
       seriesCount = Math.max(seriesCount, series);
+      weigh();
       undefined = nothingNew();
     } finally {
       lock.writeLock().unlock();

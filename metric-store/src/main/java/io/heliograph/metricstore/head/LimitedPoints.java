@@ -4,10 +4,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Points of a tenant that came for more series than its limits allow, by the name of their metric.
- * Guarded by its own monitor.
+ * Points of a tenant that came for more series than its limits allow, by the name of their metric,
+ * and all its dropped points by reason. Guarded by its own monitor.
  */
 public final class LimitedPoints {
+
+  static final String SERIES_LIMIT = "series_limit";
+  static final String TOO_OLD = "too_old";
+  static final String TOO_NEW = "too_new";
 
   /** Names of further metrics, and longer ones, are not kept: senders choose them. */
   private static final int NAMES_MAX = 1_000;
@@ -24,6 +28,30 @@ public final class LimitedPoints {
   }
 
   private final Map<String, Count> counts = new HashMap<>();
+
+  private final Map<String, Long> dropped =
+      new HashMap<>(Map.of(SERIES_LIMIT, 0L, TOO_OLD, 0L, TOO_NEW, 0L));
+  private long lastDropUnixNanos;
+
+  synchronized void drop(String reason, long points) {
+    dropped.merge(reason, points, Long::sum);
+  }
+
+  /** Dropped points by reason, including reasons with none. */
+  public synchronized Map<String, Long> dropped() {
+    return Map.copyOf(dropped);
+  }
+
+  /** Notes that a frame of this time lost points at a series limit, and returns all so lost. */
+  public synchronized long droppedAtLimit(long receivedUnixNanos) {
+    lastDropUnixNanos = receivedUnixNanos;
+    return dropped.getOrDefault(SERIES_LIMIT, 0L);
+  }
+
+  /** When the last frame was received that lost points at a series limit; 0 if none did. */
+  public synchronized long lastDropUnixNanos() {
+    return lastDropUnixNanos;
+  }
 
   synchronized void add(String metric, Count points) {
     boolean isNamed =

@@ -23,6 +23,11 @@ final class PartDictionary {
 
   private static final int ALIASES_FREE = 1024;
 
+  private static final long ALIAS_BYTES_FREE = 256 << 10;
+
+  /** Memory of a part's hash and slot. */
+  private static final int ENTRY_BYTES = 24;
+
   /** Memory of a part beside its bytes and its hash: header of the array, reference. */
   private static final int PART_BYTES = 24;
 
@@ -55,6 +60,16 @@ final class PartDictionary {
         + partBytes;
   }
 
+  /** The memory of the parts themselves. */
+  long partBytes() {
+    return partBytes;
+  }
+
+  /** An estimate of the memory that depends on the parts alone: a restart finds the same. */
+  long nominalBytes() {
+    return partBytes + (long) ENTRY_BYTES * size + terms.nominalBytes();
+  }
+
   GrowingTerms terms() {
     return terms;
   }
@@ -84,7 +99,8 @@ final class PartDictionary {
 
   /** From now on the bytes lead to the part, too. */
   void addAlias(int hash, byte[] array, int offset, int length, int ordinal) {
-    if (aliases.size() < ALIASES_FREE + ALIASES_PER_PART_MAX * size) {
+    if (aliases.size() < ALIASES_FREE + ALIASES_PER_PART_MAX * size
+        && aliases.sizeBytes() + length < ALIAS_BYTES_FREE + 2 * partBytes) {
       aliases.add(hash, array, offset, length, ordinal);
     }
   }

@@ -26,7 +26,7 @@ final class SeriesFinder {
   static final int NONE = -1;
 
   private static final int DELTA = 1;
-  private static final byte[] OVERFLOW = CanonicalOtlp.overflowAttributes();
+  private static final byte[] OVERFLOW = Generation.OVERFLOW_ATTRIBUTES;
 
   private final CanonicalOtlp canonical = new CanonicalOtlp();
 
@@ -34,7 +34,7 @@ final class SeriesFinder {
   private final WireWriter sent = new WireWriter();
 
   private Generation generation = new Generation(0);
-  private SeriesLimits limits = new SeriesLimits(0, 0);
+  private SeriesLimits limits = new SeriesLimits(0, 0, () -> 0);
   private MetricType type = MetricType.GAUGE;
   private boolean addsUp;
 
@@ -130,7 +130,7 @@ final class SeriesFinder {
       find(PartKind.ATTRIBUTES, canonical.attributes(attributes));
     }
     int series = knownSeries();
-    if (series == NONE && limits.hasRoom(generation.seriesCount(), seriesOfMetric())) {
+    if (series == NONE && limits.hasRoom(generation, seriesOfMetric(), newPartBytes())) {
       series = define();
     }
     expected = series + 1;
@@ -149,7 +149,7 @@ final class SeriesFinder {
     ordinals[PartKind.ATTRIBUTES.index()] =
         generation.dictionary(PartKind.ATTRIBUTES).find(OVERFLOW);
     int known = knownSeries();
-    return known != NONE || !limits.hasRoomForOverflow(generation.seriesCount(), seriesOfMetric())
+    return known != NONE || !limits.hasRoomForOverflow(generation, seriesOfMetric(), newPartBytes())
         ? known
         : define();
   }
@@ -157,6 +157,14 @@ final class SeriesFinder {
   private int seriesOfMetric() {
     int metric = ordinals[PartKind.METRIC.index()];
     return metric == NONE ? 0 : generation.seriesOfMetric(metric);
+  }
+
+  private long newPartBytes() {
+    long bytes = 0;
+    for (int i = 0; i < PartKind.COUNT; i++) {
+      bytes += ordinals[i] == NONE ? parts[i].length : 0;
+    }
+    return bytes;
   }
 
   private int knownSeries() {

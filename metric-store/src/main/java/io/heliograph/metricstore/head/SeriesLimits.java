@@ -1,19 +1,79 @@
 package io.heliograph.metricstore.head;
 
+import java.util.function.IntSupplier;
+
 /**
  * How many series a generation may have. Overflow series may pass each limit by a tenth, so that
- * there is room for them when it is reached.
- *
- * @param ofTenant most series in all
- * @param ofMetric most series of one metric
+ * there is room for them when it is reached. Made for one frame; confined to the applying thread.
  */
-public record SeriesLimits(int ofTenant, int ofMetric) {
+public final class SeriesLimits {
 
-  boolean hasRoom(int series, int seriesOfMetric) {
-    return series < ofTenant && seriesOfMetric < ofMetric;
+  /** The limits that reject a series. */
+  public enum Kind {
+    METRIC,
+    TENANT,
+    SERVER
   }
 
-  boolean hasRoomForOverflow(int series, int seriesOfMetric) {
-    return series <= ofTenant + ofTenant / 10L && seriesOfMetric <= ofMetric + ofMetric / 10L;
+  private static final int UNKNOWN = -1;
+
+  /** The parts of a generation must fit one section of a block, which has at most 1 GiB. */
+  private static final long PART_BYTES_MAX = 900L << 20;
+
+  private final int ofTenant;
+  private final int ofMetric;
+  private final IntSupplier allowance;
+  private int ofServer = UNKNOWN;
+  private Kind reached = Kind.METRIC;
+
+  /**
+   * @param ofTenant most series in all
+   * @param ofMetric most series of one metric
+   * @param allowance the tenant's part of the server-wide limit, as a {@link Generation#weight};
+   *     called only if the frame has a new series
+   */
+  public SeriesLimits(int ofTenant, int ofMetric, IntSupplier allowance) {
+    this.ofTenant = ofTenant;
+    this.ofMetric = ofMetric;
+    this.allowance = allowance;
+  }
+
+  /** The limit that rejected a series last. */
+  public Kind reached() {
+    return reached;
+  }
+
+  /**
+   * @param newPartBytes length of the series' parts that the generation does not have yet
+   */
+  boolean hasRoom(Generation generation, int seriesOfMetric, long newPartBytes) {
+    if (seriesOfMetric >= ofMetric) {
+      reached = Kind.METRIC;
+    } else if (generation.seriesCount() >= ofTenant) {
+      reached = Kind.TENANT;
+    } else if (!fits(generation, newPartBytes, ofServer())) {
+      reached = Kind.SERVER;
+    } else {
+      return true;
+    }
+    return false;
+  }
+
+  boolean hasRoomForOverflow(Generation generation, int seriesOfMetric, long newPartBytes) {
+    return generation.seriesCount() <= ofTenant + ofTenant / 10L
+        && seriesOfMetric <= ofMetric + ofMetric / 10L
+        && fits(generation, newPartBytes, ofServer() + ofServer() / 10L);
+  }
+
+  private static boolean fits(Generation generation, long newPartBytes, long weight) {
+    return generation.weightWith(newPartBytes) <= weight
+        && generation.partBytes() + newPartBytes <= PART_BYTES_MAX;
+  }
+
+  private int ofServer() {
+    if (ofServer == UNKNOWN) {
+      ofServer = allowance.getAsInt();
+    }
+    return ofServer;
   }
 }

@@ -11,10 +11,21 @@ import java.util.function.IntConsumer;
  */
 public final class GrowingTerms implements TermLookup {
 
+  private static final int TERM_BYTES = 40;
+  private static final int LIST_BYTES = 60;
+  private static final int POSTING_BYTES = 3;
+
   /** By term the ordinal of its only part, or else the complement of its place in the lists. */
   private final ByteKeys terms = new ByteKeys();
 
   private final List<PartList> lists = new ArrayList<>();
+
+  private long nominalBytes;
+
+  /** An estimate of the memory that depends on the added terms alone, not on array capacities. */
+  public long nominalBytes() {
+    return nominalBytes;
+  }
 
   /** Memory, roughly. */
   public long sizeBytes() {
@@ -27,8 +38,10 @@ public final class GrowingTerms implements TermLookup {
     int number = terms.find(hash, term, 0, length);
     if (number < 0) {
       terms.add(hash, term, 0, length, part);
+      nominalBytes += TERM_BYTES + length;
       return;
     }
+    nominalBytes += POSTING_BYTES;
     int known = terms.value(number);
     if (known < 0) {
       lists.get(~known).add(part);
@@ -37,6 +50,7 @@ public final class GrowingTerms implements TermLookup {
       list.add(part);
       terms.setValue(number, ~lists.size());
       lists.add(list);
+      nominalBytes += LIST_BYTES;
     }
   }
 

@@ -9,7 +9,8 @@ import io.heliograph.metricstore.block.BlockSummary;
  * @param tenant whose points it has
  * @param file number of the file in the tenant's directory; never used twice
  * @param generation whose increment it is; of no meaning for a sealed block
- * @param rank of an increment: how often its points were merged with neighbours
+ * @param rank of an increment: how often its points were merged with neighbours. Of a sealed block:
+ *     n + i if it has slice i of the n slices of a generation, else 0
  * @param frames from which its points come; for an increment, its generation's
  * @param cleanSequence of the newest deletion that needs not be looked for in it: it came before
  *     the points, or they were written without the deleted ones

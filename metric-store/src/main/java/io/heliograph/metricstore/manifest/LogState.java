@@ -16,9 +16,14 @@ import java.util.TreeMap;
  * @param log what was noted of it; nobody changes it any more
  * @param spans the steps in which spans are still counted, see {@link
  *     io.heliograph.metricstore.span.SpanSteps#encode}
+ * @param series the server-wide series limit
  */
 public record LogState(
-    Map<Integer, Long> positions, Map<String, Long> tenants, FollowedLog log, Bytes spans) {
+    Map<Integer, Long> positions,
+    Map<String, Long> tenants,
+    FollowedLog log,
+    Bytes spans,
+    SeriesBudget series) {
 
   public static final LogState EMPTY =
       new LogState(Map.of(), Map.of(), new FollowedLog(), Bytes.EMPTY);
@@ -26,6 +31,12 @@ public record LogState(
   public LogState {
     positions = ImmutableSortedMap.copyOf(positions);
     tenants = ImmutableSortedMap.copyOf(tenants);
+  }
+
+  /** The state of a log without a server-wide series limit. */
+  public LogState(
+      Map<Integer, Long> positions, Map<String, Long> tenants, FollowedLog log, Bytes spans) {
+    this(positions, tenants, log, spans, SeriesBudget.NONE);
   }
 
   /** A copy of a log state that others go on changing. */
@@ -39,7 +50,7 @@ public record LogState(
   public LogState behind(int partition, long offset) {
     Map<Integer, Long> next = new TreeMap<>(positions);
     next.merge(partition, offset + 1, Math::max);
-    return new LogState(next, tenants, log, spans);
+    return new LogState(next, tenants, log, spans, series);
   }
 
   /** The time that has passed in all partitions; 0 before the first frame. */

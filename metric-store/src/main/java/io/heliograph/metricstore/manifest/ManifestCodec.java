@@ -20,8 +20,11 @@ import java.util.TreeMap;
 /** The payload of the manifest; {@code docs/format/metric-manifest.md} has the fields. */
 final class ManifestCodec {
 
-  /** The newest version. It has postponed days, and is written only while there are any. */
-  static final int VERSION = 5;
+  /** The newest version. It has the series budget, and is written once the log has set one. */
+  static final int VERSION = 6;
+
+  /** From this one on it has postponed days. */
+  private static final int WITH_POSTPONED = 5;
 
   /** The oldest that is read: it has neither ranges of frames nor the log's time. */
   static final int OLDEST_VERSION = 2;
@@ -35,7 +38,10 @@ final class ManifestCodec {
 
   /** The version that {@link #encode} writes for a manifest. */
   static int version(Manifest manifest) {
-    return manifest.postponed().isEmpty() ? WITH_SPANS : VERSION;
+    if (!manifest.log().series().equals(SeriesBudget.NONE)) {
+      return VERSION;
+    }
+    return manifest.postponed().isEmpty() ? WITH_SPANS : WITH_POSTPONED;
   }
 
   static void encode(Manifest manifest, ByteOutput out) {
@@ -63,8 +69,11 @@ final class ManifestCodec {
         });
     manifest.log().log().encode(out);
     out.byteString(manifest.log().spans().unsafeArray());
-    if (version(manifest) == VERSION) {
+    if (version(manifest) >= WITH_POSTPONED) {
       encodePostponed(manifest.postponed(), out);
+    }
+    if (version(manifest) == VERSION) {
+      manifest.log().series().encode(out);
     }
   }
 
@@ -133,8 +142,9 @@ final class ManifestCodec {
     }
     FollowedLog followed = FollowedLog.decode(in);
     Bytes spans = version < WITH_SPANS ? SpanSteps.HISTORY : Bytes.copyOf(in.byteString());
-    LogState log = new LogState(positions, tenants, followed, spans);
-    Map<TenantDay, Long> postponed = version < VERSION ? Map.of() : decodePostponed(in);
+    Map<TenantDay, Long> postponed = version < WITH_POSTPONED ? Map.of() : decodePostponed(in);
+    SeriesBudget series = version < VERSION ? SeriesBudget.NONE : SeriesBudget.decode(in);
+    LogState log = new LogState(positions, tenants, followed, spans, series);
     return new Manifest(log, numbers, settledWindow, blocks, deletions, postponed);
   }
 

@@ -15,6 +15,10 @@ public final class IndexCache {
     this.limitBytes = limitBytes;
   }
 
+  long limitBytes() {
+    return limitBytes;
+  }
+
   /** To be called when a read has used a block's index. */
   void used(BlockReader block) {
     synchronized (lock) {

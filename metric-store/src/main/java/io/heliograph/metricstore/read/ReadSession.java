@@ -17,6 +17,7 @@ import io.heliograph.metricstore.state.GenerationView;
 import io.heliograph.metricstore.state.HeldBlock;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.metricstore.state.TenantView;
+import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.file.CorruptFileException;
@@ -75,6 +76,13 @@ public final class ReadSession implements AutoCloseable {
   private Set<BlockReader> unreachable = ConcurrentHashMap.newKeySet();
 
   private boolean withLists = true;
+  private boolean withPoints = true;
+
+  /** Memory of the block indexes that this read holds. */
+  private long indexBytes;
+
+  /** The part of it that exceeds the index cache, and so counts as query memory. */
+  private final Reservation uncachedIndexes;
 
   /** Is told which metrics are read; null for a survey. */
   private @Nullable ReadMetrics reads;
@@ -91,6 +99,7 @@ public final class ReadSession implements AutoCloseable {
     this.endUnixNanos = endUnixNanos;
     this.budget = budget;
     this.environment = environment;
+    uncachedIndexes = new Reservation(budget);
   }
 
   /** Begins a read of the tenant's present data. */
@@ -100,15 +109,28 @@ public final class ReadSession implements AutoCloseable {
       long endUnixNanos,
       SearchBudget budget,
       Environment environment) {
+    return new ReadSession(startUnixNanos, endUnixNanos, budget, environment).open(tenant);
+  }
+
+  /** Begins a read of series and their time ranges only. It does not open increments. */
+  public static ReadSession openWithoutPoints(
+      Optional<Tenant> tenant,
+      long startUnixNanos,
+      long endUnixNanos,
+      SearchBudget budget,
+      Environment environment) {
     ReadSession session = new ReadSession(startUnixNanos, endUnixNanos, budget, environment);
-    session.warnings.addAll(environment.lacks().in(startUnixNanos, endUnixNanos));
+    session.withPoints = false;
+    return session.open(tenant);
+  }
+
+  private ReadSession open(Optional<Tenant> tenant) {
+    warnings.addAll(environment.lacks().in(startUnixNanos, endUnixNanos));
     try {
-      if (tenant.isPresent()) {
-        session.begin(session.hold(tenant.get()));
-      }
-      return session;
+      tenant.ifPresent(known -> begin(hold(known)));
+      return this;
     } catch (RuntimeException e) {
-      session.close();
+      close();
       throw e;
     }
   }
@@ -163,7 +185,7 @@ public final class ReadSession implements AutoCloseable {
     for (GenerationView generation : view.generations()) {
       List<GenerationReadSource.Increment> increments = new ArrayList<>();
       for (HeldBlock block : generation.increments()) {
-        if (held.contains(block.reader())) {
+        if (withPoints && held.contains(block.reader())) {
           DeletedPoints deleted =
               new BlockSeries(block, Optional.of(generation.generation()))
                   .deletedBy(view.deletionsOf(block));
@@ -195,6 +217,8 @@ public final class ReadSession implements AutoCloseable {
     try {
       PointScan scan = add(new PointScan(block));
       environment.cache().used(block);
+      indexBytes += scan.index().sizeBytes();
+      uncachedIndexes.growTo(indexBytes - environment.cache().limitBytes());
       return Optional.of(scan);
     } catch (CorruptFileException e) {
       damaged(e);
@@ -546,6 +570,7 @@ public final class ReadSession implements AutoCloseable {
 
   @Override
   public void close() {
+    uncachedIndexes.release();
     release();
   }
 }

@@ -7,6 +7,7 @@ import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.LogState;
 import io.heliograph.metricstore.manifest.Manifest;
 import io.heliograph.metricstore.manifest.ManifestFile;
+import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.metricstore.manifest.TenantDay;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.file.CorruptFileException;
@@ -49,6 +50,7 @@ public final class BlockCatalog implements AutoCloseable {
   private final ManifestFile manifestFile;
   private final ConcurrentMap<String, Tenant> tenants = new ConcurrentHashMap<>();
   private final RemoteObjects objects;
+  private final SeriesCapacity capacity;
 
   /** Taken before {@link #commitLock}. */
   private final Lock mergeLock = new ReentrantLock();
@@ -65,8 +67,13 @@ public final class BlockCatalog implements AutoCloseable {
   private long nextGeneration;
 
   private BlockCatalog(
-      Path directory, ManifestFile manifestFile, Manifest manifest, RemoteObjects objects) {
+      Path directory,
+      ManifestFile manifestFile,
+      Manifest manifest,
+      RemoteObjects objects,
+      SeriesCapacity capacity) {
     this.objects = objects;
+    this.capacity = capacity;
     this.postponed = manifest.postponed();
     this.directory = directory;
     this.manifestFile = manifestFile;
@@ -81,15 +88,16 @@ public final class BlockCatalog implements AutoCloseable {
    * Opens what the manifest names and deletes block files that it does not. Damaged blocks are set
    * aside.
    *
+   * @param capacity of this server
    * @throws io.heliograph.storage.file.UnknownVersionException if another version of the program
    *     wrote a file; then nothing was changed
    */
-  public static BlockCatalog open(Path directory, RemoteObjects objects) {
+  public static BlockCatalog open(Path directory, RemoteObjects objects, SeriesCapacity capacity) {
     try {
       DurableFiles.createDirectories(directory);
       ManifestFile manifestFile = new ManifestFile(directory);
       Manifest manifest = read(directory, manifestFile);
-      BlockCatalog catalog = new BlockCatalog(directory, manifestFile, manifest, objects);
+      BlockCatalog catalog = new BlockCatalog(directory, manifestFile, manifest, objects, capacity);
       catalog.tenants.putAll(BlockLoader.load(directory, manifest, objects));
       try {
         catalog.deleteLeftovers(manifest);
@@ -194,6 +202,16 @@ public final class BlockCatalog implements AutoCloseable {
   /** Up to which frames everything is in blocks. */
   public LogState log() {
     return log;
+  }
+
+  /** The series that fit the smallest heap among the log's servers; merges are sized by it. */
+  int seriesOfHeap() {
+    return log.series().appliedBy(capacity).ofHeap();
+  }
+
+  /** Whether generations of this weight are larger than a limit that fits the heap allows. */
+  public boolean isOversized(long weight) {
+    return weight > seriesOfHeap() * 3L / 2;
   }
 
   /** The window of the log's time by whose begin all merges were made; 0 if none were. */

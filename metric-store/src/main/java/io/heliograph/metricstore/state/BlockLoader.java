@@ -134,7 +134,7 @@ final class BlockLoader {
   }
 
   private static void restoreTimes(Tenant tenant, Generation generation, HeldBlock increment) {
-    BlockIndex index = increment.reader().index();
+    BlockIndex index = increment.reader().uncachedIndex();
     DeletedPoints deleted = new DeletedPoints(tenant.view().deletionsOf(increment), generation);
     for (int row = 0; row < index.seriesCount(); row++) {
       int series = index.number(row);

@@ -2,6 +2,7 @@ package io.heliograph.metricstore.state;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.math.IntMath;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.compaction.BlockSource;
 import io.heliograph.metricstore.compaction.GenerationSource;
@@ -42,17 +43,44 @@ final class BlockMerges {
   /** Puts a generation that has ended, and is in increments, into sealed blocks. */
   void seal(Tenant tenant, GenerationView ended, Windows windows, long window) {
     TenantView before = tenant.view();
-    List<HeldBlock> blocks = List.of();
-    if (!ended.increments().isEmpty()) {
-      SeriesSource source =
-          new GenerationSource(ended.generation(), stored(ended.increments(), before, window));
-      long sequence = ended.increments().getLast().entry().sequence();
-      blocks = merge(tenant, List.of(source), windows, sequence, ended.frames());
-    }
+    List<HeldBlock> blocks =
+        ended.increments().isEmpty()
+            ? List.of()
+            : sealSlices(tenant, ended, stored(ended.increments(), before, window), windows);
     List<HeldBlock> clean = clean(blocks, before, window);
     commitOrRelease(
         clean, () -> catalog.commit(tenant, now -> now.withSealed(ended.generation(), clean)));
     ended.increments().forEach(HeldBlock::discard);
+  }
+
+  /**
+   * Seals a generation in one piece, or in slices of its series if it was filled without a limit or
+   * for a larger heap.
+   */
+  private List<HeldBlock> sealSlices(
+      Tenant tenant, GenerationView ended, List<StoredIncrement> increments, Windows windows) {
+    int slices = slices(ended.generation().weight());
+    long sequence = ended.increments().getLast().entry().sequence();
+    GenerationSource all = new GenerationSource(ended.generation(), increments);
+    List<HeldBlock> blocks = new ArrayList<>();
+    try {
+      for (int slice = 0; slice < slices; slice++) {
+        int rank = slices == 1 ? 0 : slices + slice;
+        merge(tenant, List.of(all.slice(slice, slices)), windows, sequence, ended.frames())
+            .forEach(block -> blocks.add(block.of(0, rank)));
+      }
+      return blocks;
+    } catch (RuntimeException e) {
+      blocks.forEach(HeldBlock::discard);
+      throw e;
+    }
+  }
+
+  /** A power of two, so that a rank identifies both the slice and the number of slices. */
+  private int slices(int weight) {
+    return catalog.isOversized(weight)
+        ? IntMath.ceilingPowerOfTwo(Math.ceilDiv(weight, Math.ceilDiv(catalog.seriesOfHeap(), 2)))
+        : 1;
   }
 
   private static List<StoredIncrement> stored(
@@ -60,6 +88,13 @@ final class BlockMerges {
     return increments.stream()
         .map(block -> new StoredIncrement(block.reader(), view.deletionsOf(block, window)))
         .toList();
+  }
+
+  /** Makes the blocks of a day one, unless that would not fit the heap. */
+  void mergeDay(Tenant tenant, DayBlocks day, long window) {
+    if (tenant.oversizedDays().fits(day, catalog.seriesOfHeap())) {
+      mergeSealed(tenant, day.blocks(), window);
+    }
   }
 
   /** Makes sealed blocks of a day one. */
@@ -74,8 +109,10 @@ final class BlockMerges {
     long sequence = old.getLast().entry().sequence();
     FrameRange frames =
         old.stream().map(block -> block.entry().frames()).reduce(FrameRange::and).orElseThrow();
+    int rank = old.size() == 1 ? old.getFirst().entry().rank() : 0;
+    List<HeldBlock> merged = merge(tenant, sources, Windows.days(), sequence, frames);
     List<HeldBlock> blocks =
-        clean(merge(tenant, sources, Windows.days(), sequence, frames), before, window);
+        clean(merged.stream().map(block -> block.of(0, rank)).toList(), before, window);
     commitOrRelease(blocks, () -> catalog.commit(tenant, now -> now.withReplaced(old, blocks)));
     old.forEach(HeldBlock::discard);
   }

@@ -45,10 +45,8 @@ public record BlockSeries(HeldBlock block, Optional<Generation> generation) {
       DeletedPoints deleted = deletedBy(deletions);
       return !forEach((index, series, first, last) -> !deleted.hits(series, first, last));
     } finally {
-      if (block.isEvicted()) {
-        // The indexes of months don't fit in memory.
-        block.reader().dropIndex();
-      }
+      // The indexes of months don't fit in memory.
+      block.reader().dropIndex();
     }
   }
 

@@ -29,10 +29,13 @@ final class BlockUnits {
    *
    * @param window of the log's time
    */
-  static List<SealedUnit> of(TenantView view, long window) {
+  static List<SealedUnit> of(Tenant tenant, long window) {
+    TenantView view = tenant.view();
     List<SealedUnit> units = new ArrayList<>();
     for (DayBlocks day : DayBlocks.of(view.sealed())) {
-      boolean isFinal = day.isOver(window) && !day.isWorthMerging(window);
+      boolean isFinal =
+          day.isOver(window)
+              && (!day.isWorthMerging(window) || tenant.oversizedDays().contains(day));
       for (HeldBlock block : day.blocks()) {
         if (block.isEvicted() || view.damaged().stream().noneMatch(lost -> lacks(block, lost))) {
           units.add(unit(block, isFinal));
@@ -79,6 +82,9 @@ final class BlockUnits {
             ? "w" + window
             : "d" + Math.floorDiv(entry.leastTimeUnixNanos(), Windows.DAY_NANOS);
     String name = frames.partition() + "-" + frames.from() + "-" + frames.to() + "-" + times;
+    if (entry.rank() > 0) {
+      name += "-r" + entry.rank();
+    }
     // All blocks of a manifest of version 2 have one range of frames, and no time.
     return frames.timeUnixNanos() == 0
         ? name + "-s" + entry.sequence() + "-p" + entry.pointCount()

@@ -221,11 +221,13 @@ public final class Compactor {
   /** Merges the blocks of a day at the begin of a window; false if there is none to merge. */
   private boolean mergeDay(Tenant tenant, long window) {
     for (DayBlocks day : DayBlocks.of(tenant.view().sealed())) {
-      if (day.isWorthMerging(window) && !catalog.postponed().containsKey(day.day())) {
+      if (day.isWorthMerging(window)
+          && !catalog.postponed().containsKey(day.day())
+          && !tenant.oversizedDays().isKnown(day, catalog.seriesOfHeap())) {
         if (day.hasEvicted()) {
           catalog.postpone(day.day(), window);
         } else {
-          merges.mergeSealed(tenant, day.blocks(), window - 1);
+          merges.mergeDay(tenant, day, window - 1);
         }
         return true;
       }

@@ -82,7 +82,7 @@ public record HeldBlock(BlockEntry entry, BlockReader reader) {
     return new HeldBlock(entry, reader);
   }
 
-  /** The same block as an increment of a generation. */
+  /** The same block as an increment of a generation, or as a slice with generation 0. */
   HeldBlock of(long generation, int rank) {
     return new HeldBlock(entry.of(generation, rank), reader);
   }

@@ -103,7 +103,7 @@ final class PostponedDays {
       expired.dropOld(tenant, sealedBy(tenant, day, window, last).blocks(), Windows.begin(window));
       DayBlocks then = sealedBy(tenant, day, window, last);
       if (then.isWorthMerging(window)) {
-        merges.mergeSealed(tenant, then.blocks(), window - 1);
+        merges.mergeDay(tenant, then, window - 1);
       }
       catalog.postpone(day, window + 1);
     }

@@ -39,7 +39,7 @@ public final class SealedBlocks implements SealedStore {
   public List<SealedUnit> sealed() {
     long window = Windows.of(catalog.log().unixNanos());
     return catalog.tenants().stream()
-        .flatMap(tenant -> BlockUnits.of(tenant.view(), window).stream())
+        .flatMap(tenant -> BlockUnits.of(tenant, window).stream())
         .toList();
   }
 

@@ -17,6 +17,7 @@ public final class Tenant {
   private final String name;
   private final Path directory;
   private final LimitedPoints limited = new LimitedPoints();
+  private final OversizedDays oversizedDays = new OversizedDays();
   private final Object updateLock = new Object();
   private volatile TenantView view = TenantView.EMPTY;
 
@@ -36,6 +37,10 @@ public final class Tenant {
   /** The points that came for more series than the limits allow, since the start. */
   public LimitedPoints limited() {
     return limited;
+  }
+
+  OversizedDays oversizedDays() {
+    return oversizedDays;
   }
 
   public TenantView view() {

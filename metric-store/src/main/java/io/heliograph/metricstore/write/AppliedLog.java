@@ -6,6 +6,7 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.metricstore.manifest.LogState;
+import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
@@ -47,6 +48,7 @@ public final class AppliedLog {
   private final Map<Integer, Awaited> awaited = new ConcurrentHashMap<>();
   private volatile FollowedLog log;
   private volatile SpanSteps spans;
+  private volatile SeriesBudget series;
 
   /** Whether more has come than frames that tell the time. */
   private boolean hasNews;
@@ -59,6 +61,7 @@ public final class AppliedLog {
     this.retention = retention;
     this.log = LogState.copy(begin.log());
     this.spans = SpanSteps.decode(begin.spans());
+    this.series = begin.series();
     offsets.putAll(begin.positions());
     tenants.putAll(begin.tenants());
   }
@@ -72,17 +75,28 @@ public final class AppliedLog {
     tenants.putAll(begin.tenants());
     log = LogState.copy(begin.log());
     spans = SpanSteps.decode(begin.spans());
+    series = begin.series();
     before.forEach((partition, end) -> await(partition, end, why));
   }
 
   /** The current state. */
   public LogState state() {
-    return new LogState(offsets, tenants, LogState.copy(log), spans.encode());
+    return new LogState(offsets, tenants, LogState.copy(log), spans.encode(), series);
   }
 
   /** Where spans are counted. Any thread may ask it what that allows. */
   public SpanSteps spans() {
     return spans;
+  }
+
+  /** The server-wide series limit. Any thread. */
+  public SeriesBudget series() {
+    return series;
+  }
+
+  public void series(SeriesBudget changed) {
+    hasNews |= !changed.announced().equals(series.announced());
+    series = changed;
   }
 
   public long offset(int partition) {

@@ -120,6 +120,23 @@ public final class HeadWriter {
     var _ = start(log);
   }
 
+  /**
+   * Waits for ended generations to be sealed if they hold much more than the heap is sized for. A
+   * replay can end generations faster than compaction seals them.
+   */
+  public void awaitSealing(AppliedLog log) {
+    long unsealed = catalog.tenants().stream().mapToLong(SeriesShares::unsealed).sum();
+    if (catalog.isOversized(unsealed)) {
+      checkpoint.await();
+      var _ = start(log);
+      checkpoint.await();
+      // A run that began before the checkpoint may not have seen the ended generations.
+      compaction.await();
+      compact();
+      compaction.await();
+    }
+  }
+
   /** Starts a checkpoint of everything that was applied, unless one is under way; null then. */
   public @Nullable CompletableFuture<Void> start(AppliedLog log) {
     if (!checkpoint.isIdle()) {

@@ -65,6 +65,9 @@ public final class SeriesDeletion {
       } catch (CorruptFileException e) {
         // Compaction comes upon it, too, and sets it aside.
         count.addUnread(String.valueOf(e.getMessage()));
+      } finally {
+        // The indexes of all blocks together do not fit in memory.
+        block.block().reader().dropIndex();
       }
     }
     return count;

@@ -13,6 +13,7 @@ import io.heliograph.testkit.fs.FaultFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -47,5 +48,21 @@ class ManifestFileTest {
         .usingRecursiveComparison()
         .withEqualsForType(Object::equals, Filter.class)
         .isEqualTo(manifest);
+  }
+
+  @Test
+  void seriesBudget_published_hasTheBytesOfVersion6() throws IOException {
+    Files.createDirectories(directory);
+    SeriesBudget budget =
+        SeriesBudget.NONE.announce(7, new SeriesCapacity(300, 5), 1).reserve(Map.of("a", 9), 2);
+    LogState log = new LogState(Map.of(), Map.of(), new FollowedLog(), Bytes.EMPTY, budget);
+    ManifestFile file = new ManifestFile(directory);
+
+    file.publish(new Manifest(log, new Manifest.Numbers(1, 1, 1), 0, List.of(), List.of()));
+
+    assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
+        .startsWith("48474d4d06000000")
+        .endsWith("010700000000000000ac02050100000000000000010161090200000000000000");
+    assertThat(file.read().log().series()).isEqualTo(budget);
   }
 }

@@ -13,10 +13,12 @@ import io.heliograph.server.config.Version;
 import io.heliograph.server.document.LoggedDocuments;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.spanmetrics.SpanHistory;
+import io.heliograph.server.storage.CapacityAnnouncer;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.DataSnapshots;
+import io.heliograph.server.storage.HeapShares;
 import io.heliograph.server.storage.LaneSetting;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StorageThreads;
@@ -75,6 +77,9 @@ record Backend(
     Mode.Running running = mode.follow(consumers.apply(storage.consumers()), open);
     Optional<ArchiveReport> archive = archiving.map(next -> next.start(running, clock, open));
     lanes.tell(storage, !running.agents().behind().isEmpty(), clock);
+    open.add(
+        CapacityAnnouncer.start(
+            log, HeapShares.ofThisProcess().series(settings), mode.isShared(), clock));
     open.add(TimeFrames.start(log, clock, System::nanoTime));
     if (settings.enabled(ConfigKey.METRICS_SPAN_METRICS)) {
       open.add(SpanHistory.open(storage.traces(), log, storage.root(), clock));

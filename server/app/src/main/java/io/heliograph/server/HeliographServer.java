@@ -192,6 +192,7 @@ public final class HeliographServer implements AutoCloseable {
     QueryService queries =
         open.add(QueryService.open(StoreConfigs.query(settings), stores, view, System::nanoTime));
     QueryMetrics.register(backend.meter(), queries::load);
+    SeriesMetrics.register(backend.meter(), storage.metrics());
     Gateway gateway = new Gateway(queries.channel(), CLOCK);
     List<BindableService> otherServices = new ArrayList<>(gateway.grpcServices());
     otherServices.addAll(OtlpReceiver.mountedServices());

@@ -10,6 +10,7 @@ import io.heliograph.server.access.ServerTls;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
+import io.heliograph.server.storage.HeapShares;
 import io.heliograph.storage.TenantName;
 import io.heliograph.storage.budget.SearchBudget;
 import java.net.URI;
@@ -47,7 +48,7 @@ final class RulesSettings {
         settings.duration(ConfigKey.QUERY_TIMEOUT),
         settings.sizeBytes(ConfigKey.QUERY_MAX_DECODED_SIZE),
         settings.count(ConfigKey.QUERY_MAX_ROWS),
-        settings.sizeBytes(ConfigKey.QUERY_MAX_MEMORY) / MEMORY_SHARE);
+        HeapShares.ofThisProcess().queryBytes(settings) / MEMORY_SHARE);
   }
 
   private static NotifierConfig notifierConfig(

@@ -178,7 +178,8 @@ final class StatusReport implements ServerStatus, Readiness {
             .setSizeBytes(held.blockBytes())
             .setPartitionCount(held.blocks())
             .setOldestUnixNano(held.oldestUnixNanos())
-            .setNewestUnixNano(held.newestUnixNanos());
+            .setNewestUnixNano(held.newestUnixNanos())
+            .setLastLimitDropUnixNano(stores.metrics().lastLimitDropUnixNanos(tenant));
     held.limitedMetrics()
         .forEach(metric ->
             status.addLimitedMetrics(

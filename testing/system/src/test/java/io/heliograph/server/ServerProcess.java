@@ -132,7 +132,11 @@ final class ServerProcess implements AutoCloseable {
   }
 
   ServerClient client() {
-    return new ServerClient(grpcPort, httpPort, queryPort, "default");
+    return client("default");
+  }
+
+  ServerClient client(String tenant) {
+    return new ServerClient(grpcPort, httpPort, queryPort, tenant);
   }
 
   private Process running() {

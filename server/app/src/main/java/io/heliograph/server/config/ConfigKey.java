@@ -196,6 +196,11 @@ public enum ConfigKey {
       "series of one tenant within two hours; what is sent for more goes to overflow series"),
   METRICS_MAX_SERIES_PER_METRIC(
       "metrics.max-series-per-metric", Kind.COUNT, "100000", "the same for each metric"),
+  METRICS_MAX_TOTAL_SERIES(
+      "metrics.max-total-series",
+      Kind.COUNT,
+      "auto",
+      "series of all tenants together within two hours; auto: one per 2 KiB of heap"),
   METRICS_SPAN_METRICS(
       "metrics.span-metrics",
       Kind.SWITCH,
@@ -215,7 +220,10 @@ public enum ConfigKey {
       "1000000000",
       "spans, log records or data points that one query may look through, before it does"),
   QUERY_MAX_MEMORY(
-      "query.max-memory", Kind.SIZE, "128MiB", "of all running queries; one more fails early"),
+      "query.max-memory",
+      Kind.SIZE,
+      "auto",
+      "of all running queries; one more fails early; auto: a quarter of the heap"),
   QUERY_MAX_WAIT(
       "query.max-wait",
       Kind.DURATION,

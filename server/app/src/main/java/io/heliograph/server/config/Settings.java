@@ -131,6 +131,9 @@ public final class Settings {
 
   private void check() {
     for (ConfigKey key : ConfigKey.values()) {
+      if (isAuto(key)) {
+        continue;
+      }
       switch (key.kind()) {
         case TEXT -> text(key);
         case ADDRESS -> address(key);
@@ -145,6 +148,11 @@ public final class Settings {
         case SWITCH -> enabled(key);
       }
     }
+  }
+
+  /** Whether the server derives the value. Only keys whose default is {@code auto} allow that. */
+  public boolean isAuto(ConfigKey key) {
+    return key.defaultValue().equals("auto") && value(key).text().trim().equalsIgnoreCase("auto");
   }
 
   /** Empty only if the key has no default either. */

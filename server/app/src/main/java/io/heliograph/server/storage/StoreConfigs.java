@@ -19,14 +19,17 @@ import java.util.function.Supplier;
 /** Each module's configuration, made from the settings; what no key sets keeps its default. */
 public final class StoreConfigs {
 
-  /** Half of the least heap that the launcher gives; the stores cut pages before it is used up. */
-  private static final long LIVE_ROWS_BYTES = 192L << 20;
+  private static final HeapShares HEAP = HeapShares.ofThisProcess();
 
   private StoreConfigs() {}
 
   public static Storage.Config storage(Settings settings) {
     return new Storage.Config(
-        ingestLog(settings), traces(settings), logs(settings), metrics(settings), LIVE_ROWS_BYTES);
+        ingestLog(settings),
+        traces(settings),
+        logs(settings),
+        metrics(settings),
+        HEAP.liveRowsBytes());
   }
 
   private static FileIngestLogConfig ingestLog(Settings settings) {
@@ -71,14 +74,15 @@ public final class StoreConfigs {
         new MetricStoreConfig(
             metricsRetention(settings),
             preset.checkpointInterval(),
-            preset.headBytes(),
+            HEAP.metricHeadBytes(),
             settings.count(ConfigKey.METRICS_MAX_SERIES),
             settings.count(ConfigKey.METRICS_MAX_SERIES_PER_METRIC),
             settings.count(ConfigKey.MAX_TENANTS),
             preset.futureTolerance(),
-            preset.indexCacheBytes(),
+            HEAP.metricIndexCacheBytes(),
             settings.enabled(ConfigKey.METRICS_SPAN_METRICS),
-            settings.tenantCounts(ConfigKey.LIMITS_SERIES)));
+            settings.tenantCounts(ConfigKey.LIMITS_SERIES),
+            HEAP.series(settings)));
   }
 
   public static Retention tracesRetention(Settings settings) {
@@ -118,7 +122,7 @@ public final class StoreConfigs {
   }
 
   public static QueryConfig query(Settings settings) {
-    long memoryBytes = settings.sizeBytes(ConfigKey.QUERY_MAX_MEMORY);
+    long memoryBytes = HEAP.queryBytes(settings);
     return new QueryConfig(
         new SearchBudget.Limits(
             settings.duration(ConfigKey.QUERY_TIMEOUT),

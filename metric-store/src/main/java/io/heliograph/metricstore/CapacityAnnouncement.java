@@ -1,0 +1,45 @@
+package io.heliograph.metricstore;
+
+import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.metricstore.manifest.SeriesBudget;
+import io.heliograph.metricstore.manifest.SeriesCapacity;
+import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.encoding.DamagedBytesException;
+import java.util.Optional;
+
+/**
+ * A server's series capacity as a frame of the log. It is a time frame with a payload: servers of
+ * older releases ignore the payload, whereas a new frame kind would stop them during a rolling
+ * upgrade.
+ *
+ * @param server an ID of the process, or {@link SeriesBudget#SINGLE_SERVER}
+ */
+public record CapacityAnnouncement(long server, SeriesCapacity capacity) {
+
+  private static final String TENANT = "_series";
+
+  public IngestFrame frame(long unixNanos) {
+    ByteOutput payload = new ByteOutput(24);
+    payload.u64(server);
+    payload.varint(capacity.limit());
+    payload.varint(capacity.ofHeap());
+    return new IngestFrame(
+        FrameKind.TIME, TENANT, unixNanos, 0, payload.array(), 0, payload.length(), null);
+  }
+
+  /** The announcement in a time frame; empty if the frame has no valid one. */
+  static Optional<CapacityAnnouncement> in(IngestFrame frame) {
+    if (!frame.tenant().equals(TENANT)) {
+      return Optional.empty();
+    }
+    ByteInput in = new ByteInput(frame.payload(), frame.payloadOffset(), frame.payloadLength());
+    try {
+      return Optional.of(
+          new CapacityAnnouncement(in.u64(), new SeriesCapacity(in.size(), in.size())));
+    } catch (DamagedBytesException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package io.heliograph.metricstore.manifest;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.google.common.collect.ImmutableSortedMap;
+import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.ByteOutput;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The server-wide series limit as the log has set it, and the tenants' reservations. It follows
+ * from the log alone and is committed with the log position. Immutable.
+ *
+ * @param servers the last announcement of each server, by its ID
+ * @param reserved by tenant, the series that it had when the last generations ended
+ * @param reservedUnixNanos the log's time when they ended
+ */
+public record SeriesBudget(
+    Map<Long, Announced> servers, Map<String, Integer> reserved, long reservedUnixNanos) {
+
+  /** The budget of a log without announcements. */
+  public static final SeriesBudget NONE = new SeriesBudget(Map.of(), Map.of(), 0);
+
+  /** The ID of a server that does not share its log. Its announcement replaces all others. */
+  public static final long SINGLE_SERVER = 0;
+
+  /** Servers that share a log repeat their announcement at this interval. */
+  public static final Duration ANNOUNCEMENT_INTERVAL = Duration.ofMinutes(1);
+
+  private static final long ANNOUNCEMENT_LIFE_NANOS = 5 * ANNOUNCEMENT_INTERVAL.toNanos();
+
+  /** Time for exporters to send their series again after generations have ended. */
+  private static final long RESERVATION_LIFE_NANOS = Duration.ofMinutes(10).toNanos();
+
+  /** A server's capacity, and the log's time when it was announced. */
+  public record Announced(SeriesCapacity capacity, long unixNanos) {}
+
+  public SeriesBudget {
+    servers = ImmutableSortedMap.copyOf(servers);
+    reserved = ImmutableSortedMap.copyOf(reserved);
+  }
+
+  /** The budget after an announcement, which also removes the expired ones. */
+  public SeriesBudget announce(long server, SeriesCapacity capacity, long unixNanos) {
+    Map<Long, Announced> next = new HashMap<>(server == SINGLE_SERVER ? Map.of() : servers);
+    next.values().removeIf(old -> Math.abs(unixNanos - old.unixNanos) > ANNOUNCEMENT_LIFE_NANOS);
+    next.put(server, new Announced(capacity, unixNanos));
+    return new SeriesBudget(next, reserved, reservedUnixNanos);
+  }
+
+  /** The budget after generations with so many series have ended. */
+  public SeriesBudget reserve(Map<String, Integer> series, long unixNanos) {
+    return servers.isEmpty() ? this : new SeriesBudget(servers, series, unixNanos);
+  }
+
+  /** The reservations that have not expired at a time of the log. */
+  public Map<String, Integer> reservedAt(long unixNanos) {
+    return Math.abs(unixNanos - reservedUnixNanos) < RESERVATION_LIFE_NANOS ? reserved : Map.of();
+  }
+
+  /** The smallest announced capacity. */
+  public SeriesCapacity announced() {
+    return servers.values().stream()
+        .map(Announced::capacity)
+        .reduce(SeriesCapacity.UNLIMITED, SeriesCapacity::min);
+  }
+
+  /**
+   * The capacity that a server applies. It is the announced one, except for frames that were
+   * written without a limit or for a much larger heap: replaying these in full would run out of
+   * memory at every start, so twice the server's own capacity is the most.
+   */
+  public SeriesCapacity appliedBy(SeriesCapacity own) {
+    int most = Math.clamp(2L * Math.max(own.limit(), own.ofHeap()), 1, Integer.MAX_VALUE);
+    return announced().min(new SeriesCapacity(most, own.ofHeap()));
+  }
+
+  void encode(ByteOutput out) {
+    out.varint(servers.size());
+    servers.forEach((server, announced) -> {
+      out.u64(server);
+      out.varint(announced.capacity.limit());
+      out.varint(announced.capacity.ofHeap());
+      out.u64(announced.unixNanos);
+    });
+    out.varint(reserved.size());
+    reserved.forEach((tenant, series) -> {
+      out.byteString(tenant.getBytes(US_ASCII));
+      out.varint(series);
+    });
+    out.u64(reservedUnixNanos);
+  }
+
+  static SeriesBudget decode(ByteInput in) {
+    Map<Long, Announced> servers = new HashMap<>();
+    for (int i = in.count(); i > 0; i--) {
+      servers.put(in.u64(), new Announced(new SeriesCapacity(in.size(), in.size()), in.u64()));
+    }
+    Map<String, Integer> reserved = new HashMap<>();
+    for (int i = in.count(); i > 0; i--) {
+      reserved.put(new String(in.byteString(), US_ASCII), in.size());
+    }
+    return new SeriesBudget(servers, reserved, in.u64());
+  }
+}

@@ -1,0 +1,41 @@
+package io.heliograph.metricstore.manifest;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+/**
+ * The number of series that a server holds, for all tenants together.
+ *
+ * @param limit the server-wide series limit
+ * @param ofHeap the series that fit its heap; it sizes merges, whatever the limit is set to
+ */
+public record SeriesCapacity(int limit, int ofHeap) {
+
+  public static final SeriesCapacity UNLIMITED =
+      new SeriesCapacity(Integer.MAX_VALUE, Integer.MAX_VALUE);
+
+  /** Covers two generations, the merge that seals one, and the share of queries; see ADR 21. */
+  private static final long HEAP_BYTES_PER_SERIES = 2048;
+
+  private static final long HEAP_BYTES_WITHOUT_SERIES = 64L << 20;
+  private static final int LEAST_SERIES = 10_000;
+
+  public SeriesCapacity {
+    checkArgument(limit > 0, "series limit: %s (expected: > 0)", limit);
+    checkArgument(ofHeap > 0, "series that fit the heap: %s (expected: > 0)", ofHeap);
+  }
+
+  /** The capacity of a heap, with the limit at the series that fit it. */
+  public static SeriesCapacity of(long heapBytes) {
+    long fitting = (heapBytes - HEAP_BYTES_WITHOUT_SERIES) / HEAP_BYTES_PER_SERIES;
+    int series = Math.clamp(fitting, LEAST_SERIES, Integer.MAX_VALUE);
+    return new SeriesCapacity(series, series);
+  }
+
+  public SeriesCapacity withLimit(int other) {
+    return new SeriesCapacity(other, ofHeap);
+  }
+
+  SeriesCapacity min(SeriesCapacity other) {
+    return new SeriesCapacity(Math.min(limit, other.limit), Math.min(ofHeap, other.ofHeap));
+  }
+}

@@ -1,0 +1,255 @@
+package io.heliograph.metricstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.metricstore.manifest.SeriesBudget;
+import io.heliograph.metricstore.manifest.SeriesCapacity;
+import io.heliograph.storage.Retention;
+import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.file.CapacityExceededException;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
+import io.heliograph.storage.remote.SealedUnit;
+import io.heliograph.testkit.Seeds;
+import io.heliograph.testkit.fs.FaultFileSystem;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The series limit of all tenants together, on a server whose heap holds 400 series. */
+class ServerSeriesLimitTest {
+
+  private static final int LIMIT = 400;
+  private static final Duration WINDOW = Duration.ofHours(2);
+
+  private final FaultFileSystem files = FaultFileSystem.create();
+  private final StoreHarness harness = new StoreHarness(config(LIMIT), () -> files.path("/a"));
+
+  private static MetricStoreConfig config(int seriesOfHeap) {
+    return new MetricStoreConfig(
+        new Retention(Duration.ofDays(30), 1L << 40),
+        Duration.ofMinutes(1),
+        1L << 20,
+        10_000,
+        10_000,
+        10,
+        Duration.ofHours(1),
+        1,
+        true,
+        Map.of(),
+        new SeriesCapacity(seriesOfHeap, seriesOfHeap));
+  }
+
+  @Test
+  void flood_fromThreeTenants_leavesRoomForAFourth() {
+    announce(SeriesBudget.SINGLE_SERVER, LIMIT);
+    List.of("a", "b", "c").forEach(tenant -> send(tenant, 0, 1_000));
+    send("small", 0, 10);
+    send("a", 0, LIMIT);
+
+    assertThat(active("a", "b", "c", "small")).containsExactly(400, 50, 25, 10);
+    assertThat(store().totalSeries()).isEqualTo(485);
+    assertThat(store().droppedPoints("a")).containsEntry("series_limit", 600L);
+    assertThat(store().lastLimitDropUnixNanos("a")).isEqualTo(harness.clock.unixNanos());
+    assertThat(store().droppedPoints("small")).containsEntry("series_limit", 0L);
+    assertThat(store().lastLimitDropUnixNanos("small")).isZero();
+  }
+
+  @Test
+  void flood_atTheStartOfAWindow_doesNotDisplaceAnotherTenant_evenAfterARestart() {
+    announce(SeriesBudget.SINGLE_SERVER, LIMIT);
+    send("steady", 0, 300);
+    harness.pass(WINDOW);
+    store().checkpoint();
+    harness.restart();
+
+    send("flood", 0, 1_000);
+    send("steady", 0, 300);
+
+    assertThat(active("steady", "flood")).containsExactly(300, 100);
+  }
+
+  @Test
+  void flood_thatHasEnded_freesItsRoom() {
+    announce(SeriesBudget.SINGLE_SERVER, LIMIT);
+    send("flood", 0, 1_000);
+    harness.pass(WINDOW);
+    harness.pass(Duration.ofMinutes(10));
+
+    send("next", 0, LIMIT);
+
+    assertThat(active("flood", "next")).containsExactly(0, LIMIT);
+  }
+
+  @Test
+  void overflowSeries_ofEachWindow_doNotRaiseTheReservation() {
+    announce(SeriesBudget.SINGLE_SERVER, LIMIT);
+    for (int window = 0; window < 3; window++) {
+      for (int service = 0; service < 600; service++) {
+        harness.send("a", Points.deltas("s" + service, "calls", List.of(point("x"))));
+      }
+      assertThat(store().totalSeries()).isBetween(401L, 440L);
+      harness.pass(WINDOW);
+    }
+  }
+
+  @Test
+  void longLabels_countAsSeveralSeries_alsoAfterARestart() {
+    announce(SeriesBudget.SINGLE_SERVER, LIMIT);
+    harness.send("a", gauges(0, 100, "x".repeat(2_500)));
+    long total = store().totalSeries();
+    store().checkpoint();
+    harness.restart();
+
+    assertThat(store().activeSeries("a")).isBetween(15, 20);
+    assertThat(store().totalSeries()).isEqualTo(total).isBetween(LIMIT - 25L, LIMIT + 0L);
+  }
+
+  @Test
+  void servers_withDifferentHeaps_keepTheSameSeries() {
+    announce(1, 4_000);
+    announce(3, LIMIT);
+    send("a", 0, 300);
+    store().checkpoint();
+    send("b", 0, 1_000);
+    harness.restart();
+
+    try (MetricStore large =
+        StoreHarness.recovered(config(4_000), files.path("/b"), harness.clock, harness.log)) {
+      assertThat(large.activeSeries("b")).isEqualTo(100);
+      assertThat(StoreHarness.read(large, "b", StoreHarness.everything()))
+          .isEqualTo(StoreHarness.read(store(), "b", StoreHarness.everything()));
+    }
+  }
+
+  @Test
+  void limit_rises_whenTheSmallestServerIsGone_orASingleServerRestarts() {
+    announce(1, 100);
+    announce(3, 200);
+    assertThat(store().seriesLimit()).isEqualTo(100);
+    harness.pass(Duration.ofMinutes(6));
+    announce(3, 200);
+    assertThat(store().seriesLimit()).isEqualTo(200);
+    announce(SeriesBudget.SINGLE_SERVER, 300);
+    assertThat(store().seriesLimit()).isEqualTo(300);
+  }
+
+  @Test
+  void backlog_withoutAnAnnouncement_isCappedAtTwiceTheHeap_andLeavesRoomForSelfTelemetry() {
+    send("a", 0, 5_000);
+    announce(SeriesBudget.SINGLE_SERVER, LIMIT);
+    send("_self", 0, 20);
+
+    assertThat(active("a", "_self")).containsExactly(2 * LIMIT, 20);
+  }
+
+  @Test
+  void oversizedGeneration_isSealedInSlices_withDistinctNames() {
+    send("a", 0, 2 * LIMIT);
+    harness.pass(WINDOW);
+    store().checkpoint();
+    List<String> names = units().stream().map(SealedUnit::name).toList();
+    assertThat(names).hasSize(4).doesNotHaveDuplicates();
+
+    var _ =
+        harness.delete(
+            "a", Filter.equal(Field.anyAttribute("id"), Value.of("7")), 0, Long.MAX_VALUE);
+    store().checkpoint();
+    harness.restart();
+
+    assertThat(harness.model("a").series()).hasSize(2 * LIMIT - 1);
+    assertThat(units()).extracting(SealedUnit::name).containsExactlyInAnyOrderElementsOf(names);
+    harness.requireAll();
+  }
+
+  @Test
+  void day_isMergedWithStableSeries_andStaysInFinalBlocksWithChurn() {
+    announce(SeriesBudget.SINGLE_SERVER, LIMIT);
+    for (int window = 0; window < 6; window++) {
+      send("stable", 0, 150);
+      send("churn", 150 * window, 150 * window + 150);
+      harness.pass(WINDOW);
+    }
+    harness.pass(Duration.ofDays(1));
+    store().checkpoint();
+
+    assertThat(store().statistics("stable").blocks()).isEqualTo(1);
+    assertThat(store().statistics("churn").blocks()).isEqualTo(6);
+    assertThat(units()).hasSize(7).allMatch(SealedUnit::isFinal);
+    harness.requireAll();
+  }
+
+  @Test
+  void blockIndexes_beyondTheCache_countAsQueryMemory() {
+    send("a", 0, LIMIT);
+    harness.pass(WINDOW);
+    store().checkpoint();
+    MemoryBudget memory = new MemoryBudget(10_000);
+
+    assertThatThrownBy(() ->
+            store().scanSeries("a", 0, Long.MAX_VALUE, SearchBudget.unlimited(memory, () -> 0)))
+        .isInstanceOf(CapacityExceededException.class);
+    assertThat(memory.usedBytes()).isZero();
+  }
+
+  @Test
+  void announcement_withRandomBytes_neverFailsTheStore() {
+    SplittableRandom random = Seeds.random("ServerSeriesLimitTest");
+    IngestFrame valid =
+        new CapacityAnnouncement(1, SeriesCapacity.UNLIMITED).frame(harness.clock.unixNanos());
+    for (int i = 0; i < 500; i++) {
+      byte[] payload = new byte[random.nextInt(24)];
+      random.nextBytes(payload);
+      harness.append(valid.withPayload(payload, 0, payload.length));
+    }
+    int limit = store().seriesLimit();
+    store().checkpoint();
+    harness.restart();
+
+    assertThat(store().seriesLimit()).isEqualTo(limit).isPositive();
+  }
+
+  private MetricStore store() {
+    return harness.store();
+  }
+
+  private List<SealedUnit> units() {
+    return store().sealedStore().sealed();
+  }
+
+  private List<Integer> active(String... tenants) {
+    return List.of(tenants).stream().map(store()::activeSeries).toList();
+  }
+
+  private void announce(long server, int series) {
+    harness.append(
+        new CapacityAnnouncement(server, new SeriesCapacity(series, series))
+            .frame(harness.clock.unixNanos()));
+  }
+
+  private void send(String tenant, int from, int to) {
+    harness.send(tenant, gauges(from, to, ""));
+  }
+
+  private MetricsData gauges(int from, int to, String padding) {
+    return Points.gauge(
+        "shop",
+        "depth",
+        IntStream.range(from, to)
+            .mapToObj(i -> point(i + padding))
+            .toArray(NumberDataPoint[]::new));
+  }
+
+  private NumberDataPoint point(String id) {
+    return Points.point(harness.clock.unixNanos(), 1, RandomMetrics.text("id", id));
+  }
+}

@@ -1,0 +1,48 @@
+package io.heliograph.server.storage;
+
+import io.heliograph.metricstore.MetricStoreConfig;
+import io.heliograph.metricstore.manifest.SeriesCapacity;
+import io.heliograph.server.config.ConfigKey;
+import io.heliograph.server.config.Settings;
+
+/** The memory budgets that follow from the size of the heap. */
+public record HeapShares(long heapBytes) {
+
+  private static final long LIVE_ROWS_BYTES_MAX = 192L << 20;
+
+  /** Queries get at least this much, if it is no more than a third of the heap. */
+  private static final long QUERY_BYTES_LEAST = 128L << 20;
+
+  public static HeapShares ofThisProcess() {
+    return new HeapShares(Runtime.getRuntime().maxMemory());
+  }
+
+  /** The memory of all running queries. */
+  public long queryBytes(Settings settings) {
+    return settings.isAuto(ConfigKey.QUERY_MAX_MEMORY)
+        ? Math.max(heapBytes / 4, Math.min(QUERY_BYTES_LEAST, heapBytes / 3))
+        : settings.sizeBytes(ConfigKey.QUERY_MAX_MEMORY);
+  }
+
+  /** The server-wide series limit that this server announces. */
+  public SeriesCapacity series(Settings settings) {
+    SeriesCapacity capacity = SeriesCapacity.of(heapBytes);
+    return settings.isAuto(ConfigKey.METRICS_MAX_TOTAL_SERIES)
+        ? capacity
+        : capacity.withLimit(settings.count(ConfigKey.METRICS_MAX_TOTAL_SERIES));
+  }
+
+  /** Spans and log records that are in no page yet; the stores cut pages before it is used up. */
+  long liveRowsBytes() {
+    return Math.min(LIVE_ROWS_BYTES_MAX, heapBytes / 5 * 2);
+  }
+
+  /** Data points that are in no block yet; twice as much while a checkpoint is written. */
+  long metricHeadBytes() {
+    return Math.min(MetricStoreConfig.DEFAULT.headBytes(), heapBytes / 24);
+  }
+
+  long metricIndexCacheBytes() {
+    return heapBytes / 8;
+  }
+}
