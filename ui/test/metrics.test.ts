@@ -30,6 +30,17 @@ describe.skipIf(!hasChromium)("metrics", () => {
   const editor = (letter: string) => page.getByRole("textbox", { name: `Query ${letter}` });
   const open = (expression: string) => page.goto(`${server.url}/metrics/explore?expr=${encodeURIComponent(expression)}`);
 
+  test.each([[1, 1], [60, 0]])("points dropped at a series limit %i minutes ago give %i notices", async (minutes, notices) => {
+    const metrics = {
+      signal: "metrics", itemCount: "1", limitedMetrics: [{ name: "http.url.hits", refusedPointCount: "120" }],
+      lastLimitDropUnixNano: String(BigInt(Date.now() - minutes * 60_000) * 1_000_000n),
+    };
+    await page.route("**/v1/status", (route) => route.fulfill({ json: { stores: [metrics] } }));
+    await Promise.all([page.waitForResponse("**/v1/status"), page.goto(`${server.url}/metrics/explore`)]);
+    await page.getByLabel("Find a metric").waitFor();
+    await expect.poll(() => page.getByText(/Series limit reached.*http\.url\.hits/).count()).toBe(notices);
+  });
+
   test("a metric of the catalogue becomes a chart, and Back leads to the catalogue", async () => {
     await page.goto(`${server.url}/metrics/explore`);
     await page.getByLabel("Find a metric").fill("passed checks");

@@ -33,6 +33,8 @@ export interface ServerStatus {
   readonly ingestLogBytes: number;
   readonly ingestLogBytesMax: number;
   readonly limitedMetrics: readonly LimitedMetric[];
+  /** When the tenant last lost points at a series limit; 0 if it has not since the server started. */
+  readonly lastLimitDrop: UnixNanos;
   /** Absent on a server that has its log to itself. With one, the ingest log is Kafka's and not on the server's disk. */
   readonly cluster: Cluster | undefined;
 }
@@ -65,6 +67,7 @@ export async function getStatus(http: HttpClient, signal?: AbortSignal): Promise
     ingestLogBytes: readCount(json.ingestLog?.sizeBytes),
     ingestLogBytesMax: readCount(json.ingestLog?.budgetBytes),
     limitedMetrics: readLimited(json.stores?.find((one) => one.signal === "metrics")?.limitedMetrics),
+    lastLimitDrop: readTime(json.stores?.find((one) => one.signal === "metrics")?.lastLimitDropUnixNano),
     cluster: json.cluster && readCluster(json.cluster),
   };
 }
@@ -72,6 +75,14 @@ export async function getStatus(http: HttpClient, signal?: AbortSignal): Promise
 export function isEmpty(status: ServerStatus): boolean {
   const { traces, logs, metrics } = status.stores;
   return traces.itemCount + logs.itemCount + metrics.itemCount === 0;
+}
+
+/** Longer than usual export intervals, so that the notice stays between two exports. */
+const DROP_NOTICE_NANOS = 600_000_000_000n;
+
+/** Whether the tenant has lost points at a series limit in the last ten minutes. */
+export function isDroppingPoints(status: ServerStatus, now: UnixNanos): boolean {
+  return status.lastLimitDrop > 0n && now - status.lastLimitDrop < DROP_NOTICE_NANOS;
 }
 
 /** How many acknowledged requests a store has still to take. */

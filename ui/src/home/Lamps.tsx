@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import { getStatus, type ServerStatus, type SignalName } from "../api/status";
+import { getStatus, isDroppingPoints, type ServerStatus, type SignalName } from "../api/status";
 import { useSession } from "../app/session";
 import { formatAge, formatShort } from "../time/format";
 import { unixNanosOfMillis } from "../time/units";
@@ -35,7 +35,8 @@ export function Lamps({ status, askedMillis, feed }: LampsProps) {
         const store = status?.stores[signal];
         const count = store?.itemCount ?? 0;
         const rejected = feed?.entries.filter((one) => one.signal === signal).reduce((sum, one) => sum + one.rejected, 0) ?? 0;
-        const state = store?.failure || rejected > 0 ? "warn" : count > 0 ? "on" : "off";
+        const isDropping = signal === "metrics" && status !== undefined && isDroppingPoints(status, unixNanosOfMillis(askedMillis));
+        const state = store?.failure || isDropping || rejected > 0 ? "warn" : count > 0 ? "on" : "off";
         return (
           <section key={signal} className={css.lamp} data-state={state}>
             <h2><i aria-hidden="true" />{name}</h2>
@@ -45,6 +46,7 @@ export function Lamps({ status, askedMillis, feed }: LampsProps) {
             </p>
             <p className="text3">{store && store.newest > 0n ? `newest ${formatAge(Math.max(0, Number(unixNanosOfMillis(askedMillis) - store.newest)))}` : "listening"}</p>
             {store?.failure && <p className="errorText">{store.failure}</p>}
+            {isDropping && <p className="warnText">Series limit reached: points are dropped</p>}
             {count > 0 && signal !== "metrics" && <Link to={signal === "traces" ? "/traces" : "/logs"}>{signal === "traces" ? "Open the newest traces" : "Open the newest records"}</Link>}
           </section>
         );

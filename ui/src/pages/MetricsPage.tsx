@@ -21,6 +21,7 @@ import { useUsual } from "../series/useUsual";
 import { formatCount, formatDuration, formatStep } from "../time/format";
 import { CardinalityView } from "../metrics/CardinalityView";
 import { MetricNames, MetricTable } from "../metrics/Catalogue";
+import { DroppedPointsNotice } from "../metrics/DroppedPointsNotice";
 import { EmptyMetrics } from "../metrics/EmptyMetrics";
 import { ExemplarList } from "../metrics/ExemplarList";
 import { ExplainQuery } from "../metrics/ExplainQuery";
@@ -48,6 +49,7 @@ export function MetricsPage() {
   return (
     <>
       <h1 className="hidden">Metrics</h1>
+      <DroppedPointsNotice shared={url.shared} />
       <MetricEditors url={url} errors={errors} />
       <LoadingBar on={catalogue.isFetching || isFetching} />
       {url.expressions.length === 0 ? (
