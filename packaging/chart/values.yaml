@@ -57,7 +57,9 @@ persistence:
   size: 100Gi
   storageClass: ""
 
-javaOptions: -Xmx1g
+# Without -Xmx, the heap may grow to half of the memory limit. Without a limit that is half of the node's
+# memory, so set one of the two.
+javaOptions: ""
 resources:
   requests: { cpu: 500m, memory: 2Gi }
   limits: { memory: 2Gi }
