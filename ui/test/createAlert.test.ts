@@ -48,7 +48,7 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
     await page.getByText("Not delivered in 12.0 ms: nobody listens there").waitFor();
     await page.getByRole("textbox", { name: "Address" }).fill("http://hooks.example/x");
     await button("Test").click();
-    await page.getByText("Delivered in 12.0 ms: status 200: ok").waitFor();
+    await page.getByText("Delivered in 12.0 ms: status 200").waitFor();
     await button("Save receiver").click();
     await page.getByText("Told to hooks.example").waitFor();
   });

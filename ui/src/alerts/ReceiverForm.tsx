@@ -46,7 +46,7 @@ export function ReceiverForm({ kept, done }: ReceiverFormProps) {
         <TextField label="Name of the receiver" value={draft.title} change={(title) => change({ title })} />
         <DestinationFields draft={draft} change={change} />
       </div>
-      {secret && <p className="text3">{secret === "url" ? "The address" : kind === "TYPE_EMAIL" ? "The password" : "The routing key"} is saved as a secret, which nobody can read again.</p>}
+      {secret && <p className="text3">{secret === "url" ? "The address" : kind === "TYPE_EMAIL" ? "The credential" : "The routing key"} is saved as a secret, which nobody can read again.</p>}
       {routes.map((route, place) => (
         <RouteFields key={place} route={route} number={place + 1} isGrouped={kind !== "TYPE_ALERTMANAGER"}
           change={(changed) => change({ routes: routes.flatMap((one, at) => (at === place ? changed ?? [] : one)) })} />
@@ -69,6 +69,7 @@ export function ReceiverForm({ kept, done }: ReceiverFormProps) {
 
 function DestinationFields({ draft, change }: { readonly draft: ReceiverDraft; readonly change: (part: Partial<ReceiverDraft>) => void }) {
   const { kind } = draft;
+  const isOAuth = draft.tokenUrl.trim() !== "";
   const key = (label: string) => <TextField label={label} value={draft.key} change={(text) => change({ key: text })} type={namesSecret(draft.key) ? "text" : "password"} />;
   return (
     <>
@@ -79,7 +80,9 @@ function DestinationFields({ draft, change }: { readonly draft: ReceiverDraft; r
           <TextField label="To" value={draft.to} change={(to) => change({ to })} example="team@example.com, duty@example.com" isWide />
           <TextField label="From" value={draft.from} change={(from) => change({ from })} example="alerts@example.com" />
           <TextField label="User" value={draft.user} change={(user) => change({ user })} />
-          {key("Password")}
+          <TextField label="OAuth token URL, for Microsoft 365" value={draft.tokenUrl} change={(tokenUrl) => change({ tokenUrl })} example="https://login.microsoftonline.com/TENANT/oauth2/v2.0/token" isWide />
+          {isOAuth && <TextField label="Client ID" value={draft.clientId} change={(clientId) => change({ clientId })} />}
+          {key(isOAuth ? "Client secret" : "Password")}
         </>
       )}
     </>

@@ -23,6 +23,7 @@ test("every name and value comes back from its text", () => {
 
 test.each<AlertReceiverJson>([
   { title: "Old", type: "TYPE_WEBHOOK", url: "http://a/${secret:b}", paused: true },
+  { title: "Office", type: "TYPE_EMAIL", url: "smtp://m", email: { from: "a@b", to: ["c@d"], user: "a@b", oauth2: { tokenUrl: "https://t", clientId: "i", clientSecret: "${secret:c}", scope: "s" } } },
   { title: "Pager", type: "TYPE_PAGERDUTY", url: "", routingKey: "${secret:k}", fallback: true },
   {
     title: "Mail", type: "TYPE_EMAIL", url: "smtp://m", email: { from: "a@b", to: ["c@d", "e@f"], user: "u", password: "${secret:p}" },

@@ -1,4 +1,4 @@
-import type { AlertQuietHoursJson, AlertReceiverJson, AlertRouteJson } from "../api/generated/heliograph/v1/alert_pb";
+import type { AlertEmailJson, AlertQuietHoursJson, AlertReceiverJson, AlertRouteJson } from "../api/generated/heliograph/v1/alert_pb";
 import { matchersOf, matchersText } from "./matchers";
 
 export type ReceiverKind = Exclude<AlertReceiverJson["type"], undefined | "TYPE_UNSPECIFIED">;
@@ -27,11 +27,15 @@ export interface ReceiverDraft {
   readonly kind: ReceiverKind;
   readonly title: string;
   readonly url: string;
-  /** The routing key of PagerDuty, or the password of the mail server. */
+  /** The routing key of PagerDuty, the password of the mail server, or the OAuth client secret. */
   readonly key: string;
   readonly from: string;
   readonly to: string;
   readonly user: string;
+  /** Empty for a login with a password. */
+  readonly tokenUrl: string;
+  readonly clientId: string;
+  readonly scope: string;
   readonly routes: readonly RouteDraft[];
   readonly isFallback: boolean;
   readonly isPaused: boolean;
@@ -46,8 +50,9 @@ export function routeDraftOf({ matchers = [], groupBy = [], groupWaitNanos = "0"
 }
 
 export function receiverDraftOf(json: AlertReceiverJson): ReceiverDraft {
-  const { title = "", url = "", routingKey, email: { from = "", to = [], user = "", password = "" } = {}, routes = [], fallback = false, paused = false } = json;
-  return { kind: kindOf(json), title, url, key: routingKey ?? password, from, to: to.join(", "), user, routes: routes.map(routeDraftOf), isFallback: fallback, isPaused: paused };
+  const { title = "", url = "", routingKey, email: { from = "", to = [], user = "", password = "", oauth2 = {} } = {}, routes = [], fallback = false, paused = false } = json;
+  const { tokenUrl = "", clientId = "", clientSecret, scope = "" } = oauth2;
+  return { kind: kindOf(json), title, url, key: routingKey ?? clientSecret ?? password, from, to: to.join(", "), user, tokenUrl, clientId, scope, routes: routes.map(routeDraftOf), isFallback: fallback, isPaused: paused };
 }
 
 /** The document. It has no field that says nothing, and none of another kind. */
@@ -56,11 +61,16 @@ export function receiverOf(draft: ReceiverDraft): AlertReceiverJson {
   return {
     title: titleOf(draft), type: kind, url: draft.url.trim(),
     ...(kind === "TYPE_PAGERDUTY" && { routingKey: key.trim() }),
-    ...(kind === "TYPE_EMAIL" && { email: { from: draft.from.trim(), to: listOf(draft.to), user: draft.user.trim(), password: key } }),
+    ...(kind === "TYPE_EMAIL" && { email: { from: draft.from.trim(), to: listOf(draft.to), user: draft.user.trim(), ...loginOf(draft) } }),
     ...(draft.routes.length > 0 && { routes: draft.routes.map((route) => routeOf(route, kind)) }),
     ...(draft.isFallback && { fallback: true }),
     ...(draft.isPaused && { paused: true }),
   };
+}
+
+function loginOf({ key, tokenUrl, clientId, scope }: ReceiverDraft): AlertEmailJson {
+  return tokenUrl.trim() === "" ? { password: key }
+    : { oauth2: { tokenUrl: tokenUrl.trim(), clientId: clientId.trim(), clientSecret: key, ...(scope !== "" && { scope }) } };
 }
 
 function routeOf(route: RouteDraft, kind: ReceiverKind): AlertRouteJson {

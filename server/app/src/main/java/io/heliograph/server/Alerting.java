@@ -17,10 +17,12 @@ import io.heliograph.alertingruntime.rules.ReceiptDocuments;
 import io.heliograph.alertingruntime.rules.RulesConfig;
 import io.heliograph.alertingruntime.rules.ServerRules;
 import io.heliograph.alertingruntime.rules.Servers;
+import io.heliograph.alertingruntime.rules.TenantReceivers;
 import io.heliograph.cluster.Lease;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.alert.AlertTrials;
+import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
@@ -41,8 +43,10 @@ import java.util.function.BooleanSupplier;
  *
  * @param trials tries rules and receivers out
  * @param answers tells of incidents and of what is usual
+ * @param documents changes documents for the API, and enforces the bindings of secrets
  */
-record Alerting(ServerRules rules, AlertTrials trials, DetectionAnswers answers) {
+record Alerting(
+    ServerRules rules, AlertTrials trials, DetectionAnswers answers, DocumentChanges documents) {
 
   /**
    * Their dependencies. All stay open until they are closed.
@@ -86,16 +90,23 @@ record Alerting(ServerRules rules, AlertTrials trials, DetectionAnswers answers)
                 lease, open.add(SharedRuleIncidents.start(own, lease, clock)), receipts)
             : new Servers.One(
                 open.add(RuleIncidents.start(own, around.areDocumentsReady(), clock)), receipts);
+    RulesConfig config = RulesSettings.read(settings, around.secrets()::expand);
+    TenantReceivers receivers =
+        new TenantReceivers(
+            storage.documents(),
+            around.documents(),
+            around.secrets()::expand,
+            config.notifier(),
+            RulesSettings.destinationPolicy(settings));
     ServerRules.Surroundings ruled =
         new ServerRules.Surroundings(
             lease.log(),
             storage.stores(),
             watermark(around.agents(), storage.stores()),
             around.areDocumentsReady(),
-            around.secrets()::expand,
+            receivers,
             servers,
             clock);
-    RulesConfig config = RulesSettings.read(settings, around.secrets()::expand);
     ServerRules rules = open.add(openRules(config, ruled));
     rules.register(meter);
     Telling telling = telling(around, rules, incidents);
@@ -108,7 +119,8 @@ record Alerting(ServerRules rules, AlertTrials trials, DetectionAnswers answers)
     return new Alerting(
         rules,
         ServerRules.trials(config, ruled),
-        new DetectionAnswers(incidents, telling, clock, () -> detection));
+        new DetectionAnswers(incidents, telling, clock, () -> detection),
+        receivers.checkedChanges());
   }
 
   private static ServerRules openRules(RulesConfig config, ServerRules.Surroundings ruled) {

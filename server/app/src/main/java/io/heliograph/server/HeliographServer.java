@@ -182,7 +182,7 @@ public final class HeliographServer implements AutoCloseable {
             backend.agents(),
             ingest.feed(),
             status,
-            backend.documents(),
+            alerting.documents(),
             secrets,
             new LoggedChanges(backend.ingestLog(), storage, CLOCK),
             alerting.trials(),

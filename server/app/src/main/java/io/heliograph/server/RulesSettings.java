@@ -2,6 +2,7 @@ package io.heliograph.server;
 
 import io.heliograph.alerting.delivery.Delivery;
 import io.heliograph.alerting.delivery.Destination;
+import io.heliograph.alerting.delivery.DestinationPolicy;
 import io.heliograph.alerting.delivery.ReceiverAddress;
 import io.heliograph.alerting.notification.NotifierConfig;
 import io.heliograph.alertingruntime.rules.RulesConfig;
@@ -41,6 +42,21 @@ final class RulesSettings {
         settings.duration(ConfigKey.RULES_INTERVAL),
         limits(settings),
         notifierConfig(settings, secrets));
+  }
+
+  /**
+   * The hosts that tenants' receivers may connect to.
+   *
+   * @throws ConfigException if an entry is invalid
+   */
+  static DestinationPolicy destinationPolicy(Settings settings) {
+    try {
+      return DestinationPolicy.of(
+          settings.list(ConfigKey.ALERTS_ALLOWED_DESTINATIONS),
+          settings.list(ConfigKey.ALERTS_DENIED_DESTINATIONS));
+    } catch (IllegalArgumentException e) {
+      throw new ConfigException(String.valueOf(e.getMessage()));
+    }
   }
 
   private static SearchBudget.Limits limits(Settings settings) {

@@ -26,6 +26,8 @@ public record DocumentKey(String kind, String name, String owner)
   /** Secrets are documents that only their own calls read and change. */
   private static final String SECRET = "secret";
 
+  private static final String SECRET_BINDING = "secret-binding";
+
   /** So are notes on times, which also have room of their own. */
   private static final String NOTE = "time-note";
 
@@ -55,6 +57,16 @@ public record DocumentKey(String kind, String name, String owner)
 
   public boolean isSecret() {
     return kind.equals(SECRET);
+  }
+
+  /** The key of the document that lists where a secret may be sent. */
+  public static DocumentKey ofSecretBinding(String name) {
+    return new DocumentKey(SECRET_BINDING, name, "");
+  }
+
+  /** Whether this is such a document, which only the server reads and writes. */
+  public boolean isSecretBinding() {
+    return kind.equals(SECRET_BINDING);
   }
 
   /** A tenant's note on a time. */

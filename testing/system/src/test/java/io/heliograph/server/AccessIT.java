@@ -88,7 +88,7 @@ class AccessIT {
       throws Exception {
     String json =
         kind.equals("alert-receiver")
-            ? "{\\\"type\\\":\\\"TYPE_WEBHOOK\\\",\\\"url\\\":\\\"http://127.0.0.1:1\\\",\\\"title\\\":\\\"x\\\",\\\"paused\\\":true}"
+            ? "{\\\"type\\\":\\\"TYPE_WEBHOOK\\\",\\\"url\\\":\\\"http://u:word@127.0.0.1:1/word\\\",\\\"title\\\":\\\"x\\\",\\\"paused\\\":true}"
             : "{}";
     return gated.call(
         "DocumentService/PutDocument",
@@ -211,6 +211,13 @@ class AccessIT {
     }
     assertThat(put("alert-receiver", "", writer).statusCode()).isEqualTo(403);
     assertThat(put("alert-receiver", "", bearer(gated.admin, "docs")).statusCode()).isEqualTo(200);
+    for (String path :
+        List.of("documents/alert-receiver/one", "documents/alert-receiver/one?version=1")) {
+      assertThat(gated.get(path, writer).body())
+          .contains("http://***@127.0.0.1:1/***")
+          .doesNotContain("word");
+      assertThat(gated.get(path, bearer(gated.admin, "docs")).body()).contains("u:word@");
+    }
   }
 
   @Test

@@ -168,6 +168,11 @@ class MadeRulesIT {
     refuse("alert-receiver/pager", pager.replace("${secret:key}", "K3Y"), "routing_key: readable");
     put("alert-receiver/chat", slack);
     put("alert-receiver/pager", pager);
+    String moved = pager.replace(address, address + "/other");
+    refuse("alert-receiver/moved", moved, "secret key: bound to another address");
+    assertThat(call("TestReceiver", "{\"unsaved\": " + moved + "}"))
+        .contains("secret key: bound to another address");
+    refuse("secret-binding/key", "{}", "key.kind");
     put("alert-rule/many", ALWAYS);
     put("alert-rule/other", ALWAYS.replace("Too many", "Other").replace("\"shop\"", "\"x\""));
 
@@ -254,7 +259,7 @@ class MadeRulesIT {
         .contains("rule: expression: ");
 
     assertThat(call("TestReceiver", "{\"unsaved\": " + receiver() + "}"))
-        .contains("\"delivered\":true", "\"answer\":\"status 200: thank you\"");
+        .contains("\"delivered\":true", "\"answer\":\"status 200\"");
     assertThat(message()).contains("\"alertname\":\"Test\"");
     put("alert-receiver/saved", receiver().replace("/\"}", "/saved\", \"paused\": true}"));
     assertThat(

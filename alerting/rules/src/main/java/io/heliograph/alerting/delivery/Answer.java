@@ -2,9 +2,11 @@ package io.heliograph.alerting.delivery;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.Comparators;
-import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
@@ -12,11 +14,13 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import javax.net.ssl.SSLException;
 
 /**
  * The outcome of sending a message.
  *
- * @param text for people; it has no secret of ours
+ * @param isWorthRepeating together with {@code isTaken}: some recipients still need a retry
+ * @param text for users and logs; it has no secret, and no text that the receiver sent
  * @param retryAfter how long the receiver wants to be left alone
  */
 record Answer(boolean isTaken, boolean isWorthRepeating, String text, Duration retryAfter) {
@@ -26,6 +30,16 @@ record Answer(boolean isTaken, boolean isWorthRepeating, String text, Duration r
 
   static Answer taken(String text) {
     return new Answer(true, false, text, Duration.ZERO);
+  }
+
+  /** Some recipients have the message, and others may accept it later. */
+  static Answer partlyTaken(String text) {
+    return new Answer(true, true, text, Duration.ZERO);
+  }
+
+  /** Whether the message was delivered and needs no retry. */
+  boolean isComplete() {
+    return isTaken && !isWorthRepeating;
   }
 
   /** The same message would be refused again. */
@@ -54,8 +68,15 @@ record Answer(boolean isTaken, boolean isWorthRepeating, String text, Duration r
     if (causes.stream().anyMatch(ConnectException.class::isInstance)) {
       return failed("nobody listens there");
     }
-    Throwable told = failure instanceof IOException ? failure : root;
-    return failed(told.getMessage() == null ? told.toString() : told.getMessage().strip());
+    if (root instanceof HttpTimeoutException || root instanceof SocketTimeoutException) {
+      return failed("the request timed out");
+    }
+    // Only these have messages that are known not to quote the other side.
+    return causes.stream()
+        .filter(cause -> cause instanceof SSLException || cause instanceof SocketException)
+        .findFirst()
+        .map(cause -> failed("connection failed: " + cause.getMessage()))
+        .orElseGet(() -> failed("no valid response (" + root.getClass().getSimpleName() + ")"));
   }
 
   /** The same with what the header {@code Retry-After} says: seconds or a date (RFC 9110). */

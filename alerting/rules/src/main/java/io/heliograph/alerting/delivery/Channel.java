@@ -1,5 +1,6 @@
 package io.heliograph.alerting.delivery;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 import io.heliograph.alerting.message.AlertJson;
 import io.heliograph.alerting.message.Message;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,32 +42,29 @@ final class Channel implements AutoCloseable {
    * Connects to nothing yet.
    *
    * @param timeout of one request
-   * @param isQuoted whether answers have the first words that the receiver said. They are for
-   *     people, not for logs: they may repeat the request
    */
-  static Channel open(
-      Destination destination, Duration timeout, Optional<SSLContext> tls, boolean isQuoted) {
+  static Channel open(Destination destination, Duration timeout, Optional<SSLContext> tls) {
     Function<ReceiverAddress, HttpEndpoint> http =
-        address -> new HttpEndpoint(address, timeout, tls, isQuoted);
+        address -> new HttpEndpoint(address, "", timeout, tls);
     return switch (destination) {
       case Destination.Webhook(var address) -> posting(http.apply(address), AlertJson::webhook);
       case Destination.Slack(var address) -> posting(http.apply(address), SlackMessage::of);
       case Destination.Teams(var address) -> posting(http.apply(address), TeamsCard::of);
       case Destination.Alertmanager(var address) -> {
-        HttpEndpoint endpoint = http.apply(address.at(Destination.Alertmanager.PATH));
+        HttpEndpoint endpoint =
+            new HttpEndpoint(address, Destination.Alertmanager.PATH, timeout, tls);
         yield new Channel(message -> postAlerts(endpoint, message), endpoint::close);
       }
       case Destination.PagerDuty(var address, Secret key) -> {
         HttpEndpoint endpoint = http.apply(address);
         yield new Channel(message -> postEvent(endpoint, key, message), endpoint::close);
       }
-      case Destination.Mail mail ->
-          new Channel(
-              message ->
-                  message.alerts().isEmpty()
-                      ? NOTHING_TO_SAY
-                      : new SmtpSender(mail, timeout, tls).send(message),
-              () -> {});
+      case Destination.Mail mail -> {
+        Supplier<SmtpSender> smtp = Suppliers.memoize(() -> new SmtpSender(mail, timeout, tls));
+        yield new Channel(
+            message -> message.alerts().isEmpty() ? NOTHING_TO_SAY : smtp.get().send(message),
+            () -> {});
+      }
     };
   }
 

@@ -1,6 +1,7 @@
 package io.heliograph.alerting.delivery;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Where messages go, and in which form. Equal ones are the same receiver. Immutable. */
@@ -71,8 +72,15 @@ public sealed interface Destination {
    * People with mailboxes, and the SMTP server that takes e-mail for them.
    *
    * @param user empty if the server asks for none
+   * @param oauth2 replaces the password
    */
-  record Mail(ReceiverAddress address, String from, List<String> to, String user, Secret password)
+  record Mail(
+      ReceiverAddress address,
+      String from,
+      List<String> to,
+      String user,
+      Secret password,
+      Optional<OAuth2Client> oauth2)
       implements Destination {
 
     private static final int RECIPIENTS_MAX = 50;
@@ -92,7 +100,11 @@ public sealed interface Destination {
             "email.to: %d addresses (expected: 1 to %d)".formatted(to.size(), RECIPIENTS_MAX));
       }
       to.forEach(mailbox -> checkMailbox("to", mailbox));
-      if (user.isEmpty() != password.text().isEmpty()) {
+      if (oauth2.isPresent() && (user.isEmpty() || !password.text().isEmpty())) {
+        throw new IllegalArgumentException(
+            "email.oauth2: given (expected: with email.user and without email.password)");
+      }
+      if (oauth2.isEmpty() && user.isEmpty() != password.text().isEmpty()) {
         throw new IllegalArgumentException(
             "email.user, email.password: one (expected: both or none)");
       }

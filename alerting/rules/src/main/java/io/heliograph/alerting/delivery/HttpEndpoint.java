@@ -10,75 +10,132 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 
-/** An address that JSON is posted to, with the connections to it. Thread-safe. */
+/**
+ * An address that requests are posted to, with the connections to it. Redirects are never followed,
+ * and an {@link Answer} never contains text from the response. Thread-safe.
+ */
 final class HttpEndpoint implements AutoCloseable {
 
   private static final int REQUEST_TIMEOUT = 408;
   private static final int TOO_MANY_REQUESTS = 429;
 
-  private static final int ANSWER_BYTES_MAX = 200;
+  private static final int BODY_BYTES_MAX = 64 << 10;
 
   private final ReceiverAddress address;
+  private final String path;
   private final Duration timeout;
-  private final boolean isQuoted;
   private final HttpClient client;
 
   /**
    * @param address with a user and a password, if they are asked for
-   * @param isQuoted whether the first words of answers are read, for which the caller sets a time
+   * @param path appended after secrets are expanded, unless it is there; empty to use the address
+   *     exactly as it is
    */
-  HttpEndpoint(
-      ReceiverAddress address, Duration timeout, Optional<SSLContext> tls, boolean isQuoted) {
+  HttpEndpoint(ReceiverAddress address, String path, Duration timeout, Optional<SSLContext> tls) {
     this.address = address;
+    this.path = path;
     this.timeout = timeout;
-    this.isQuoted = isQuoted;
     HttpClient.Builder builder =
-        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout);
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .connectTimeout(timeout);
     tls.ifPresent(builder::sslContext);
     this.client = builder.build();
   }
 
   /**
-   * Posts a body and waits for the answer's head.
+   * Posts JSON and waits for the response headers.
    *
-   * @throws IllegalStateException if a secret can't be read
+   * @throws IllegalStateException if a secret can't be read, or the destination is rejected
    * @throws IllegalArgumentException if the secrets make no address
    */
   Answer post(byte[] body) throws InterruptedException {
     try {
-      HttpResponse<InputStream> response = client.send(request(body), BodyHandlers.ofInputStream());
-      try (InputStream text = response.body()) {
-        byte[] words = isQuoted ? text.readNBytes(ANSWER_BYTES_MAX) : new byte[0];
-        return answer(response, new String(words, UTF_8).strip());
-      }
+      HttpResponse<InputStream> response =
+          send(request("application/json", body), BodyHandlers.ofInputStream());
+      response.body().close();
+      return answer(response);
     } catch (IOException e) {
       return Answer.failed(e);
     }
   }
 
-  private HttpRequest request(byte[] body) {
-    URI target = address.resolve();
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(ReceiverAddress.withoutUser(target.toString())))
-            .timeout(timeout)
-            .header("Content-Type", "application/json")
-            .header("User-Agent", "heliograph");
-    if (target.getUserInfo() != null) {
-      byte[] user = target.getUserInfo().getBytes(UTF_8);
-      request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(user));
-    }
-    return request.POST(BodyPublishers.ofByteArray(body)).build();
+  /** Posts a URL-encoded form and reads the whole response. Throws as {@link #post} does, too. */
+  HttpResponse<byte[]> postForm(String form) throws IOException, InterruptedException {
+    return send(
+        request("application/x-www-form-urlencoded", form.getBytes(UTF_8)),
+        BodyHandlers.limiting(BodyHandlers.ofByteArray(), BODY_BYTES_MAX));
   }
 
-  private static Answer answer(HttpResponse<?> response, String words) {
+  private <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> handler)
+      throws IOException, InterruptedException {
+    Future<HttpResponse<T>> response = client.sendAsync(request, handler);
+    try {
+      return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      // Also for the client's unchecked exceptions, whose messages may quote the response.
+      throw new IOException(e.getCause());
+    } catch (TimeoutException e) {
+      throw new HttpTimeoutException("no complete response");
+    } finally {
+      response.cancel(true);
+    }
+  }
+
+  private HttpRequest request(String contentType, byte[] body) {
+    URI target = address.resolve();
+    String url = ReceiverAddress.withoutUser(target.toString());
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(
+                URI.create(path.isEmpty() ? url : ReceiverAddress.withPath(url, path)))
+            .header("Content-Type", contentType)
+            .header("User-Agent", "heliograph");
+    String user = target.getUserInfo();
+    if (user != null) {
+      byte[] credentials = (user.contains(":") ? user : user + ":").getBytes(UTF_8);
+      request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
+    }
+    return request.POST(checkedAfterConnect(target.getHost(), body)).build();
+  }
+
+  /**
+   * The client resolves the host itself, so DNS rebinding could follow the first check. It reads
+   * the body's length after it has connected and before it writes the request line. A second check
+   * at that point sees the same entry of the JVM's DNS cache as the connection did.
+   */
+  private HttpRequest.BodyPublisher checkedAfterConnect(String host, byte[] body) {
+    return new HttpRequest.BodyPublisher() {
+      @Override
+      public long contentLength() {
+        address.policy().check(host);
+        return body.length;
+      }
+
+      @Override
+      public void subscribe(Flow.Subscriber<? super ByteBuffer> subscriber) {
+        BodyPublishers.ofByteArray(body).subscribe(subscriber);
+      }
+    };
+  }
+
+  /** Classifies a response by its status. */
+  static Answer answer(HttpResponse<?> response) {
     int status = response.statusCode();
-    String text = "status " + status + (words.isEmpty() ? "" : ": " + words);
+    String text = "status " + status + (status / 100 == 3 ? ": redirects are not followed" : "");
     if (status / 100 == 5 || status == TOO_MANY_REQUESTS || status == REQUEST_TIMEOUT) {
       return Answer.failed(text)
           .retryAfter(response.headers().firstValue("Retry-After").orElse(""), Instant.now());

@@ -36,7 +36,7 @@ public final class Outbox<P extends Parcel<P>> implements AutoCloseable {
 
   private Outbox(Destination destination, Delivery delivery, Optional<SSLContext> tls) {
     this.destination = destination;
-    this.channel = Channel.open(destination, delivery.timeout(), tls, false);
+    this.channel = Channel.open(destination, delivery.timeout(), tls);
     this.queue = new OutboxQueue<>(delivery, parcel -> dropped.add(count(parcel)));
     this.thread = Thread.ofVirtual().name("notifier-" + destination.address()).unstarted(this::run);
   }
@@ -115,23 +115,23 @@ public final class Outbox<P extends Parcel<P>> implements AutoCloseable {
   private void send(OutboxQueue.Waiting<P> waiting) throws InterruptedException {
     Answer answer = channel.send(waiting.parcel().message());
     note(answer);
-    if (answer.isTaken()) {
+    if (answer.isComplete()) {
       sent.add(count(waiting.parcel()));
       waiting.parcel().onTaken();
     }
     change(() -> {
-      boolean isGivenUp = isClosing && !answer.isTaken();
+      boolean isGivenUp = isClosing && !answer.isComplete();
       queue.onAnswer(waiting, isGivenUp ? Answer.refused("closed") : answer, System.nanoTime());
     });
   }
 
   private void note(Answer answer) {
-    if (!answer.isTaken() && !isFailing) {
+    if (!answer.isComplete() && !isFailing) {
       log.warn("alerts are not taken: {}: {}", destination.address(), answer.text());
-    } else if (answer.isTaken() && isFailing) {
+    } else if (answer.isComplete() && isFailing) {
       log.info("alerts are taken again: {}", destination.address());
     }
-    isFailing = !answer.isTaken();
+    isFailing = !answer.isComplete();
   }
 
   /** Sends what waits, each once, for as long as the receiver answers in time. Idempotent. */

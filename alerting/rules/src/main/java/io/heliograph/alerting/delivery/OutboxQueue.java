@@ -101,6 +101,10 @@ final class OutboxQueue<P extends Parcel<P>> {
       failures = Math.min(failures + 1, delivery.attempts());
       failedAt = now;
       retryAfter = answer.retryAfter();
+      if (answer.isTaken()) {
+        // Only some recipients failed: the other parcels must not wait for them.
+        arrivals = fresh.size();
+      }
       putBack(tried);
       return;
     }

@@ -2,14 +2,20 @@ package io.heliograph.alerting.delivery;
 
 import java.net.URI;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * An address that is told of alerts. It may name secrets, whose values are looked up for each
  * request, so that a new one counts at once. Immutable.
  */
-public record ReceiverAddress(String text, Protocol protocol, UnaryOperator<String> secrets) {
+public record ReceiverAddress(
+    String text, Protocol protocol, UnaryOperator<String> secrets, DestinationPolicy policy) {
 
   private static final String SECRET = "${";
+
+  /** A scheme, a host and a port, each of which may be a reference to a secret. */
+  private static final Pattern ORIGIN =
+      Pattern.compile("(\\w+://)?(\\$\\{[^}]*}|[\\w.-]|\\[[\\w:.%]+])*+(:(\\d+|\\$\\{[^}]*}))?");
 
   /** The protocol of an address. */
   public enum Protocol {
@@ -39,11 +45,16 @@ public record ReceiverAddress(String text, Protocol protocol, UnaryOperator<Stri
 
   /** The same of any protocol. */
   public static ReceiverAddress of(String text, Protocol protocol, UnaryOperator<String> secrets) {
-    ReceiverAddress address = new ReceiverAddress(text.replaceFirst("/+$", ""), protocol, secrets);
+    ReceiverAddress address = new ReceiverAddress(text, protocol, secrets, DestinationPolicy.ANY);
     if (!text.contains(SECRET)) {
       var _ = address.parse(address.text);
     }
     return address;
+  }
+
+  /** The same address, to be used only if a policy allows its host. */
+  public ReceiverAddress restrictedBy(DestinationPolicy restriction) {
+    return new ReceiverAddress(text, protocol, secrets, restriction);
   }
 
   private URI parse(String whole) {
@@ -51,6 +62,7 @@ public record ReceiverAddress(String text, Protocol protocol, UnaryOperator<Stri
       URI address = URI.create(whole);
       if (String.valueOf(address.getScheme()).matches(protocol.schemes)
           && address.getHost() != null
+          && address.getPort() <= 0xffff
           && (protocol == Protocol.HTTP || address.getUserInfo() == null)) {
         return address;
       }
@@ -60,37 +72,49 @@ public record ReceiverAddress(String text, Protocol protocol, UnaryOperator<Stri
     throw new IllegalArgumentException("no address (expected: such as " + protocol.example + ")");
   }
 
-  /** The same with a path, unless it ends with that. */
-  ReceiverAddress at(String path) {
-    String address = withoutParameters().replaceFirst("/+$", "");
-    String parameters = text.substring(withoutParameters().length());
-    return new ReceiverAddress(
-        (address.endsWith(path) ? address : address + path) + parameters, protocol, secrets);
+  /** Appends a path to a URL, except for the leading segments that the URL already ends with. */
+  static String withPath(String url, String path) {
+    String base = withoutParameters(url).replaceFirst("/+$", "");
+    String ownPath = base.replaceFirst("^[^/]*//[^/]*", "");
+    int overlap = path.length();
+    while (!ownPath.endsWith(path.substring(0, overlap))) {
+      overlap = path.lastIndexOf('/', overlap - 1);
+    }
+    // A single shared segment, such as /api, may be the prefix of a reverse proxy.
+    boolean isPrefix = overlap < path.length() && path.lastIndexOf('/', overlap - 1) <= 0;
+    return base
+        + path.substring(isPrefix ? 0 : overlap)
+        + url.substring(withoutParameters(url).length());
   }
 
-  /** {@link #at} for people: stars stand for the path that is configured, which may be a token. */
+  /** {@link #withPath} for display: stars replace the configured path, which may be a token. */
   String shownAt(String path) {
-    boolean hasNoOther = withoutUser(at(path).withoutParameters()).equals(this + path);
+    boolean hasNoOther = withoutUser(withoutParameters(withPath(text, path))).equals(this + path);
     return this + (hasNoOther ? "" : "/***") + path;
   }
 
-  private String withoutParameters() {
-    return text.replaceFirst("(?s)[?#].*", "");
+  private static String withoutParameters(String url) {
+    return url.replaceFirst("(?s)[?#].*", "");
   }
 
   /**
    * Where a request goes now.
    *
-   * @throws IllegalStateException if a secret can't be read
+   * @throws IllegalStateException if a secret can't be read, or the policy rejects the host
    * @throws IllegalArgumentException if it makes no address
    */
   URI resolve() {
-    return parse(secrets.apply(text).strip());
+    URI target = parse(secrets.apply(text).strip());
+    policy.check(target.getHost());
+    return target;
   }
 
-  /** The whole address with the names of secrets, without a user and a password. */
+  /**
+   * The address as it identifies receipts: with the names of secrets, without a user, a password
+   * and trailing slashes.
+   */
   String withoutUser() {
-    return withoutUser(text);
+    return withoutUser(text.replaceFirst("/+$", ""));
   }
 
   static String withoutUser(String address) {
@@ -100,6 +124,8 @@ public record ReceiverAddress(String text, Protocol protocol, UnaryOperator<Stri
   /** The address without what may be secret: passwords, paths and parameters. */
   @Override
   public String toString() {
-    return withoutUser().replaceFirst("(?s)^((?:[^/?#]*//)?[^/?#]*).*", "$1");
+    String origin = withoutUser().replaceFirst("(?s)^((?:[^/?#]*//)?[^/?#]*).*", "$1");
+    // An unescaped slash in a password ends the authority early.
+    return ORIGIN.matcher(origin).matches() ? origin : "***";
   }
 }

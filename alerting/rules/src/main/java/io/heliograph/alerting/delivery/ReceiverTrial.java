@@ -15,7 +15,7 @@ import javax.net.ssl.SSLContext;
  * A receiver's answer to a test message.
  *
  * @param isDelivered whether it took the message
- * @param answer what it said, or why there is no answer
+ * @param answer its status code, or why there is no response
  */
 public record ReceiverTrial(boolean isDelivered, String answer) {
 
@@ -28,7 +28,7 @@ public record ReceiverTrial(boolean isDelivered, String answer) {
   public static ReceiverTrial run(
       Destination destination, Message test, Optional<SSLContext> tls, Duration patience)
       throws InterruptedException {
-    try (Channel channel = Channel.open(destination, patience, tls, true)) {
+    try (Channel channel = Channel.open(destination, patience, tls)) {
       FutureTask<Answer> answer = new FutureTask<>(() -> send(destination, channel, test));
       Thread.ofVirtual().name("receiver-trial").start(answer);
       return await(answer, patience);
@@ -50,7 +50,7 @@ public record ReceiverTrial(boolean isDelivered, String answer) {
       throws InterruptedException {
     try {
       Answer answer = pending.get(patience.toMillis(), TimeUnit.MILLISECONDS);
-      return new ReceiverTrial(answer.isTaken(), answer.text());
+      return new ReceiverTrial(answer.isComplete(), answer.text());
     } catch (TimeoutException e) {
       return new ReceiverTrial(false, "no answer within " + patience.toSeconds() + " s");
     } catch (ExecutionException e) {

@@ -2,11 +2,13 @@ package io.heliograph.alerting.delivery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.base.Ascii;
 import com.google.common.base.Throwables;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import io.heliograph.alerting.message.MailText;
 import io.heliograph.alerting.message.Message;
 import jakarta.mail.Address;
+import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
 import jakarta.mail.SendFailedException;
@@ -21,18 +23,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Hands e-mail to an SMTP server, on a connection for each. Nothing is said before TLS has begun
  * and the server's certificate and host name are verified. The only class that knows Angus Mail,
- * which is so loaded with the first e-mail. Immutable.
+ * which is so loaded with the first e-mail. Of the server's replies, only the codes are reported.
+ * Confined to one thread at a time.
  */
 final class SmtpSender {
+
+  private static final Logger log = LoggerFactory.getLogger(SmtpSender.class);
 
   private static final int SUBMISSION_PORT = 587;
   private static final int SUBMISSION_TLS_PORT = 465;
@@ -40,24 +49,63 @@ final class SmtpSender {
   /** Codes from here on say that trying again is of no use (RFC 5321). */
   private static final int PERMANENT = 500;
 
+  /** A reply code, and the enhanced status code if there is one (RFC 3463). */
+  private static final Pattern CODES =
+      Pattern.compile("\\d{3}(?:[ -][245]\\.\\d{1,3}\\.\\d{1,3}\\b)?");
+
+  /** A message that some recipients have, and the recipients that deferred it. */
+  private record Deferred(Message message, List<String> recipients) {}
+
   private final Destination.Mail mail;
   private final Duration timeout;
   private final Optional<SSLContext> tls;
+  private final Optional<AccessTokens> tokens;
+
+  /** By group. A newer message of a group goes to all recipients again. */
+  private final Cache<String, Deferred> deferred =
+      CacheBuilder.newBuilder()
+          .maximumSize(Delivery.DEFAULT.queueLength())
+          .expireAfterWrite(Duration.ofDays(1))
+          .build();
 
   SmtpSender(Destination.Mail mail, Duration timeout, Optional<SSLContext> tls) {
     this.mail = mail;
     this.timeout = timeout;
     this.tls = tls;
+    this.tokens =
+        mail.oauth2().map(client -> new AccessTokens(client, timeout, tls, System::nanoTime));
   }
 
   /**
-   * Sends a message and waits for the answer.
+   * Sends a message and waits for the answer. A retry goes only to the recipients that deferred it.
    *
-   * @throws IllegalStateException if a secret can't be read
+   * @throws IllegalStateException if a secret or a token can't be read, or the host is rejected
    * @throws IllegalArgumentException if the secrets make no address
    */
-  Answer send(Message message) {
+  Answer send(Message message) throws InterruptedException {
+    Deferred earlier = deferred.getIfPresent(message.groupHash());
+    boolean isRetry = earlier != null && earlier.message.equals(message);
+    Answer answer = send(message, earlier != null && isRetry ? earlier.recipients : mail.to());
+    if (!answer.isWorthRepeating()) {
+      deferred.invalidate(message.groupHash());
+    }
+    return isRetry ? afterPartialDelivery(answer) : answer;
+  }
+
+  /** The message counts as delivered even if the remaining recipients reject it. */
+  private Answer afterPartialDelivery(Answer answer) {
+    if (answer.isTaken()) {
+      return answer;
+    }
+    return answer.isWorthRepeating()
+        ? Answer.partlyTaken(answer.text())
+        : rejectedBySome(answer.text());
+  }
+
+  private Answer send(Message message, List<String> recipients) throws InterruptedException {
     URI server = mail.address().resolve();
+    boolean isTokenCached = tokens.filter(AccessTokens::isCached).isPresent();
+    String password = tokens.isPresent() ? tokens.get().token() : mail.password().value();
     boolean isTlsFirst = server.getScheme().equals("smtps");
     int usualPort = isTlsFirst ? SUBMISSION_TLS_PORT : SUBMISSION_PORT;
     Session session = Session.getInstance(properties(isTlsFirst));
@@ -68,22 +116,51 @@ final class SmtpSender {
           server.getHost().replaceAll("[\\[\\]]", ""),
           server.getPort() < 0 ? usualPort : server.getPort(),
           mail.user().isEmpty() ? null : mail.user(),
-          mail.user().isEmpty() ? null : mail.password().value());
-      transport.sendMessage(mime, mime.getAllRecipients());
-      return Answer.taken(words(transport.getLastServerResponse()));
+          mail.user().isEmpty() ? null : password);
+      transport.sendMessage(mime, InternetAddress.parse(String.join(",", recipients)));
+      return Answer.taken(codes(transport.getLastServerResponse()));
     } catch (AddressException e) {
-      return Answer.refused(words(e.toString()));
+      return Answer.refused(e.toString());
     } catch (SendFailedException e) {
-      return answer(e);
+      return answer(e, message);
+    } catch (AuthenticationFailedException e) {
+      tokens.ifPresent(AccessTokens::invalidate);
+      return loginFailure(transport, isTokenCached);
     } catch (MessagingException e) {
-      return e instanceof jakarta.mail.AuthenticationFailedException
-              && transport.getLastReturnCode() >= PERMANENT
-          ? Answer.refused("user or password not accepted: " + transport.getLastReturnCode())
-          : Answer.failed(words(Answer.failed(e).text()));
+      return connectionFailure(e, transport);
     } finally {
       // A server that is slow to hang up must not hold back the answer.
       Thread.ofVirtual().name("smtp-quit").start(() -> quit(transport));
     }
+  }
+
+  private Answer loginFailure(SMTPTransport transport, boolean isTokenCached) {
+    if (transport.getLastReturnCode() / 100 == 2) {
+      return Answer.failed("the server supports no login with " + mechanisms());
+    }
+    String text =
+        (tokens.isPresent() ? "user or access token" : "user or password")
+            + " not accepted: "
+            + codes(transport.getLastServerResponse());
+    // A cached token may have been revoked: the retry gets a new one.
+    return transport.getLastReturnCode() >= PERMANENT && !isTokenCached
+        ? Answer.refused(text)
+        : Answer.failed(text);
+  }
+
+  /** The library's own messages quote the server. */
+  private static Answer connectionFailure(MessagingException failure, SMTPTransport transport) {
+    if (failure.getCause() != null) {
+      return Answer.failed(failure);
+    }
+    return Answer.failed(
+        transport.getLastReturnCode() == 250
+            ? "the server does not offer STARTTLS"
+            : "unexpected SMTP reply: " + codes(transport.getLastServerResponse()));
+  }
+
+  private String mechanisms() {
+    return tokens.isPresent() ? "XOAUTH2" : "PLAIN LOGIN";
   }
 
   private Properties properties(boolean isTlsFirst) {
@@ -100,7 +177,7 @@ final class SmtpSender {
     properties.put("mail.smtp.ssl.checkserveridentity", "true");
     properties.put("mail.smtp.socketFactory.fallback", "false");
     tls.ifPresent(own -> properties.put("mail.smtp.ssl.socketFactory", own.getSocketFactory()));
-    properties.put("mail.smtp.auth.mechanisms", "PLAIN LOGIN");
+    properties.put("mail.smtp.auth.mechanisms", mechanisms());
     // One mailbox that is gone must not keep the alert from the others.
     properties.put("mail.smtp.sendpartial", "true");
     return properties;
@@ -126,30 +203,44 @@ final class SmtpSender {
     return mime;
   }
 
-  /** Taken if anybody has got it: trying again would tell those twice. */
-  private static Answer answer(SendFailedException failure) {
+  private Answer answer(SendFailedException failure, Message message) {
     List<String> reasons = new ArrayList<>();
-    boolean isPassing = false;
+    List<String> deferring = new ArrayList<>();
+    boolean isTemporary = false;
     for (Throwable cause : Throwables.getCausalChain(failure)) {
       if (cause instanceof SMTPAddressFailedException refusal) {
-        reasons.add(refusal.getAddress() + ": " + words(refusal.getMessage()));
-        isPassing |= refusal.getReturnCode() < PERMANENT;
+        reasons.add(refusal.getAddress() + ": " + codes(refusal.getMessage()));
+        if (refusal.getReturnCode() < PERMANENT) {
+          deferring.add(refusal.getAddress().getAddress());
+        }
       } else if (cause instanceof SMTPSendFailedException refusal
           && refusal.getReturnCode() / 100 != 2) {
-        reasons.add(words(refusal.getMessage()));
-        isPassing |= refusal.getReturnCode() < PERMANENT;
+        reasons.add(codes(refusal.getMessage()));
+        isTemporary |= refusal.getReturnCode() < PERMANENT;
       }
     }
-    String text = words(reasons.isEmpty() ? failure.getMessage() : String.join("; ", reasons));
+    String text = reasons.isEmpty() ? "no valid SMTP reply" : String.join("; ", reasons);
     Address[] reached = failure.getValidSentAddresses();
-    if (reached != null && reached.length > 0) {
-      return Answer.taken("not for all: " + text);
+    if (reached == null || reached.length == 0) {
+      return isTemporary || !deferring.isEmpty() || reasons.isEmpty()
+          ? Answer.failed(text)
+          : Answer.refused(text);
     }
-    return isPassing || reasons.isEmpty() ? Answer.failed(text) : Answer.refused(text);
+    if (deferring.isEmpty()) {
+      return rejectedBySome(text);
+    }
+    deferred.put(message.groupHash(), new Deferred(message, deferring));
+    return Answer.partlyTaken("not for all: " + text);
   }
 
-  private static String words(@Nullable String response) {
-    return Ascii.truncate(String.valueOf(response).replaceAll("\\s+", " ").strip(), 300, "…");
+  private Answer rejectedBySome(String reasons) {
+    log.warn("e-mail rejected for some recipients, no retry: {}: {}", mail.address(), reasons);
+    return Answer.taken("not for all: " + reasons);
+  }
+
+  private static String codes(@Nullable String reply) {
+    Matcher codes = CODES.matcher(String.valueOf(reply));
+    return codes.lookingAt() ? codes.group() : "no reply code";
   }
 
   private static void quit(SMTPTransport transport) {

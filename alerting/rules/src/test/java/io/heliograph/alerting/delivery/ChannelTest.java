@@ -63,7 +63,7 @@ class ChannelTest {
   }
 
   private static Answer send(Destination destination, Message message) throws InterruptedException {
-    try (Channel channel = Channel.open(destination, PATIENCE, Optional.empty(), false)) {
+    try (Channel channel = Channel.open(destination, PATIENCE, Optional.empty())) {
       return channel.send(message);
     }
   }
@@ -243,7 +243,7 @@ class ChannelTest {
               return requireNonNull(secrets.get(text));
             });
     try (Channel channel =
-        Channel.open(new Destination.Webhook(address), PATIENCE, Optional.empty(), false)) {
+        Channel.open(new Destination.Webhook(address), PATIENCE, Optional.empty())) {
       assertThat(channel.send(TWO)).isEqualTo(Answer.failed("secret url: unknown"));
       secrets.put("${secret:url}", "T0KEN");
       assertThat(channel.send(TWO).text()).startsWith("no address").doesNotContain("T0KEN");
@@ -264,7 +264,7 @@ class ChannelTest {
   void address_isShownWithoutWhatMayBeSecret(String text, String asked, String shown) {
     ReceiverAddress address = ReceiverAddress.of(text, secret -> secret);
 
-    assertThat(address.at("/api").resolve()).hasToString(asked);
+    assertThat(ReceiverAddress.withPath(text, "/api")).isEqualTo(asked);
     assertThat(address.shownAt("/api")).isEqualTo(shown);
     assertThat(address.toString()).matches("https://h(:1)?");
   }

@@ -16,9 +16,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /**
- * An SMTP server on loopback for one connection (RFC 5321, 3207 and 4954). It takes mail only over
- * TLS, from {@code user} with the password {@code S3CRET}, and not for {@code gone@} or {@code
- * full@}.
+ * An SMTP server on loopback for a number of connections (RFC 5321, 3207 and 4954). It takes mail
+ * only over TLS, from {@code user} with the password {@code S3CRET} or the token {@code T0KEN}. It
+ * rejects {@code gone@}, and defers {@code full@} on the first connection.
  */
 final class Mailboxes implements AutoCloseable {
 
@@ -31,6 +31,10 @@ final class Mailboxes implements AutoCloseable {
   private static final String LOGIN =
       "AUTH PLAIN " + Base64.getEncoder().encodeToString("user\0user\0S3CRET".getBytes(UTF_8));
 
+  private static final String TOKEN_LOGIN =
+      "AUTH XOAUTH2 "
+          + Base64.getEncoder().encodeToString("user=user\1auth=Bearer T0KEN\1\1".getBytes(UTF_8));
+
   private final ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
   private final SSLContext context;
   private final Tls tls;
@@ -38,10 +42,23 @@ final class Mailboxes implements AutoCloseable {
   private final List<String> commands = new CopyOnWriteArrayList<>();
   private final List<String> lines = new CopyOnWriteArrayList<>();
 
+  private volatile int served;
+
   Mailboxes(SSLContext context, Tls tls) throws IOException {
+    this(context, tls, 1);
+  }
+
+  Mailboxes(SSLContext context, Tls tls, int connections) throws IOException {
     this.context = context;
     this.tls = tls;
-    this.thread = Thread.ofVirtual().start(this::serve);
+    this.thread =
+        Thread.ofVirtual()
+            .start(() -> {
+              for (int i = 0; i < connections; i++) {
+                served = i;
+                serve();
+              }
+            });
   }
 
   String url() {
@@ -98,14 +115,19 @@ final class Mailboxes implements AutoCloseable {
 
   private String answer(String command, boolean isSecure) {
     return switch (command.substring(0, 4)) {
-      case "EHLO" -> "250-here\r\n250 " + (isSecure || tls == Tls.NONE ? "AUTH PLAIN" : "STARTTLS");
+      case "EHLO" ->
+          "250-here\r\n250 " + (isSecure || tls == Tls.NONE ? "AUTH PLAIN XOAUTH2" : "STARTTLS");
       case "STAR" -> "220 go ahead";
-      case "AUTH" -> command.equals(LOGIN) ? "235 welcome" : "535 wrong";
-      case "MAIL" -> isSecure && commands.contains(LOGIN) ? "250 ok" : "530 who are you";
+      case "AUTH" ->
+          command.equals(LOGIN) || command.equals(TOKEN_LOGIN) ? "235 welcome" : "535 5.7.3 wrong";
+      case "MAIL" ->
+          isSecure && (commands.contains(LOGIN) || commands.contains(TOKEN_LOGIN))
+              ? "250 ok"
+              : "530 who are you";
       case "RCPT" ->
           command.contains("gone@")
               ? "550 unknown"
-              : command.contains("full@") ? "452 full" : "250 ok";
+              : command.contains("full@") && served == 0 ? "452 full" : "250 ok";
       case "DATA" -> "354 go ahead";
       case "QUIT" -> "221 bye";
       default -> "250 ok";

@@ -126,4 +126,15 @@ class OutboxQueueTest {
     assertThat(dropped).containsExactly("a", "b");
     assertThat(rest(TAKEN)).hasSize(4);
   }
+
+  @Test
+  void partialDelivery_isRetried_andDelaysNoOtherParcel() {
+    add("a", "b", "c");
+    Answer partial = Answer.partlyTaken("");
+    assertThat(List.of(answer(partial), answer(partial), answer(partial)))
+        .containsExactly("a at 0", "b at 0", "c at 0");
+    assertThat(List.of(answer(TAKEN), answer(TAKEN), answer(TAKEN)))
+        .containsExactly("c at 4", "b at 4", "a at 4");
+    assertThat(dropped).isEmpty();
+  }
 }

@@ -2,19 +2,28 @@ package io.heliograph.alerting.delivery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.heliograph.alerting.message.Message;
+import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.tls.TestAuthority;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
@@ -31,7 +40,14 @@ class SmtpSenderTest {
   private static final Message MESSAGE =
       Messages.of(Messages.alert("Größe\r\n.\r\nBcc: x@y", "warning", false));
 
-  private static Answer send(Mailboxes server, String password, Message message, String... to) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  private static Answer send(Mailboxes server, String password, Message message, String... to)
+      throws InterruptedException {
+    return sender(server, password, to).send(message);
+  }
+
+  private static SmtpSender sender(Mailboxes server, String password, String... to) {
     UnaryOperator<String> secrets = text -> text.replace("${secret:p}", password);
     Destination.Mail mail =
         new Destination.Mail(
@@ -39,9 +55,9 @@ class SmtpSenderTest {
             "alerts@shop.example",
             List.of(to),
             "user",
-            new Secret("${secret:p}", secrets));
-    return new SmtpSender(mail, Duration.ofSeconds(30), Optional.of(AUTHORITY.context()))
-        .send(message);
+            new Secret("${secret:p}", secrets),
+            Optional.empty());
+    return new SmtpSender(mail, TIMEOUT, Optional.of(AUTHORITY.context()));
   }
 
   @Test
@@ -50,7 +66,7 @@ class SmtpSenderTest {
     Message grouped = new Message("id", "", group, MESSAGE.alerts(), false, 0, Messages.PAGES);
     try (Mailboxes server = new Mailboxes(SERVER, Mailboxes.Tls.STARTTLS)) {
       assertThat(send(server, "S3CRET", grouped, "a@x.example", "b@x.example"))
-          .isEqualTo(Answer.taken("250 queued"));
+          .isEqualTo(Answer.taken("250"));
       assertThat(server.commands())
           .startsWith("EHLO shop.example", "STARTTLS", "EHLO shop.example")
           .containsSequence(
@@ -75,10 +91,10 @@ class SmtpSenderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "S3CRET, a@x gone@x, true, false, not for all: gone@x: 550 unknown",
-    "S3CRET, gone@x, false, false, gone@x: 550 unknown",
-    "S3CRET, full@x, false, true, full@x: 452 full",
-    "WR0NG, a@x, false, false, user or password not accepted: 535"
+    "S3CRET, a@x gone@x, true, false, not for all: gone@x: 550",
+    "S3CRET, gone@x, false, false, gone@x: 550",
+    "S3CRET, full@x, false, true, full@x: 452",
+    "WR0NG, a@x, false, false, user or password not accepted: 535 5.7.3"
   })
   void refusal_isRepeatedOnlyIfItMayPass(
       String password, String to, boolean isTaken, boolean isRepeated, String text)
@@ -107,6 +123,106 @@ class SmtpSenderTest {
       assertThat(answer.isTaken()).isFalse();
       assertThat(answer.text()).contains(reason);
       assertThat(server.commands()).allMatch(command -> command.matches("EHLO .*|STARTTLS|QUIT"));
+    }
+  }
+
+  @Test
+  void deferredRecipient_getsARetry_andTheOthersNoDuplicate() throws Exception {
+    try (Mailboxes server = new Mailboxes(SERVER, Mailboxes.Tls.FIRST, 2)) {
+      SmtpSender sender = sender(server, "S3CRET", "a@x", "full@x", "gone@x");
+      assertThat(sender.send(MESSAGE))
+          .isEqualTo(Answer.partlyTaken("not for all: full@x: 452; gone@x: 550"));
+      assertThat(sender.send(MESSAGE).isComplete()).isTrue();
+      assertThat(server.commands())
+          .filteredOn(command -> command.startsWith("RCPT"))
+          .containsExactly(
+              "RCPT TO:<a@x>", "RCPT TO:<full@x>", "RCPT TO:<gone@x>", "RCPT TO:<full@x>");
+    }
+  }
+
+  private static SmtpSender sender(ReceiverAddress server, Optional<OAuth2Client> client) {
+    Secret none = new Secret("", UnaryOperator.identity());
+    return new SmtpSender(
+        new Destination.Mail(
+            server, "a@x", List.of("b@x"), client.isPresent() ? "user" : "", none, client),
+        TIMEOUT,
+        Optional.of(AUTHORITY.context()));
+  }
+
+  private static ReceiverAddress address(Mailboxes server) {
+    return ReceiverAddress.of(
+        server.url(), ReceiverAddress.Protocol.SMTP, UnaryOperator.identity());
+  }
+
+  @Test
+  void deniedServer_isRejected() throws Exception {
+    try (Mailboxes server = new Mailboxes(SERVER, Mailboxes.Tls.FIRST)) {
+      DestinationPolicy policy = DestinationPolicy.of(List.of(), List.of("loopback"));
+      assertThatThrownBy(
+              () -> sender(address(server).restrictedBy(policy), Optional.empty()).send(MESSAGE))
+          .hasMessageContaining("alerts.denied-destinations");
+    }
+  }
+
+  @Test
+  void xoauth2_usesACachedClientCredentialsToken() throws Exception {
+    List<String> forms = new CopyOnWriteArrayList<>();
+    HttpsServer tokens =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    tokens.setHttpsConfigurator(new HttpsConfigurator(SERVER));
+    tokens.createContext(
+        "/token",
+        exchange -> {
+          forms.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+          boolean isValid = !forms.getLast().contains("WR0NG");
+          String body =
+              isValid
+                  ? "{\"token_type\": \"Bearer\", \"expires_in\": 3599, \"access_token\": \"T0KEN\"}"
+                  : "{\"error_codes\": [1], \"error\": \"invalid_client\", \"error_description\": \"x\"}";
+          exchange.sendResponseHeaders(isValid ? 200 : 401, body.length());
+          exchange.getResponseBody().write(body.getBytes(UTF_8));
+          exchange.close();
+        });
+    tokens.start();
+    ReceiverAddress url =
+        ReceiverAddress.of(
+            "https://127.0.0.1:" + tokens.getAddress().getPort() + "/token",
+            UnaryOperator.identity());
+    OAuth2Client client =
+        new OAuth2Client(url, "app", new Secret("a+b&c", UnaryOperator.identity()), "");
+    try (Mailboxes server = new Mailboxes(SERVER, Mailboxes.Tls.STARTTLS, 2)) {
+      SmtpSender sender = sender(address(server), Optional.of(client));
+      assertThat(List.of(sender.send(MESSAGE), sender.send(MESSAGE)))
+          .containsOnly(Answer.taken("250"));
+      assertThat(forms)
+          .containsExactly(
+              "grant_type=client_credentials&client_id=app&client_secret=a%2Bb%26c"
+                  + "&scope=https%3A%2F%2Foutlook.office365.com%2F.default");
+
+      AtomicLong nanos = new AtomicLong();
+      AccessTokens expiring =
+          new AccessTokens(client, TIMEOUT, Optional.of(AUTHORITY.context()), nanos::get);
+      assertThat(expiring.token()).isEqualTo("T0KEN");
+      nanos.set(Duration.ofMinutes(59).toNanos());
+      assertThat(expiring.token()).isEqualTo("T0KEN");
+      assertThat(forms).hasSize(3);
+
+      OAuth2Client wrong =
+          new OAuth2Client(url, "app", new Secret("WR0NG", UnaryOperator.identity()), "");
+      assertThatThrownBy(() -> sender(address(server), Optional.of(wrong)).send(MESSAGE))
+          .hasMessage("OAuth token request failed: status 401, invalid_client");
+    } finally {
+      tokens.stop(0);
+    }
+  }
+
+  @Test
+  void corruptTokenResponses_areReadWithoutAnException() {
+    SplittableRandom random = Seeds.random("SmtpSenderTest");
+    for (int round = 0; round < 2_000; round++) {
+      byte[] json = "{\"a\": [1, {\"b\": 2}], \"access_token\": \"t\"}".getBytes(UTF_8);
+      json[random.nextInt(json.length)] = (byte) random.nextInt(256);
+      assertThat(AccessTokens.fields(json)).hasSizeLessThan(4);
     }
   }
 }

@@ -125,7 +125,7 @@ final class AlertDocumentWatch implements AutoCloseable {
           case AlertDocuments.RECEIVER -> {
             AlertReceiver receiver = AlertDocuments.receiver(json);
             if (!receiver.getPaused()) {
-              receivers.put(key.name(), ReceiverMessages.receiver(receiver, rules.secrets()));
+              receivers.put(key.name(), rules.receivers().draft(tenant, receiver));
             }
           }
           default -> silences.add(AlertMessages.silence(key.name(), AlertDocuments.silence(json)));

@@ -1,17 +1,21 @@
 package io.heliograph.alertingruntime.rules;
 
 import io.heliograph.alerting.delivery.Destination;
+import io.heliograph.alerting.delivery.DestinationPolicy;
+import io.heliograph.alerting.delivery.OAuth2Client;
 import io.heliograph.alerting.delivery.ReceiverAddress;
 import io.heliograph.alerting.delivery.Secret;
 import io.heliograph.alerting.notification.QuietHours;
 import io.heliograph.alerting.notification.ReceiverDraft;
 import io.heliograph.alerting.notification.Route;
 import io.heliograph.api.v1.AlertEmail;
+import io.heliograph.api.v1.AlertOAuth2;
 import io.heliograph.api.v1.AlertQuietHours;
 import io.heliograph.api.v1.AlertReceiver;
 import io.heliograph.api.v1.AlertRoute;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -23,15 +27,22 @@ final class ReceiverMessages {
 
   private static final Pattern SECRET = Pattern.compile("\\$\\{secret:[^}]+}");
 
-  private ReceiverMessages() {}
+  private final UnaryOperator<String> secrets;
+  private final DestinationPolicy policy;
+
+  private ReceiverMessages(UnaryOperator<String> secrets, DestinationPolicy policy) {
+    this.secrets = secrets;
+    this.policy = policy;
+  }
 
   /**
    * A receiver.
    *
    * @param secrets of its tenant
    */
-  static ReceiverDraft receiver(AlertReceiver receiver, UnaryOperator<String> secrets) {
-    Destination destination = destination(receiver, secrets);
+  static ReceiverDraft receiver(
+      AlertReceiver receiver, UnaryOperator<String> secrets, DestinationPolicy policy) {
+    Destination destination = new ReceiverMessages(secrets, policy).destination(receiver);
     if (!receiver.getRoutingKey().isEmpty() && !(destination instanceof Destination.PagerDuty)) {
       throw new IllegalArgumentException("routing_key: given (expected: only for TYPE_PAGERDUTY)");
     }
@@ -51,11 +62,15 @@ final class ReceiverMessages {
 
   /** Checks a receiver that is to be kept in a document, which all of the tenant may read. */
   static void checkSaved(AlertReceiver receiver) {
-    switch (receiver(receiver, UnaryOperator.identity()).destination()) {
+    switch (receiver(receiver, UnaryOperator.identity(), DestinationPolicy.ANY).destination()) {
       case Destination.Slack _, Destination.Teams _ ->
           requireNamed("url", SECRET.matcher(receiver.getUrl()).find());
       case Destination.PagerDuty _ ->
           requireNamed("routing_key", SECRET.matcher(receiver.getRoutingKey()).matches());
+      case Destination.Mail mail when mail.oauth2().isPresent() ->
+          requireNamed(
+              "email.oauth2.client_secret",
+              SECRET.matcher(mail.oauth2().get().clientSecret().text()).matches());
       case Destination.Mail mail ->
           requireNamed(
               "email.password",
@@ -73,49 +88,56 @@ final class ReceiverMessages {
     }
   }
 
-  private static Destination destination(AlertReceiver receiver, UnaryOperator<String> secrets) {
+  private Destination destination(AlertReceiver receiver) {
     String url = receiver.getUrl();
     return switch (receiver.getType()) {
-      case TYPE_WEBHOOK -> new Destination.Webhook(http(url, secrets));
-      case TYPE_ALERTMANAGER -> new Destination.Alertmanager(http(url, secrets));
-      case TYPE_SLACK -> new Destination.Slack(http(url, secrets));
-      case TYPE_TEAMS -> new Destination.Teams(http(url, secrets));
-      case TYPE_PAGERDUTY -> pagerDuty(url, receiver.getRoutingKey(), secrets);
-      case TYPE_EMAIL -> mail(url, receiver.getEmail(), secrets);
+      case TYPE_WEBHOOK -> new Destination.Webhook(http(url));
+      case TYPE_ALERTMANAGER -> new Destination.Alertmanager(http(url));
+      case TYPE_SLACK -> new Destination.Slack(http(url));
+      case TYPE_TEAMS -> new Destination.Teams(http(url));
+      case TYPE_PAGERDUTY -> pagerDuty(url, receiver.getRoutingKey());
+      case TYPE_EMAIL -> mail(url, receiver.getEmail());
       case TYPE_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException(
               "type: none (expected: TYPE_WEBHOOK, TYPE_ALERTMANAGER, TYPE_SLACK, TYPE_TEAMS, TYPE_PAGERDUTY or TYPE_EMAIL)");
     };
   }
 
-  private static Destination pagerDuty(String url, String key, UnaryOperator<String> secrets) {
+  private Destination pagerDuty(String url, String key) {
     if (key.isBlank()) {
       throw new IllegalArgumentException("routing_key: empty (expected: an integration key)");
     }
     return new Destination.PagerDuty(
-        http(url.isEmpty() ? Destination.PagerDuty.USUAL_URL : url, secrets),
-        new Secret(key, secrets));
+        http(url.isEmpty() ? Destination.PagerDuty.USUAL_URL : url), new Secret(key, secrets));
   }
 
-  private static Destination mail(String url, AlertEmail email, UnaryOperator<String> secrets) {
+  private Destination mail(String url, AlertEmail email) {
     return new Destination.Mail(
-        address(url, ReceiverAddress.Protocol.SMTP, secrets),
+        address("url", url, ReceiverAddress.Protocol.SMTP),
         email.getFrom(),
         email.getToList(),
         email.getUser(),
-        new Secret(email.getPassword(), secrets));
+        new Secret(email.getPassword(), secrets),
+        email.hasOauth2() ? Optional.of(oauth2(email.getOauth2())) : Optional.empty());
   }
 
-  private static ReceiverAddress http(String url, UnaryOperator<String> secrets) {
-    return address(url, ReceiverAddress.Protocol.HTTP, secrets);
+  private OAuth2Client oauth2(AlertOAuth2 client) {
+    return new OAuth2Client(
+        address("email.oauth2.token_url", client.getTokenUrl(), ReceiverAddress.Protocol.HTTP),
+        client.getClientId(),
+        new Secret(client.getClientSecret(), secrets),
+        client.getScope());
   }
 
-  private static ReceiverAddress address(
-      String url, ReceiverAddress.Protocol protocol, UnaryOperator<String> secrets) {
+  private ReceiverAddress http(String url) {
+    return address("url", url, ReceiverAddress.Protocol.HTTP);
+  }
+
+  private ReceiverAddress address(String field, String url, ReceiverAddress.Protocol protocol) {
     try {
-      return ReceiverAddress.of(url, protocol, secrets);
+      return ReceiverAddress.of(url, protocol, secrets).restrictedBy(policy);
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("url: " + e.getMessage(), e);
+      throw new IllegalArgumentException(field + ": " + e.getMessage(), e);
     }
   }
 

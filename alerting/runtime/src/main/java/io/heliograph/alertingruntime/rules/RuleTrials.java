@@ -16,7 +16,6 @@ import io.heliograph.query.call.Call;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.function.BinaryOperator;
 
 /** Tries out rules and receivers before people rely on them. Thread-safe. */
 public final class RuleTrials implements AlertTrials {
@@ -25,21 +24,20 @@ public final class RuleTrials implements AlertTrials {
 
   private final RulePreviews previews;
   private final NotifierConfig notifier;
-  private final BinaryOperator<String> secrets;
+  private final TenantReceivers receivers;
   private final InstantSource clock;
 
   /**
    * @param notifier has everything but the addresses
-   * @param secrets puts the values of a tenant's secrets where a text names them
    */
   public RuleTrials(
       AlertQueries queries,
       NotifierConfig notifier,
-      BinaryOperator<String> secrets,
+      TenantReceivers receivers,
       InstantSource clock) {
     this.previews = new RulePreviews(queries);
     this.notifier = notifier;
-    this.secrets = secrets;
+    this.receivers = receivers;
     this.clock = clock;
   }
 
@@ -71,8 +69,7 @@ public final class RuleTrials implements AlertTrials {
       throws InterruptedException {
     long start = System.nanoTime();
     try {
-      ReceiverDraft draft =
-          ReceiverMessages.receiver(receiver, text -> secrets.apply(tenant, text));
+      ReceiverDraft draft = receivers.draft(tenant, receiver);
       Message test =
           Message.test(
               notifier.externalLabels(), ServerRules.pages(notifier, tenant), clock.millis());

@@ -37,7 +37,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -78,7 +77,6 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
    *
    * @param watermark of the stores
    * @param areDocumentsReady whether their store has all changes that were made before the start
-   * @param secrets puts the values of a tenant's secrets where a text names them
    * @param servers keeps the alerts that fire
    */
   public record Surroundings(
@@ -86,7 +84,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
       QueryService.Stores stores,
       Watermark watermark,
       BooleanSupplier areDocumentsReady,
-      BinaryOperator<String> secrets,
+      TenantReceivers receivers,
       Servers servers,
       InstantSource clock) {
 
@@ -98,7 +96,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   /** The previews of rules and the tests of receivers. */
   public static AlertTrials trials(RulesConfig settings, Surroundings surroundings) {
     return new RuleTrials(
-        surroundings.queries(), settings.notifier(), surroundings.secrets, surroundings.clock);
+        surroundings.queries(), settings.notifier(), surroundings.receivers, surroundings.clock);
   }
 
   /**
@@ -173,8 +171,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
       TenantNotifier told) {
     RuleConfig rules = new RuleConfig(files, settings.interval(), common);
     TenantRules opened =
-        new TenantRules(
-            RuleService.open(rules, ports), told, text -> surroundings.secrets.apply(tenant, text));
+        new TenantRules(RuleService.open(rules, ports), told, surroundings.receivers);
     tenants.put(tenant, opened);
     return opened;
   }

@@ -30,8 +30,9 @@ final class DocumentRequests {
         given.getOwner(),
         DocumentKey.OWNER_RULE);
     DocumentKey key = new DocumentKey(given.getKind(), given.getName(), given.getOwner());
-    if (key.isSecret()) {
-      throw ApiErrors.invalid("key.kind", "'secret' (expected: another, or SecretService)");
+    if (key.isSecret() || key.isSecretBinding()) {
+      throw ApiErrors.invalid(
+          "key.kind", "'" + key.kind() + "' (expected: another, or SecretService)");
     }
     if (key.isNote()) {
       throw ApiErrors.invalid(

@@ -29,6 +29,7 @@ record DocumentSearch(String kind, String owner, List<String> words) {
 
   boolean finds(DocumentVersion document) {
     return !document.key().isSecret()
+        && !document.key().isSecretBinding()
         && !document.key().isNote()
         && (kind.isEmpty() || document.key().kind().equals(kind))
         && (document.key().owner().isEmpty() || document.key().owner().equals(owner))

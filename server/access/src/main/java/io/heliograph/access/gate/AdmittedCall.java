@@ -128,7 +128,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
     if (kind == AuditEvent.Kind.QUERY) {
       gate.checkStillHolds(admitted.identity());
     }
-    super.sendMessage(MessageRules.shownTo(admitted.identity(), message));
+    super.sendMessage(MessageRules.shownTo(admitted.identity(), admitted.tenant(), message));
   }
 
   @Override

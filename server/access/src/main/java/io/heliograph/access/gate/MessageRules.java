@@ -7,6 +7,7 @@ import io.heliograph.access.Right;
 import io.heliograph.api.v1.DeleteDocumentRequest;
 import io.heliograph.api.v1.DocumentKey;
 import io.heliograph.api.v1.GetDocumentRequest;
+import io.heliograph.api.v1.GetDocumentResponse;
 import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.ListDocumentVersionsRequest;
 import io.heliograph.api.v1.ListDocumentsRequest;
@@ -71,9 +72,17 @@ final class MessageRules {
     return shown instanceof Message message ? TEXT.printToString(message).strip() : "";
   }
 
-  /** An answer without the paths and errors that may name other tenants. */
+  /**
+   * An answer without the paths and errors that may name other tenants, and without receivers'
+   * credentials unless the caller administers the tenant.
+   */
   @SuppressWarnings("unchecked") // what is given back is of the type that came
-  static <T> T shownTo(Identity identity, T answer) {
+  static <T> T shownTo(Identity identity, String tenant, T answer) {
+    if (answer instanceof GetDocumentResponse document
+        && document.getInfo().getKey().getKind().equals(RECEIVER_KIND)
+        && !identity.may(Right.ADMINISTER, tenant)) {
+      return (T) document.toBuilder().setJson(ReceiverMask.masked(document.getJson())).build();
+    }
     if (!(answer instanceof GetStatusResponse status) || identity.mayEverywhere(Right.READ)) {
       return answer;
     }

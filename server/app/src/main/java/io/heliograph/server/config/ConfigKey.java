@@ -261,6 +261,16 @@ public enum ConfigKey {
       Kind.LIST,
       "",
       "addresses that are told of alerts as by an Alertmanager's webhook"),
+  ALERTS_ALLOWED_DESTINATIONS(
+      "alerts.allowed-destinations",
+      Kind.LIST,
+      "",
+      "host names and networks that tenants' receivers may connect to; empty allows all"),
+  ALERTS_DENIED_DESTINATIONS(
+      "alerts.denied-destinations",
+      Kind.LIST,
+      "link-local",
+      "host names and networks that tenants' receivers must not connect to"),
   ALERTS_EXTERNAL_LABELS(
       "alerts.external-labels",
       Kind.PAIRS,
