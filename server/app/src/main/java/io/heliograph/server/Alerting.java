@@ -13,6 +13,7 @@ import io.heliograph.alertingruntime.detection.step.SpanSteps;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.alertingruntime.incident.RuleIncidents;
 import io.heliograph.alertingruntime.incident.SharedRuleIncidents;
+import io.heliograph.alertingruntime.rules.LogOutage;
 import io.heliograph.alertingruntime.rules.ReceiptDocuments;
 import io.heliograph.alertingruntime.rules.RulesConfig;
 import io.heliograph.alertingruntime.rules.ServerRules;
@@ -87,7 +88,10 @@ record Alerting(
     Servers servers =
         around.isShared()
             ? new Servers.Several(
-                lease, open.add(SharedRuleIncidents.start(own, lease, clock)), receipts)
+                lease,
+                open.add(SharedRuleIncidents.start(own, lease, clock)),
+                receipts,
+                new LogOutage(lease, System::nanoTime))
             : new Servers.One(
                 open.add(RuleIncidents.start(own, around.areDocumentsReady(), clock)), receipts);
     RulesConfig config = RulesSettings.read(settings, around.secrets()::expand);

@@ -49,6 +49,13 @@ final class Candidate {
         : 0;
   }
 
+  /** As {@link #epoch}, but also after the term. Any thread. */
+  long lastEpoch() {
+    Holding held = holding;
+    LeaseState lease = roster.lease();
+    return held != null && lease.epoch() == held.epoch() && !lease.isFree() ? held.epoch() : 0;
+  }
+
   /**
    * The next heartbeat. A server that is behind leaves the lease to one that is not; if all are,
    * late alerts are better than none.

@@ -1,6 +1,7 @@
 package io.heliograph.cluster;
 
 import io.heliograph.ingestlog.IngestLog;
+import java.time.Duration;
 
 /**
  * The right to do what must happen once among the servers on a log. It can be lost between any two
@@ -13,6 +14,24 @@ public interface Lease {
    * greater one. When a holding begins, this server's stores show all that earlier holders wrote.
    */
   long epoch();
+
+  /**
+   * The epoch in which this server held the lease last, even if its term is over; 0 once it knows
+   * that the lease was released or taken by another server.
+   */
+  default long lastEpoch() {
+    return epoch();
+  }
+
+  /** How long this server has been unable to append to the shared log; close to zero if it can. */
+  default Duration logUnavailableFor() {
+    return Duration.ZERO;
+  }
+
+  /** This server's name in the cluster; empty if it has none. */
+  default String name() {
+    return "";
+  }
 
   /** Whether this server holds the lease now. */
   default boolean isHeld() {

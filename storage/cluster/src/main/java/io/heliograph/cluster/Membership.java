@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
@@ -39,6 +40,9 @@ public final class Membership implements Lease, AutoCloseable {
 
   /** Known when the query port is open. */
   private volatile ServerReport.Identity identity;
+
+  /** When the first heartbeat since the last appended one was sent; empty if there is none. */
+  private volatile OptionalLong unacknowledgedSince = OptionalLong.empty();
 
   private long toldEpoch;
   private boolean hasToldOfNamesake;
@@ -87,6 +91,7 @@ public final class Membership implements Lease, AutoCloseable {
   }
 
   /** Empty before the start. */
+  @Override
   public String name() {
     return identity.name();
   }
@@ -94,6 +99,17 @@ public final class Membership implements Lease, AutoCloseable {
   @Override
   public long epoch() {
     return candidate.epoch();
+  }
+
+  @Override
+  public long lastEpoch() {
+    return candidate.lastEpoch();
+  }
+
+  @Override
+  public Duration logUnavailableFor() {
+    long now = options.nanoTime().getAsLong();
+    return Duration.ofNanos(Math.max(0, now - unacknowledgedSince.orElse(now)));
   }
 
   @Override
@@ -167,7 +183,9 @@ public final class Membership implements Lease, AutoCloseable {
     long sentNanos = options.nanoTime().getAsLong();
     tellOfNamesake();
     Heartbeat beat = candidate.next(report(), false);
+    unacknowledgedSince = OptionalLong.of(unacknowledgedSince.orElse(sentNanos));
     if (append(beat).get() instanceof AppendResult.Appended(LogPosition position)) {
+      unacknowledgedSince = OptionalLong.empty();
       lag.sent(position.offset(), sentNanos);
       candidate.appended(beat, position.offset());
       if (beat.wish() != Heartbeat.Wish.RELEASE

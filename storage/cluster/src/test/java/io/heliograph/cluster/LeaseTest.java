@@ -93,6 +93,24 @@ class LeaseTest {
   }
 
   @Test
+  void outageOfTheLog_isMeasured_andTheLastHolderKnowsItsEpoch() throws Exception {
+    rounds(2, first, second);
+    assertThat(first.membership.logUnavailableFor()).isZero();
+
+    log.close();
+    first.membership.beat();
+    clock.advance(Duration.ofSeconds(40));
+    first.membership.beat();
+    assertThat(first.membership.logUnavailableFor()).hasSeconds(40);
+    assertThat(
+            List.of(
+                first.membership.epoch(),
+                first.membership.lastEpoch(),
+                second.membership.lastEpoch()))
+        .containsExactly(0L, 1L, 0L);
+  }
+
+  @Test
   void lease_ofAHolderThatFallsSilent_goesToAnotherAfterTenSeconds() throws Exception {
     rounds(2, first, second);
 

@@ -264,6 +264,23 @@ class SharedAlertingTest {
   }
 
   @Test
+  void logOutage_isReportedByEachServer_andTheLastHolderSendsRuleAlerts() throws Exception {
+    first.take(1);
+    first.lease.loseLog();
+    second.lease.loseLog();
+    heat(1);
+    awaitTaken(FIRING, FIRING, FIRING);
+    assertThat(taken).filteredOn(body -> body.contains("HeliographKafkaUnavailable")).hasSize(2);
+    assertThat(first.receipts()).isZero();
+
+    first.take(1);
+    second.lease.hold(0);
+    awaitTaken(FIRING, FIRING, FIRING, RESOLVED, RESOLVED);
+    eventually(() -> assertThat(second.receipts()).isOne());
+    assertThat(taken).filteredOn(body -> body.contains("\"Hot\"")).hasSize(1);
+  }
+
+  @Test
   void incidentOfTheDetection_isToldOnce_whoeverWroteIt() throws Exception {
     write("open", 0);
     first.take(1);

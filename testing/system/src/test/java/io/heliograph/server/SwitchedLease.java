@@ -12,6 +12,8 @@ final class SwitchedLease implements Lease {
 
   private final IngestLog fenced;
   private volatile long epoch;
+  private volatile long lastEpoch;
+  private volatile Duration unavailable = Duration.ZERO;
 
   SwitchedLease(IngestLog log) {
     fenced =
@@ -35,6 +37,24 @@ final class SwitchedLease implements Lease {
   /** 0 takes it away. */
   void hold(long next) {
     epoch = next;
+    lastEpoch = next;
+    unavailable = Duration.ZERO;
+  }
+
+  /** Simulates a long outage of the log, until the next {@link #hold}. */
+  void loseLog() {
+    epoch = 0;
+    unavailable = Duration.ofMinutes(1);
+  }
+
+  @Override
+  public long lastEpoch() {
+    return lastEpoch;
+  }
+
+  @Override
+  public Duration logUnavailableFor() {
+    return unavailable;
   }
 
   @Override

@@ -92,6 +92,8 @@ public final class Outbox<P extends Parcel<P>> implements AutoCloseable {
       for (OutboxQueue.Waiting<P> next = next(); next != null; next = next()) {
         if (next.parcel().isWanted()) {
           send(next);
+        } else {
+          next.parcel().onDiscarded();
         }
       }
     } catch (InterruptedException e) {

@@ -20,6 +20,9 @@ public interface Parcel<P> {
   /** Asked before each attempt; what is not wanted any more is forgotten. */
   boolean isWanted();
 
+  /** It was discarded because it was not wanted. */
+  default void onDiscarded() {}
+
   /** The receiver has taken it. */
   void onTaken();
 }

@@ -45,6 +45,9 @@ final class Dispatcher {
   /** By key. Guarded by the lock, as all below. */
   private final Map<String, Subject> subjects = new TreeMap<>();
 
+  /** The latest evaluations of subjects whose alerts are kept firing because data is missing. */
+  private final Map<String, Subject> postponed = new HashMap<>();
+
   private Map<String, Subscription> subscriptions = Map.of();
   private long ends;
 
@@ -80,7 +83,8 @@ final class Dispatcher {
   void put(Subject seen) {
     synchronized (lock) {
       Subject before = subjects.get(seen.key());
-      Subject subject = withEnds(seen, before == null ? Map.of() : before.alerts());
+      Map<String, Subject.Seen> earlier = before == null ? Map.of() : before.alerts();
+      Subject subject = withEnds(keptFiring(seen, earlier), earlier);
       subjects.put(subject.key(), subject);
       long epoch = tenant.receipts().epoch();
       if (epoch != 0) {
@@ -89,6 +93,23 @@ final class Dispatcher {
             .forEach(each -> each.tell(subject, subjects.values(), epoch, subject.unixMillis()));
       }
     }
+  }
+
+  /** During a log outage, a rule without a result says nothing about its alerts. */
+  private Subject keptFiring(Subject seen, Map<String, Subject.Seen> before) {
+    postponed.remove(seen.key());
+    if (!tenant.receipts().isDataMissing()) {
+      return seen;
+    }
+    Map<String, Subject.Seen> alerts = new HashMap<>(seen.alerts());
+    before.forEach((fingerprint, earlier) -> {
+      Subject.Seen alert = alerts.get(fingerprint);
+      if (!earlier.isResolved() && (alert == null || alert.isResolved())) {
+        alerts.put(fingerprint, earlier);
+        postponed.put(seen.key(), seen);
+      }
+    });
+    return seen.with(alerts);
   }
 
   /**
@@ -119,6 +140,9 @@ final class Dispatcher {
   /** Sends the messages that became due between evaluations, and forgets finished alerts. */
   void repeat(long now) {
     synchronized (lock) {
+      if (!tenant.receipts().isDataMissing()) {
+        List.copyOf(postponed.values()).forEach(this::put);
+      }
       long epoch = tenant.receipts().epoch();
       if (epoch != 0) {
         subscriptions.values().forEach(each -> each.sweep(subjects.values(), epoch, now));

@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
  * One receiver's knowledge of one subject in an epoch. Confined to one thread at a time, but for
- * {@link #onTaken}, which is the outbox's.
+ * {@link #onTaken} and {@link #onDiscarded}, which the outbox calls.
  */
 final class Knowledge {
 
@@ -45,8 +46,13 @@ final class Knowledge {
   /** Once it has taken the messages that wait. */
   private Receipt sent;
 
-  /** Confined to the outbox's thread. */
-  private Receipt taken;
+  /** Written by the outbox's thread. */
+  private volatile Receipt taken;
+
+  private final AtomicBoolean hasDiscarded = new AtomicBoolean();
+
+  /** Firing alerts that this server sent first, as a stand-in: no other server knows of that. */
+  private final Set<String> sentAsStandIn = new HashSet<>();
 
   /** The evaluation that was told last in an earlier epoch; 0 when this server has passed it. */
   private long inheritedAt;
@@ -67,6 +73,9 @@ final class Knowledge {
 
   /** Compares a subject with what the receiver knows. */
   List<Standing> compare(Subject subject, Policy policy, long now) {
+    if (hasDiscarded.getAndSet(false)) {
+      sent = taken;
+    }
     boolean isBehind = isBehind(subject, now);
     List<Standing> all = new ArrayList<>();
     Set<String> fingerprints = new HashSet<>(sent.alerts().keySet());
@@ -156,10 +165,33 @@ final class Knowledge {
   }
 
   /** Notes alerts that are in messages now. */
-  void onSent(Map<String, Receipt.Entry> alerts) {
+  void onSent(Map<String, Receipt.Entry> alerts, Receipts.Role role) {
+    if (role != Receipts.Role.HOLDER) {
+      alerts.keySet().stream()
+          .filter(fingerprint -> sent.firing(fingerprint).isEmpty())
+          .forEach(sentAsStandIn::add);
+    }
     sent = sent.with(alerts);
+    sentAsStandIn.removeIf(fingerprint -> sent.firing(fingerprint).isEmpty());
     ends.keySet().removeAll(alerts.keySet());
     localStarts.keySet().removeIf(fingerprint -> sent.firing(fingerprint).isEmpty());
+  }
+
+  /** Whether an alert has resolved that only this server knows was sent. */
+  boolean isOwnToResolve(Standing standing) {
+    return standing.alert().isResolved() && sentAsStandIn.contains(standing.fingerprint());
+  }
+
+  /**
+   * Notes that a message was discarded while the lease was not held. The lease can return in the
+   * same epoch, and the message is then due again.
+   */
+  void onDiscarded() {
+    hasDiscarded.set(true);
+  }
+
+  boolean hasDiscarded() {
+    return hasDiscarded.get();
   }
 
   /** Notes alerts that the receiver has taken, and has that kept. */

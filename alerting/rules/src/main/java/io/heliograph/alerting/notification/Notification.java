@@ -57,6 +57,11 @@ record Notification(
   }
 
   @Override
+  public void onDiscarded() {
+    alerts.keySet().forEach(Knowledge::onDiscarded);
+  }
+
+  @Override
   public void onTaken() {
     alerts.forEach(Knowledge::onTaken);
   }

@@ -14,6 +14,25 @@ public interface Receipts {
    */
   long epoch();
 
+  /** Why this server sends in its {@link #epoch}. */
+  enum Role {
+    /** It holds the lease. */
+    HOLDER,
+    /** It held the lease last, and cannot write to the log. */
+    STAND_IN,
+    /** It was a stand-in, and only resolves the alerts that it sent as one. */
+    FORMER_STAND_IN
+  }
+
+  default Role role() {
+    return Role.HOLDER;
+  }
+
+  /** Whether rules lack recent data because of a log outage, so that no alert may resolve. */
+  default boolean isDataMissing() {
+    return false;
+  }
+
   /** Empty if there is none of that name. */
   Optional<String> find(String name);
 

@@ -72,6 +72,11 @@ public record Route(
         List.copyOf(quietHours));
   }
 
+  /** The same route with one message per subject. */
+  Route ungrouped() {
+    return new Route(matcher, isSelective, List.of(), groupWait, repeat, quietHours);
+  }
+
   boolean isQuiet(long unixMillis) {
     return quietHours.stream().anyMatch(hours -> hours.covers(unixMillis));
   }

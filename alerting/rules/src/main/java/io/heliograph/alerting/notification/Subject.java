@@ -104,6 +104,19 @@ record Subject(
         Set.of());
   }
 
+  /** This server's log outage as it is now. It is repeated like the alert of a rule. */
+  static Subject of(OutageNotice outage, Pages pages, long unixMillis) {
+    ToldAlert alert = outage.told(pages);
+    return new Subject(
+        "outage " + outage.server(),
+        Message.groupKey(OutageNotice.ALERT_NAME, outage.server()),
+        OutageNotice.ALERT_NAME,
+        unixMillis,
+        Duration.ofSeconds(1),
+        Map.of(ToldAlert.fingerprint(alert.labels()), Seen.of(alert)),
+        Set.of());
+  }
+
   /** Several rules of a group may have the same name and labels. */
   private static String key(RuleAlerts alerts) {
     Rule rule = alerts.rule();

@@ -66,7 +66,10 @@ final class Subscription {
     boolean isNew = sweptEpoch != presentEpoch;
     sweptEpoch = presentEpoch;
     for (Subject subject : all) {
-      if (isNew || waiting.contains(subject.key())) {
+      Knowledge knowledge = known.get(subject.key());
+      if (isNew
+          || waiting.contains(subject.key())
+          || (knowledge != null && knowledge.hasDiscarded())) {
         tell(subject, all, presentEpoch, now);
       }
     }
@@ -81,8 +84,10 @@ final class Subscription {
     Map<String, GroupMessage> due = new TreeMap<>();
     boolean spansSubjects = false;
     waiting.remove(subject.key());
+    boolean isResolvingOnly = tenant.receipts().role() == Receipts.Role.FORMER_STAND_IN;
     for (Standing alert : knowledge(subject).compare(subject, policy, now)) {
-      if (alert.urgency() == Urgency.DUE) {
+      if (alert.urgency() == Urgency.DUE
+          && (!isResolvingOnly || knowledge(subject).isOwnToResolve(alert))) {
         due.computeIfAbsent(GroupMessage.id(subject, alert), _ -> new GroupMessage(subject, alert));
         spansSubjects |= !alert.group().isEmpty();
       } else if (alert.urgency() != Urgency.KNOWN) {
@@ -111,7 +116,7 @@ final class Subscription {
           .forEach((each, told) -> sent.computeIfAbsent(each, _ -> new HashMap<>()).putAll(told));
       outbox.add(notification);
     }
-    sent.forEach(Knowledge::onSent);
+    sent.forEach((knowledge, alerts) -> knowledge.onSent(alerts, tenant.receipts().role()));
   }
 
   private Knowledge knowledge(Subject subject) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,9 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   private final Pages pages;
   private final BiFunction<RuleAlerts, Alert, Alert> links;
   private final Dispatcher dispatcher;
+
+  /** For this server's own alert, which needs no lease. */
+  private final Dispatcher local;
 
   /** By ID: the incidents that nobody will {@linkplain #tell tell} of again until they change. */
   private final Map<String, IncidentNotice> followed = new ConcurrentHashMap<>();
@@ -49,11 +53,31 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
     this.common = common;
     this.pages = pages;
     this.links = links;
+    BiPredicate<Labels, Long> isSilenced =
+        (labels, unixMillis) -> covering(labels, unixMillis).isPresent();
     this.dispatcher =
         new Dispatcher(
-            new Notification.Tenant(pages, common.config().externalLabels(), receipts),
-            (labels, unixMillis) -> covering(labels, unixMillis).isPresent());
-    dispatcher.use(ofSettings());
+            new Notification.Tenant(pages, common.config().externalLabels(), receipts), isSilenced);
+    this.local =
+        new Dispatcher(
+            new Notification.Tenant(pages, common.config().externalLabels(), new NoReceipts()),
+            isSilenced);
+    subscribe(ofSettings());
+  }
+
+  private void subscribe(List<Dispatcher.Receiver> receivers) {
+    dispatcher.use(receivers);
+    // The receivers of the settings get the server's alert once, from the default tenant. It shares
+    // no group with rules, because resolving it would resolve them at PagerDuty.
+    local.use(
+        receivers.stream()
+            .filter(receiver -> !receiver.owner().isEmpty() || pages.tenant().isEmpty())
+            .map(receiver ->
+                new Dispatcher.Receiver(
+                    receiver.owner(),
+                    receiver.outbox(),
+                    receiver.routes().andThen(route -> route.map(Route::ungrouped))))
+            .toList());
   }
 
   private List<Dispatcher.Receiver> ofSettings() {
@@ -88,7 +112,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
       receivers.add(new Dispatcher.Receiver(name, outbox, labels -> draft.route(labels, all)));
     });
     outboxes = Map.copyOf(next);
-    dispatcher.use(receivers);
+    subscribe(receivers);
     // A receiver that answers slowly must not hold up the others.
     earlier.values().forEach(gone -> Thread.ofVirtual().start(gone::close));
   }
@@ -110,7 +134,12 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
     dispatcher.put(Subject.of(incident, pages, unixMillis));
   }
 
-  /** The same for a caller who comes back only when the incident changes or closes. */
+  /** Notifies of this server's log outage. Must be called every few seconds while it lasts. */
+  public void notifyOutage(OutageNotice outage, long unixMillis) {
+    local.put(Subject.of(outage, pages, unixMillis));
+  }
+
+  /** As {@link #tell}, for a caller who comes back only when the incident changes or closes. */
   public void follow(IncidentNotice incident, long unixMillis) {
     followed.compute(incident.id(), (_, _) -> stillOpen(incident, unixMillis));
   }
@@ -126,6 +155,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
       followed.computeIfPresent(id, (_, incident) -> stillOpen(incident, unixMillis));
     }
     dispatcher.repeat(unixMillis);
+    local.repeat(unixMillis);
   }
 
   /** The name of a silence that covers labels; empty if what has them is told. */

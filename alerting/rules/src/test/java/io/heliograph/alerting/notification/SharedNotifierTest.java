@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -62,6 +63,8 @@ class SharedNotifierTest {
         new TenantNotifier(Notifier.open(CONFIG), PAGES, this, (alerts, alert) -> alert);
     private final GroupEvaluation group;
     private volatile LongSupplier epoch = () -> 0;
+    private volatile Role role = Role.HOLDER;
+    private volatile boolean isDataMissing;
 
     Server(String rules, Function<ReceiverAddress, Destination> type) {
       RulePorts ports =
@@ -85,6 +88,16 @@ class SharedNotifierTest {
     @Override
     public long epoch() {
       return epoch.getAsLong();
+    }
+
+    @Override
+    public Role role() {
+      return role;
+    }
+
+    @Override
+    public boolean isDataMissing() {
+      return isDataMissing;
     }
 
     @Override
@@ -248,6 +261,50 @@ class SharedNotifierTest {
     assertThat(server.notifier.statistics())
         .singleElement()
         .matches(told -> told.sent() + told.dropped() == 0);
+  }
+
+  @Test
+  void messageDiscardedWithoutTheLease_isSentWhenTheSameEpochReturns() throws Exception {
+    memory.put("up 0x10");
+    Server server = start(RULE);
+    Thread test = Thread.currentThread();
+    AtomicInteger attempts = new AtomicInteger();
+    server.epoch =
+        () -> Thread.currentThread().equals(test) || attempts.getAndIncrement() > 0 ? 1 : 0;
+    evaluate(1);
+    while (receipts.availablePermits() == 0 && !test.isInterrupted()) {
+      server.notifier.repeat(MINUTE);
+      Thread.onSpinWait();
+    }
+    assertThat(message()).contains(FIRING);
+  }
+
+  @Test
+  void missingData_resolvesNothing_untilItIsBack() throws Exception {
+    memory.put("up 0 0 1x10");
+    Server server = start(RULE, Destination.Alertmanager::new);
+    give(server, 1, 0);
+    evaluate(1);
+    assertThat(requests.next().body()).contains("\"endsAt\":\"1970-01-01T00:05:00Z\"");
+    server.isDataMissing = true;
+    evaluate(2);
+    assertThat(requests.next().body()).contains("\"endsAt\":\"1970-01-01T00:06:00Z\"");
+    server.isDataMissing = false;
+    server.notifier.repeat(2 * MINUTE);
+    assertThat(requests.next().body()).contains("\"endsAt\":\"1970-01-01T00:02:00Z\"");
+  }
+
+  @Test
+  void formerStandIn_onlyResolvesTheAlertsThatItSent() throws Exception {
+    memory.put("up 0 0 1 0 1");
+    Server server = start(RULE);
+    give(server, 1, 0);
+    server.role = Receipts.Role.STAND_IN;
+    evaluate(1);
+    assertThat(message()).contains(FIRING);
+    server.role = Receipts.Role.FORMER_STAND_IN;
+    evaluate(2, 3, 4);
+    assertThat(message()).contains(RESOLVED);
   }
 
   @Test

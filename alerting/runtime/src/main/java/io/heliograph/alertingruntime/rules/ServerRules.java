@@ -13,6 +13,7 @@ import io.heliograph.alerting.message.Pages;
 import io.heliograph.alerting.notification.IncidentNotice;
 import io.heliograph.alerting.notification.Notifier;
 import io.heliograph.alerting.notification.NotifierConfig;
+import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.alerting.notification.TenantNotifier;
 import io.heliograph.alerting.rulefile.RuleFileException;
 import io.heliograph.alertingruntime.incident.IncidentBook;
@@ -150,7 +151,10 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
         yield open(tenant, files, common, ports(series, results, alerts), told);
       }
       case Servers.Several several -> {
-        SharedAlerts alerts = new SharedAlerts(tenant, several, notifier, pages);
+        OutageReceipts receipts =
+            new OutageReceipts(several.receipts().of(tenant), several.lease(), several.outage());
+        lateWrites.add(receipts::flush);
+        SharedAlerts alerts = new SharedAlerts(tenant, several, receipts, notifier, pages);
         LeasedResults leased = new LeasedResults(results, series, several.lease());
         lateWrites.add(leased::writeMissed);
         yield open(
@@ -193,8 +197,17 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   private void repeat() {
     run(chores);
     long now = surroundings.clock.millis();
+    if (surroundings.servers instanceof Servers.Several several) {
+      several.outage().check(now).ifPresent(outage -> notifyOutage(outage, now));
+    }
     tenants.values().forEach(tenant -> tenant.notifier().repeat(now));
     run(lateWrites);
+  }
+
+  private void notifyOutage(OutageNotice outage, long now) {
+    // The receivers of the settings get it through this tenant, even if it has no rules.
+    var _ = tenant(Tenants.DEFAULT);
+    tenants.values().forEach(tenant -> tenant.notifier().notifyOutage(outage, now));
   }
 
   private static void run(List<Runnable> chores) {

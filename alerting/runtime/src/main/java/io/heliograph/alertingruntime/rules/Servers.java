@@ -11,6 +11,7 @@ public sealed interface Servers {
   record One(IncidentBook incidents, ReceiptDocuments receipts) implements Servers {}
 
   /** All evaluate; the holder of the lease writes and tells. */
-  record Several(Lease lease, SharedRuleIncidents incidents, ReceiptDocuments receipts)
+  record Several(
+      Lease lease, SharedRuleIncidents incidents, ReceiptDocuments receipts, LogOutage outage)
       implements Servers {}
 }

@@ -5,6 +5,7 @@ import io.heliograph.alerting.evaluation.AlertListener;
 import io.heliograph.alerting.evaluation.RuleAlerts;
 import io.heliograph.alerting.message.Pages;
 import io.heliograph.alerting.notification.Notifier;
+import io.heliograph.alerting.notification.Receipts;
 import io.heliograph.alerting.notification.TenantNotifier;
 import io.heliograph.alertingruntime.incident.SharedRuleIncidents;
 import java.time.Instant;
@@ -19,14 +20,15 @@ final class SharedAlerts implements AlertListener {
   private final SharedRuleIncidents incidents;
   private final TenantNotifier notifier;
 
-  SharedAlerts(String tenant, Servers.Several servers, Notifier common, Pages pages) {
+  SharedAlerts(
+      String tenant, Servers.Several servers, Receipts receipts, Notifier common, Pages pages) {
     this.tenant = tenant;
     this.incidents = servers.incidents();
     this.notifier =
         new TenantNotifier(
             common,
             pages,
-            servers.receipts().of(tenant),
+            receipts,
             (alerts, alert) ->
                 servers
                     .incidents()
