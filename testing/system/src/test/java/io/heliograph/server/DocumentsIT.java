@@ -117,6 +117,8 @@ class DocumentsIT {
         Map.of(
             "rules.files",
             rules.toString(),
+            "alerts.denied-destinations",
+            "loopback",
             "alerts.webhooks",
             "http://127.0.0.1:" + receiver.getAddress().getPort() + "/${secret:token}");
     Path data = directory.resolve("data");
@@ -124,6 +126,20 @@ class DocumentsIT {
       int port = server.queryPort();
       assertThat(send(port, "PUT", "/secrets/token", "T0KEN\n").statusCode()).isEqualTo(200);
       assertThat(told.poll(60, TimeUnit.SECONDS)).isEqualTo("/T0KEN");
+      // The policy restricts a tenant's receivers, but not the operator's.
+      String test =
+          "{\"unsaved\": {\"type\": \"TYPE_WEBHOOK\", \"url\": \"http://localhost:%d\"}}"
+              .formatted(receiver.getAddress().getPort());
+      assertThat(
+              send(
+                      port,
+                      "POST",
+                      "/AlertService/TestReceiver",
+                      test,
+                      "Content-Type",
+                      "application/json")
+                  .body())
+          .contains("the host is in alerts.denied-destinations");
       assertThat(send(port, "GET", "/secrets", "").body())
           .contains("\"name\":\"token\"")
           .doesNotContain("T0KEN");
