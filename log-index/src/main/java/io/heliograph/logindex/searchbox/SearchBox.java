@@ -34,7 +34,7 @@ public final class SearchBox {
    * @throws SearchBoxException if it can't be understood
    */
   public static Filter filter(String text, Predicate<String> isKey) throws SearchBoxException {
-    return translate(parse(text, isKey));
+    return translate(parse(text, isKey), new RegexTotal());
   }
 
   /**
@@ -72,24 +72,30 @@ public final class SearchBox {
   }
 
   /** The filter that an expression means. */
-  private static Filter translate(Expression expression) throws SearchBoxException {
+  private static Filter translate(Expression expression, RegexTotal regexes)
+      throws SearchBoxException {
     return switch (expression) {
       case Expression.Everything ignored -> Filter.ALL;
-      case Expression.AllOf(List<Expression> parts, Span ignored) -> new Filter.And(all(parts));
-      case Expression.AnyOf(List<Expression> parts, Span ignored) -> new Filter.Or(all(parts));
-      case Expression.Negation(Expression part, Span ignored) -> Filter.not(translate(part));
-      case Expression.Text(Criterion criterion, Span ignored) -> BodyFilters.BODY.filter(criterion);
-      case Expression.TextWithColon(Expression.Name name, Criterion criterion, Span ignored) ->
-          BodyFilters.BODY.filter(criterion);
-      case Expression.Condition(Expression.Name name, Criterion criterion, Span ignored) ->
-          FieldNames.resolve(name).filter(criterion);
+      case Expression.AllOf(List<Expression> parts, Span ignored) ->
+          new Filter.And(all(parts, regexes));
+      case Expression.AnyOf(List<Expression> parts, Span ignored) ->
+          new Filter.Or(all(parts, regexes));
+      case Expression.Negation(Expression part, Span ignored) ->
+          Filter.not(translate(part, regexes));
+      case Expression.Text(Criterion criterion, Span span) ->
+          regexes.counted(BodyFilters.BODY.filter(criterion), span);
+      case Expression.TextWithColon(Expression.Name name, Criterion criterion, Span span) ->
+          regexes.counted(BodyFilters.BODY.filter(criterion), span);
+      case Expression.Condition(Expression.Name name, Criterion criterion, Span span) ->
+          regexes.counted(FieldNames.resolve(name).filter(criterion), span);
     };
   }
 
-  private static List<Filter> all(List<Expression> parts) throws SearchBoxException {
+  private static List<Filter> all(List<Expression> parts, RegexTotal regexes)
+      throws SearchBoxException {
     List<Filter> filters = new ArrayList<>(parts.size());
     for (Expression part : parts) {
-      filters.add(translate(part));
+      filters.add(translate(part, regexes));
     }
     return filters;
   }

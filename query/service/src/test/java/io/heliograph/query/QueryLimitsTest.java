@@ -202,8 +202,8 @@ class QueryLimitsTest {
     assertThat(
             Failures.failure(
                 () -> fixture.stub(MetricServiceBlockingStub.class).query(query(replaced)),
-                Status.Code.FAILED_PRECONDITION))
-        .hasMessageContaining("label_replace(): regular expression: repetitions add");
+                Status.Code.INVALID_ARGUMENT))
+        .hasMessageContaining("regular expression: repetitions add");
   }
 
   private static QueryRequest query(String text) {

@@ -15,6 +15,12 @@ public final class RegexSize {
   /** Parts that repetitions may add to those that are written; about a megabyte. */
   private static final int ADDED_MAX = 20_000;
 
+  /** The tables and buffers that even the smallest expression has, in parts. */
+  private static final int FIXED_COST = 50;
+
+  /** A Unicode class is one part that lists hundreds of ranges. */
+  private static final int UNICODE_CLASS_COST = 100;
+
   private static final Pattern COUNT = Pattern.compile("\\{(\\d{1,4})(?:,(\\d{0,4}))?}");
 
   /** What a repetition looks past, to the part before it. */
@@ -34,6 +40,7 @@ public final class RegexSize {
   private int at;
   private int parts;
   private int added;
+  private int unicodeClasses;
 
   /** The parts that a repetition at this place would repeat. */
   private int last;
@@ -49,11 +56,25 @@ public final class RegexSize {
    * @throws IllegalArgumentException if repetitions add too many
    */
   public static int parts(String expression) {
+    return of(expression).parts;
+  }
+
+  /**
+   * The memory that the compiled expression takes, in parts.
+   *
+   * @throws IllegalArgumentException if repetitions add too many
+   */
+  public static long cost(String expression) {
+    RegexSize size = of(expression);
+    return FIXED_COST + size.parts + (long) UNICODE_CLASS_COST * size.unicodeClasses;
+  }
+
+  private static RegexSize of(String expression) {
     RegexSize size = new RegexSize(expression);
     while (size.at < expression.length()) {
       size.read();
     }
-    return size.parts;
+    return size;
   }
 
   private void read() {
@@ -106,7 +127,7 @@ public final class RegexSize {
     at += expression.startsWith("[^", at) ? 2 : 1;
     // In the first place a bracket is a member.
     do {
-      if (!skip(ESCAPE) && !skip(NAMED_CLASS)) {
+      if (!skipEscape() && !skip(NAMED_CLASS)) {
         at++;
       }
     } while (at < expression.length() && expression.charAt(at) != ']');
@@ -122,7 +143,7 @@ public final class RegexSize {
       int end = expression.indexOf("\\E", at);
       take((end < 0 ? expression.length() : end) - at);
       at += 2;
-    } else if (skip(ESCAPE)) {
+    } else if (skipEscape()) {
       parts++;
       last = 1;
     } else {
@@ -135,6 +156,13 @@ public final class RegexSize {
       groups.push(parts);
       take(1);
     }
+  }
+
+  private boolean skipEscape() {
+    if (expression.regionMatches(true, at, "\\p", 0, 2)) {
+      unicodeClasses++;
+    }
+    return skip(ESCAPE);
   }
 
   private boolean skip(Pattern pattern) {

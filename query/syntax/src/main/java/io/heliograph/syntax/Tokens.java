@@ -15,6 +15,7 @@ public final class Tokens {
   private final String query;
   private final List<Token> tokens;
   private final int operatorsMax;
+  private final RegexBudget regexes;
   private int next;
   private int depth;
   private int operators;
@@ -25,6 +26,14 @@ public final class Tokens {
    *     the tree, and a walk of the tree needs that much stack
    */
   public Tokens(String query, List<Token> tokens, int operatorsMax) {
+    this(query, tokens, operatorsMax, new RegexBudget());
+  }
+
+  /**
+   * @param regexes shared with the other parts of a request
+   */
+  public Tokens(String query, List<Token> tokens, int operatorsMax, RegexBudget regexes) {
+    this.regexes = regexes;
     this.query = query;
     this.tokens = tokens;
     this.operatorsMax = operatorsMax;
@@ -129,6 +138,20 @@ public final class Tokens {
       throw error(token.place(), String.valueOf(e.getMessage()));
     }
     return content;
+  }
+
+  /** Takes a string that is a regular expression, checks it and counts it. */
+  public String regex(String where, Consumer<String> check) {
+    return string(where, check.andThen(regexes::add));
+  }
+
+  /** Counts a regular expression against the limit for the whole query. */
+  public void countRegex(String expression, Place place) {
+    try {
+      regexes.add(expression);
+    } catch (IllegalArgumentException e) {
+      throw error(place, String.valueOf(e.getMessage()));
+    }
   }
 
   /** Takes one or more items with commas between. */

@@ -11,6 +11,9 @@ public final class Arguments {
   /** A regular expression takes a step for each of its characters and so many of a text. */
   private static final int SEARCHED_PER_STEP = 1_024;
 
+  /** Compiling a regular expression takes a step for so many of its parts. */
+  private static final int COMPILED_PER_STEP = 8;
+
   private final Object[] values;
   private final Execution execution;
 
@@ -57,14 +60,17 @@ public final class Arguments {
   public Pattern regex(int place, String text) {
     String expression = text(place);
     spend(expression.length() * (1L + text.length() / SEARCHED_PER_STEP));
-    return execution.expressions().regex(expression);
+    Regexes.Compiled regex = Regexes.SHARED.of(expression);
+    // Also when it was cached, so that the result does not depend on other templates.
+    spend(regex.cost() / COMPILED_PER_STEP);
+    return regex.pattern();
   }
 
   /** The form of a time that a value is. */
   public TimeLayout layout(int place) {
     String layout = text(place);
     spend(layout.length());
-    return execution.expressions().layout(layout);
+    return execution.timeLayouts().layout(layout);
   }
 
   /** The context that the template's caller gave for the functions. */

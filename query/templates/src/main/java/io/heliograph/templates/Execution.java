@@ -224,7 +224,7 @@ final class Execution {
     return context;
   }
 
-  Expressions expressions() {
-    return template.expressions();
+  TimeLayouts timeLayouts() {
+    return template.timeLayouts();
   }
 }

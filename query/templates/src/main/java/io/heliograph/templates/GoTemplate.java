@@ -9,7 +9,7 @@ public final class GoTemplate {
 
   private final String text;
   private final Parser.Tree tree;
-  private final Expressions expressions = new Expressions();
+  private final TimeLayouts timeLayouts = new TimeLayouts();
 
   private GoTemplate(String text, Parser.Tree tree) {
     this.text = text;
@@ -58,7 +58,7 @@ public final class GoTemplate {
     return tree;
   }
 
-  Expressions expressions() {
-    return expressions;
+  TimeLayouts timeLayouts() {
+    return timeLayouts;
   }
 }

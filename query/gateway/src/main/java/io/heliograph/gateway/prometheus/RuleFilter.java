@@ -11,6 +11,7 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SeriesMatcher;
 import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.syntax.RegexBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -51,18 +52,19 @@ record RuleFilter(
     if (!List.of("", "alert", "record").contains(type)) {
       throw ApiErrors.invalid("type", "not supported value \"" + type + "\"");
     }
+    RegexBudget regexes = new RegexBudget();
     return new RuleFilter(
         type,
         parameters.given().getAll("rule_name[]"),
         parameters.given().getAll("rule_group[]"),
         parameters.given().getAll("file[]"),
-        parameters.selectors().stream().map(RuleFilter::matcher).toList());
+        parameters.selectors().stream().map(selector -> matcher(selector, regexes)).toList());
   }
 
-  private static SeriesMatcher matcher(String selector) {
+  private static SeriesMatcher matcher(String selector, RegexBudget regexes) {
     return ApiErrors.parsed(
         PrometheusParameters.SELECTORS,
-        () -> new SeriesMatcher(Parser.parseSelector(selector).matchers()));
+        () -> new SeriesMatcher(Parser.parseSelector(selector, regexes).matchers()));
   }
 
   static Page page(PrometheusParameters parameters) {

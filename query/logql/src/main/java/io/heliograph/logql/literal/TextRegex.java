@@ -6,6 +6,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.regex.ByteSearch;
 import io.heliograph.storage.regex.Regex;
 import io.heliograph.storage.regex.RegexMatcher;
+import io.heliograph.syntax.RegexBudget;
 import io.heliograph.syntax.RegexSize;
 import java.util.Arrays;
 import java.util.Optional;
@@ -55,9 +56,8 @@ public final class TextRegex {
    * @throws IllegalArgumentException if it is malformed or too large
    */
   public static Pattern pattern(String expression, int flags) {
-    var _ = RegexSize.parts(expression);
     try {
-      return Pattern.compile(expression, flags);
+      return RegexBudget.compile(expression, flags);
     } catch (PatternSyntaxException e) {
       throw new IllegalArgumentException("regular expression: " + e.getMessage(), e);
     }

@@ -115,8 +115,13 @@ record ConditionParser(Tokens tokens) {
     LabelMatcher.Kind kind =
         LabelMatcher.Kind.of(comparison)
             .orElseThrow(() -> tokens.error(comparison.place(), problem));
-    return new LabelMatcher(
-        label, kind, tokens.string(where, text -> new LabelMatcher(label, kind, text).condition()));
+    String value =
+        switch (kind) {
+          case EQUAL, NOT_EQUAL -> tokens.string(where);
+          case REGEX, NOT_REGEX ->
+              tokens.regex(where, text -> new LabelMatcher(label, kind, text).condition());
+        };
+    return new LabelMatcher(label, kind, value);
   }
 
   private Condition address(String label, Token comparison) {

@@ -165,7 +165,7 @@ final class MetricParser {
       String value =
           text < 4
               ? tokens.string(where)
-              : tokens.string(where, regex -> TextRegex.pattern(regex, 0));
+              : tokens.regex(where, regex -> TextRegex.pattern(regex, 0));
       arguments.add(new Expr.StringLiteral(value, place));
     }
     return arguments;

@@ -76,13 +76,13 @@ final class StageParser {
       }
       return new Sought(conditions.address(where), true);
     }
-    Consumer<String> check =
+    String text =
         switch (match) {
-          case CONTAINS, NOT_CONTAINS -> text -> {};
-          case REGEX, NOT_REGEX -> TextRegex::anywhere;
-          case PATTERN, NOT_PATTERN -> LinePattern::withoutLabels;
+          case CONTAINS, NOT_CONTAINS -> tokens.string(where);
+          case REGEX, NOT_REGEX -> tokens.regex(where, TextRegex::anywhere);
+          case PATTERN, NOT_PATTERN -> tokens.string(where, LinePattern::withoutLabels);
         };
-    return new Sought(tokens.string(where, check), false);
+    return new Sought(text, false);
   }
 
   private Stage piped(Place first) {
@@ -102,7 +102,9 @@ final class StageParser {
         yield logfmt(first);
       }
       case "pattern" -> new Stage.Pattern(argument(LinePattern::withLabels), tokens.since(first));
-      case "regexp" -> new Stage.Regexp(argument(StageParser::checkGroups), tokens.since(first));
+      case "regexp" ->
+          new Stage.Regexp(
+              tokens.regex(tokens.next().text(), StageParser::checkGroups), tokens.since(first));
       case "line_format" ->
           new Stage.LineFormat(argument(StageParser::checkTemplate), tokens.since(first));
       case "unpack" -> new Stage.Unpack(behindWord(first));

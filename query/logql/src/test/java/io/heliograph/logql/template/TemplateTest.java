@@ -164,6 +164,8 @@ class TemplateTest {
         "{{ printf \"%999999999d\" 1 }}",
         "{{ alignLeft 999999999 \"\" }}",
         "{{ regexReplaceAll \"(a{1000}){1000}\" \"a\" \"b\" }}",
+        "{{ range fromJson (printf \"[%s0]\" (repeat 1000 \"0,\")) }}"
+            + "{{ regexReplaceAll \"(a{1000}){19}\" \"a\" \"b\" }}{{ end }}",
         "{{ div 1 0 }}",
         "{{ b64dec \"?\" }}",
         "{{ toDate \"2006\" \"x\" }}",

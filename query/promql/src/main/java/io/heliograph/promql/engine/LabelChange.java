@@ -8,7 +8,7 @@ import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.LabelMatcher;
-import io.heliograph.syntax.RegexSize;
+import io.heliograph.syntax.RegexBudget;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -70,9 +70,7 @@ record LabelChange(
       String template, String source, String regex) {
     Pattern pattern;
     try {
-      String whole = "^(?s:" + regex + ")$";
-      var _ = RegexSize.parts(whole);
-      pattern = Pattern.compile(whole);
+      pattern = RegexBudget.compile("^(?s:" + regex + ")$", 0);
     } catch (PatternSyntaxException e) {
       throw new EvaluationException("invalid regular expression in label_replace(): " + regex);
     } catch (IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package io.heliograph.promql.syntax;
 
+import io.heliograph.syntax.RegexBudget;
 import io.heliograph.syntax.Scanner;
 import io.heliograph.syntax.Token.Kind;
 import io.heliograph.syntax.Tokens;
@@ -26,7 +27,7 @@ final class Lexer {
 
   private Lexer() {}
 
-  static Tokens tokens(String query) {
+  static Tokens tokens(String query, RegexBudget regexes) {
     Scanner scanner = new Scanner(query, Integer.MAX_VALUE);
     // Between brackets a colon stands alone; elsewhere it may be part of a name.
     boolean isInBrackets = false;
@@ -43,6 +44,6 @@ final class Lexer {
       }
       isInBrackets = first == '[' || (isInBrackets && first != ']');
     }
-    return new Tokens(query, scanner.tokens(), OPERATORS_MAX);
+    return new Tokens(query, scanner.tokens(), OPERATORS_MAX, regexes);
   }
 }

@@ -1,6 +1,7 @@
 package io.heliograph.promql.syntax;
 
 import io.heliograph.syntax.Place;
+import io.heliograph.syntax.RegexBudget;
 import io.heliograph.syntax.Token;
 import io.heliograph.syntax.Token.Kind;
 import io.heliograph.syntax.Tokens;
@@ -20,8 +21,8 @@ public final class Parser {
   private final MatchingParser matchings;
   private final Modifiers modifiers;
 
-  private Parser(String query) {
-    this.tokens = Lexer.tokens(query);
+  private Parser(String query, RegexBudget regexes) {
+    this.tokens = Lexer.tokens(query, regexes);
     this.selectors = new SelectorParser(tokens);
     this.modifiers = new Modifiers(tokens);
     this.matchings = new MatchingParser(tokens, selectors, modifiers);
@@ -33,7 +34,7 @@ public final class Parser {
    * @throws SyntaxException if it makes no sense; its message has line and column
    */
   public static Expr parse(String query) {
-    Parser parser = new Parser(query);
+    Parser parser = new Parser(query, new RegexBudget());
     if (parser.tokens.peek().kind() == Kind.END) {
       throw parser.tokens.error(Place.NOWHERE, "no expression");
     }
@@ -49,7 +50,16 @@ public final class Parser {
    * @throws SyntaxException if it is something else
    */
   public static Expr.VectorSelector parseSelector(String text) {
-    Parser parser = new Parser(text);
+    return parseSelector(text, new RegexBudget());
+  }
+
+  /**
+   * Reads one of a request's selectors.
+   *
+   * @param regexes shared by all of them
+   */
+  public static Expr.VectorSelector parseSelector(String text, RegexBudget regexes) {
+    Parser parser = new Parser(text, regexes);
     Expr.VectorSelector selector = parser.selectors.selector();
     parser.requireEnd();
     new TypeCheck(parser.tokens).check(selector);

@@ -64,6 +64,17 @@ record TypeCheck(Tokens tokens) {
       }
       require(argument, function.parameter(place), "argument of " + function.name());
     }
+    if (function.name().equals("label_replace")) {
+      countRegex(call.arguments().getLast());
+    }
+  }
+
+  private void countRegex(Expr string) {
+    if (string instanceof Expr.StringLiteral(String regex, Place place)) {
+      tokens.countRegex(regex, place);
+    } else if (string instanceof Expr.Parentheses parentheses) {
+      countRegex(parentheses.expression());
+    }
   }
 
   private static String expected(Function function) {
@@ -102,6 +113,10 @@ record TypeCheck(Tokens tokens) {
     boolean isSelective = mayMatchAll;
     for (LabelMatcher matcher : matchers) {
       isSelective |= !matchesMissing(matcher, series.place());
+      if (matcher.kind() == LabelMatcher.Kind.REGEX
+          || matcher.kind() == LabelMatcher.Kind.NOT_REGEX) {
+        tokens.countRegex(matcher.value(), series.place());
+      }
     }
     long names =
         matchers.stream()

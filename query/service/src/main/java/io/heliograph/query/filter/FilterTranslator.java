@@ -9,12 +9,14 @@ import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.page.Bytes;
+import io.heliograph.syntax.RegexBudget;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Translates the API's filter to the stores'. An error in it is named by its path in the request,
@@ -30,6 +32,7 @@ public final class FilterTranslator {
   private static final int SHORT_ID_DIGITS = 16;
 
   private final FilteredItem item;
+  private final RegexBudget regexes = new RegexBudget();
   private int conditions;
 
   private FilterTranslator(FilteredItem item) {
@@ -50,6 +53,14 @@ public final class FilterTranslator {
   /** Translates one condition. */
   public static Filter translate(Condition condition, FilteredItem item, String path) {
     return new FilterTranslator(item).condition(condition, path);
+  }
+
+  /** Translates a list of conditions, which share the limits of one filter. */
+  public static List<Filter> translate(List<Condition> conditions, FilteredItem item, String path) {
+    FilterTranslator translator = new FilterTranslator(item);
+    return IntStream.range(0, conditions.size())
+        .mapToObj(i -> translator.condition(conditions.get(i), path + "[" + i + "]"))
+        .toList();
   }
 
   private Filter filter(io.heliograph.api.v1.Filter filter, String path, int depth) {
@@ -107,6 +118,7 @@ public final class FilterTranslator {
   private Filter checked(Filter filter, String path) {
     try {
       item.check(filter);
+      Filter.patterns(filter).forEach(regexes::add);
       return filter;
     } catch (IllegalArgumentException e) {
       throw ApiErrors.invalid(path, String.valueOf(e.getMessage()));

@@ -170,10 +170,7 @@ public final class MetricApi implements BindableService {
     if (!metric.isEmpty()) {
       parts.add(Filter.equal(Field.intrinsic("name"), Value.of(metric)));
     }
-    for (int i = 0; i < matchers.size(); i++) {
-      parts.add(
-          FilterTranslator.translate(matchers.get(i), FilteredItem.SERIES, "matchers[" + i + "]"));
-    }
+    parts.addAll(FilterTranslator.translate(matchers, FilteredItem.SERIES, "matchers"));
     return parts.isEmpty() ? Filter.ALL : new Filter.And(parts);
   }
 

@@ -6,6 +6,7 @@ import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.GatewayApi;
+import io.heliograph.syntax.RegexBudget;
 import java.util.List;
 
 /**
@@ -43,13 +44,14 @@ public final class Expressions {
 
   /** The conditions of each selector; one without any where there is no selector. */
   static List<List<LabelMatcher>> conditions(List<String> selectors) {
+    RegexBudget regexes = new RegexBudget();
     return selectors.isEmpty()
         ? List.of(List.of())
-        : selectors.stream().map(Expressions::conditions).toList();
+        : selectors.stream().map(selector -> conditions(selector, regexes)).toList();
   }
 
-  private static List<LabelMatcher> conditions(String selector) {
+  private static List<LabelMatcher> conditions(String selector, RegexBudget regexes) {
     checkLength("selectors", selector);
-    return ApiErrors.parsed("selectors", () -> Parser.parseSelector(selector).matchers());
+    return ApiErrors.parsed("selectors", () -> Parser.parseSelector(selector, regexes).matchers());
   }
 }

@@ -1,5 +1,6 @@
 package io.heliograph.traceql.syntax;
 
+import io.heliograph.syntax.RegexBudget;
 import io.heliograph.syntax.SyntaxException;
 import io.heliograph.syntax.Token;
 import io.heliograph.syntax.Tokens;
@@ -21,6 +22,7 @@ public final class ConditionParts {
    */
   public record Part(FieldOperator operator, Optional<FieldExpr> condition) {}
 
+  private final RegexBudget regexes = new RegexBudget();
   private final String query;
   private final List<Token> tokens;
   private final List<Part> parts = new ArrayList<>();
@@ -85,7 +87,7 @@ public final class ConditionParts {
     List<Token> own = new ArrayList<>(tokens.subList(start, end));
     own.add(new Token(Token.Kind.END, "", "", next.place()));
     try {
-      Tokens reader = new Tokens(query, own, Parser.OPERATORS_MAX);
+      Tokens reader = new Tokens(query, own, Parser.OPERATORS_MAX, regexes);
       FieldExpr condition = new FieldParser(reader).condition();
       return reader.peek().kind() == Token.Kind.END && condition instanceof FieldExpr.Binary
           ? Optional.of(condition)

@@ -64,5 +64,6 @@ record FieldTypes(Tokens tokens) {
     } catch (IllegalArgumentException e) {
       throw tokens.error(place, "regular expression: " + e.getMessage());
     }
+    tokens.countRegex(pattern, place);
   }
 }

@@ -94,6 +94,17 @@ public sealed interface Filter {
   Filter ALL = new All();
   Filter NONE = new None();
 
+  /** The regular expressions in a filter. */
+  static List<String> patterns(Filter filter) {
+    return switch (filter) {
+      case Regex regex -> List.of(regex.pattern());
+      case And and -> and.parts().stream().flatMap(part -> patterns(part).stream()).toList();
+      case Or or -> or.parts().stream().flatMap(part -> patterns(part).stream()).toList();
+      case Not not -> patterns(not.part());
+      default -> List.of();
+    };
+  }
+
   static Filter and(Filter... parts) {
     return new And(List.of(parts));
   }

@@ -94,6 +94,11 @@ public final class Regex {
         && text.utf8().utf8().codePoints().count() == parts.size() - 1;
   }
 
+  /** Memory of the compiled expression. */
+  public long sizeBytes() {
+    return program.sizeBytes();
+  }
+
   /** The strings that every matching text contains. */
   public Requirement requirement() {
     return requirement;

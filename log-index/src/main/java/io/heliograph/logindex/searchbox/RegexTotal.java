@@ -1,0 +1,30 @@
+package io.heliograph.logindex.searchbox;
+
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.regex.Regex;
+
+/**
+ * Bounds the memory of all regular expressions and wildcards in one query. Confined to one thread.
+ */
+final class RegexTotal {
+
+  private static final long BYTES_MAX = 12 << 20;
+
+  private long bytes;
+
+  /**
+   * Counts the expressions of a filter that compiles, and returns the filter.
+   *
+   * @throws SearchBoxException if the query's expressions are too large together
+   */
+  Filter counted(Filter filter, Span span) throws SearchBoxException {
+    for (String pattern : Filter.patterns(filter)) {
+      bytes += Regex.compileWithAnyDot(pattern).sizeBytes();
+    }
+    if (bytes > BYTES_MAX) {
+      throw new SearchBoxException(
+          span, "regular expressions: too large in total", "fewer or smaller ones, or fewer *");
+    }
+    return filter;
+  }
+}
