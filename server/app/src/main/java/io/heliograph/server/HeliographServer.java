@@ -11,6 +11,7 @@ import io.heliograph.receiver.ingest.IngestPolicy;
 import io.heliograph.server.access.Access;
 import io.heliograph.server.access.Port;
 import io.heliograph.server.access.ServerTls;
+import io.heliograph.server.access.SiteSettings;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
@@ -201,6 +202,7 @@ public final class HeliographServer implements AutoCloseable {
             QueryPort.open(
                 settings.address(ConfigKey.QUERY_ADDRESS),
                 access.guard(Port.QUERY),
+                SiteSettings.basePath(settings),
                 builder -> {
                   queries.install(builder, otherServices);
                   gateway.install(builder, alerting.rules(), HealthPaths.queries(status));

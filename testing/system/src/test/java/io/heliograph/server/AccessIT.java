@@ -51,6 +51,10 @@ class AccessIT {
           "false",
           "query.slow-time",
           "1ms",
+          "external-url",
+          "http://localhost/helio",
+          "auth.trusted-proxies",
+          "127.0.0.1",
           "otlp.allowed-origins",
           "https://shop.example");
 
@@ -282,6 +286,48 @@ class AccessIT {
     assertThat(gated.call("AdminService/Flush", "{}", link).statusCode()).isEqualTo(403);
     assertThat(gated.send("POST", "/auth/logout", "", link).statusCode()).isEqualTo(403);
     assertThat(gated.get("services", link).statusCode()).isEqualTo(200);
+  }
+
+  @Test
+  void basic_header_of_a_proxy_leaves_login_and_session_working() throws Exception {
+    String token = gated.token("behind proxy", "ADMINISTER", "web");
+    Map<String, String> proxy = basic("password of the proxy");
+    String cookie =
+        gated
+            .send("POST", "/helio/auth/token", "", with(proxy, "x-heliograph-token", token))
+            .headers()
+            .firstValue("set-cookie")
+            .orElseThrow();
+    assertThat(cookie).contains("Path=/helio;");
+    String session = cookie.substring(0, cookie.indexOf(';'));
+    Map<String, String> browser = with(proxy, "cookie", session);
+    Map<String, String> shared = basic(gated.token("of the proxy", "READ", "web"));
+
+    assertThat(gated.get("services", browser).statusCode()).isEqualTo(200);
+    assertThat(gated.get("identity", with(shared, "cookie", session)).body())
+        .contains("token:behind proxy");
+    assertThat(gated.get("identity", with(shared, "cookie", "heliograph_session=old")).body())
+        .contains("token:of the proxy");
+    assertThat(gated.get("services", with(bearer("wrong"), "cookie", session)).statusCode())
+        .isEqualTo(401);
+    assertThat(sendRecord("forged", with(browser, "origin", "https://other.example")))
+        .isEqualTo(403);
+    assertThat(sendRecord("forged", with(browser, "origin", "https://shop.example")))
+        .isEqualTo(401);
+  }
+
+  @Test
+  void audit_log_has_the_client_that_a_trusted_proxy_names() throws Exception {
+    String token = gated.token("forwarded", "WRITE", "web");
+    Map<String, String> headers = with(bearer(token), "x-forwarded-for", "192.0.2.66, 192.0.2.7");
+
+    gated.send("POST", "/auth/token", "", headers);
+    gated.call("AdminService/Flush", "{}", headers);
+    gated.call("NoteService/CreateNote", "{\"text\":\"v3\"}", headers);
+
+    assertThat(audit("client.address:192.0.2.7"))
+        .contains("login", "AdminService/Flush", "NoteService/CreateNote")
+        .doesNotContain("192.0.2.66");
   }
 
   @Test

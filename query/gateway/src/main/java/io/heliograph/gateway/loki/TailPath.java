@@ -2,8 +2,6 @@ package io.heliograph.gateway.loki;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import com.linecorp.armeria.common.HttpHeaderNames;
-import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.common.websocket.WebSocket;
 import com.linecorp.armeria.common.websocket.WebSocketCloseStatus;
 import com.linecorp.armeria.common.websocket.WebSocketFrame;
@@ -12,7 +10,6 @@ import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import com.linecorp.armeria.server.websocket.WebSocketService;
 import io.grpc.Channel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.gateway.bridge.ApiCalls;
 import io.heliograph.gateway.bridge.GrpcErrors;
@@ -37,30 +34,19 @@ final class TailPath {
     this.reader = reader;
   }
 
-  /** An invalid request is answered before there is a WebSocket. */
+  /** An invalid request is answered before there is a WebSocket. The port checks the origin. */
   HttpService service() {
     return WebSocketService.builder(this::open)
         .allowedOrigins("*")
         .build()
         .decorate((sockets, context, request) -> {
           try {
-            checkOrigin(request.headers());
             var _ = TailRequest.of(reader.apply(context));
             return sockets.serve(context, request);
           } catch (StatusRuntimeException e) {
             return GrpcErrors.text(e);
           }
         });
-  }
-
-  /** Pages of other sites must not read along. Clients that are no browsers send no origin. */
-  private static void checkOrigin(RequestHeaders headers) {
-    String origin = headers.get(HttpHeaderNames.ORIGIN, "");
-    if (!origin.isEmpty() && !origin.endsWith("://" + headers.authority())) {
-      throw Status.PERMISSION_DENIED
-          .withDescription("origin: " + origin + " (expected: none, or this server)")
-          .asRuntimeException();
-    }
   }
 
   private WebSocket open(ServiceRequestContext context, WebSocket client) {

@@ -14,6 +14,7 @@ import io.grpc.StatusRuntimeException;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
 import io.heliograph.access.Sessions;
+import io.heliograph.access.TrustedProxies;
 import io.heliograph.access.audit.Audit;
 import io.heliograph.access.audit.AuditEvent;
 import java.time.Duration;
@@ -29,25 +30,28 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class CookieSessions implements Sessions {
 
+  static final String TOKEN_PATH = "/auth/token";
+
+  /**
+   * How browsers reach the server.
+   *
+   * @param isBehindTls whether people reach the server by TLS even where it does not speak it
+   * @param basePath of the server's pages, without a trailing slash; empty for none
+   */
+  public record Site(boolean isBehindTls, String basePath, TrustedProxies proxies) {}
+
   private final Credentials credentials;
   private final Audit audit;
   private final Duration duration;
-  private final boolean isBehindTls;
+  private final Site site;
   private final InstantSource clock;
 
-  /**
-   * @param isBehindTls whether people reach the server by TLS even where it does not speak it
-   */
   public CookieSessions(
-      Credentials credentials,
-      Audit audit,
-      Duration duration,
-      boolean isBehindTls,
-      InstantSource clock) {
+      Credentials credentials, Audit audit, Duration duration, Site site, InstantSource clock) {
     this.credentials = credentials;
     this.audit = audit;
     this.duration = duration;
-    this.isBehindTls = isBehindTls;
+    this.site = site;
     this.clock = clock;
   }
 
@@ -57,10 +61,7 @@ public final class CookieSessions implements Sessions {
 
   /** Adds the two paths. The gate lets only readers to the first. */
   public void install(ServerBuilder builder) {
-    builder
-        .route()
-        .post("/auth/token")
-        .build((context, request) -> answer(() -> withToken(context)));
+    builder.route().post(TOKEN_PATH).build((context, request) -> answer(() -> withToken(context)));
     builder.route().post("/auth/logout").build((context, request) -> answer(() -> logOut(context)));
   }
 
@@ -111,8 +112,8 @@ public final class CookieSessions implements Sessions {
     RequestHeaders headers = context.request().headers();
     Optional<Presented> presented =
         kind == Credential.Kind.TOKEN
-            ? Presented.of(headers.get(HttpHeaderNames.AUTHORIZATION), null)
-            : Presented.of(null, headers.get(HttpHeaderNames.COOKIE));
+            ? Presented.loginToken(headers)
+            : Presented.session(headers.get(HttpHeaderNames.COOKIE));
     return presented.flatMap(shown -> credentials.verify(kind, shown.secret()));
   }
 
@@ -145,10 +146,10 @@ public final class CookieSessions implements Sessions {
 
   private CookieBuilder cookie(String value, ServiceRequestContext request) {
     return Cookie.secureBuilder(Presented.COOKIE, value)
-        .path("/")
+        .path(site.basePath().isEmpty() ? "/" : site.basePath())
         .httpOnly(true)
         .sameSite("Lax")
-        .secure(isBehindTls || request.sessionProtocol().isTls());
+        .secure(site.isBehindTls() || request.sessionProtocol().isTls());
   }
 
   private void note(String action, Identity session, String how, ServiceRequestContext request) {
@@ -171,7 +172,7 @@ public final class CookieSessions implements Sessions {
             AuditEvent.Kind.REFUSAL, principal, "", "", "login", "", reason, peer(request)));
   }
 
-  private static String peer(ServiceRequestContext request) {
-    return request.clientAddress().getHostAddress();
+  private String peer(ServiceRequestContext request) {
+    return site.proxies().clientOf(request);
   }
 }

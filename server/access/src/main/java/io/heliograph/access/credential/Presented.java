@@ -4,8 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
+import com.linecorp.armeria.common.HttpHeaderNames;
+import com.linecorp.armeria.common.RequestHeaders;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The secret that a request's headers have. */
@@ -14,18 +18,49 @@ public record Presented(Credential.Kind kind, String secret) {
   /** The name of a session's cookie. */
   static final String COOKIE = "heliograph_session";
 
+  /** The UI logs in with this header, because a proxy may need Authorization for itself. */
+  private static final String LOGIN_TOKEN = "x-heliograph-token";
+
   private static final String BEARER = "Bearer ";
   private static final String BASIC = "Basic ";
 
   /**
-   * A token counts before a session. A header that can't be read has a secret that is nobody's.
+   * The credentials of a request, in the order in which they count. A bearer token stands alone. A
+   * session comes before a Basic password, which may be meant for a proxy. A header that can't be
+   * read has a secret that is nobody's.
    *
    * @return empty if neither header has anything for this server
    */
-  public static Optional<Presented> of(@Nullable String authorization, @Nullable String cookies) {
-    if (authorization != null) {
-      return Optional.of(new Presented(Credential.Kind.TOKEN, token(authorization)));
+  public static List<Presented> of(@Nullable String authorization, @Nullable String cookies) {
+    if (authorization == null) {
+      return session(cookies).stream().toList();
     }
+    Presented token = new Presented(Credential.Kind.TOKEN, token(authorization));
+    return cookies == null || isBearer(authorization)
+        ? List.of(token)
+        : Stream.concat(session(cookies).stream(), Stream.of(token)).toList();
+  }
+
+  /**
+   * The same for an HTTP request.
+   *
+   * @param pattern of the request's route
+   */
+  public static List<Presented> of(RequestHeaders headers, String pattern) {
+    return pattern.equals(CookieSessions.TOKEN_PATH)
+        ? loginToken(headers).stream().toList()
+        : of(headers.get(HttpHeaderNames.AUTHORIZATION), headers.get(HttpHeaderNames.COOKIE));
+  }
+
+  /** The token that a browser trades for a session. */
+  static Optional<Presented> loginToken(RequestHeaders headers) {
+    return Optional.ofNullable(headers.get(LOGIN_TOKEN))
+        .or(() ->
+            Optional.ofNullable(headers.get(HttpHeaderNames.AUTHORIZATION)).map(Presented::token))
+        .map(secret -> new Presented(Credential.Kind.TOKEN, secret));
+  }
+
+  static Optional<Presented> session(@Nullable String cookies) {
     return cookies == null
         ? Optional.empty()
         : Splitter.on(';')

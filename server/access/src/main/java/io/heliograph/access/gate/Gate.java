@@ -1,17 +1,25 @@
 package io.heliograph.access.gate;
 
 import com.linecorp.armeria.server.DecoratingHttpServiceFunction;
+import com.linecorp.armeria.server.ServiceRequestContext;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.access.Identity;
 import io.heliograph.access.Right;
+import io.heliograph.access.TrustedProxies;
 import io.heliograph.access.audit.Audit;
 import io.heliograph.access.audit.AuditEvent;
 import io.heliograph.access.credential.Credential;
 import io.heliograph.access.credential.Credentials;
 import io.heliograph.access.credential.Presented;
 import io.heliograph.storage.TenantName;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +31,9 @@ public final class Gate {
 
   /** Behind the gate, the client's address; the gateway passes it on to its calls. */
   static final String PEER_HEADER = "x-heliograph-peer";
+
+  private static final Metadata.Key<String> PEER = GrpcGate.key(PEER_HEADER);
+  private static final Metadata.Key<String> FORWARDED_FOR = GrpcGate.key(TrustedProxies.HEADER);
 
   private static final String DEFAULT_TENANT = "default";
   private static final String SELF_TENANT = "_self";
@@ -40,8 +51,10 @@ public final class Gate {
 
   private final Credentials credentials;
   private final Audit audit;
+  private final TrustedProxies proxies;
 
-  public Gate(Credentials credentials, Audit audit) {
+  public Gate(Credentials credentials, Audit audit, TrustedProxies proxies) {
+    this.proxies = proxies;
     this.credentials = credentials;
     this.audit = audit;
   }
@@ -57,25 +70,29 @@ public final class Gate {
   }
 
   /**
+   * @param presented the first that is valid counts
    * @param chosenTenant as the request's header has it
    */
-  Decision decide(Need need, Optional<Presented> presented, @Nullable String chosenTenant) {
+  Decision decide(Need need, List<Presented> presented, @Nullable String chosenTenant) {
     if (need.scope() == Need.Scope.OPEN) {
       return new Decision.Open();
     }
-    Optional<Identity> identity =
-        presented.flatMap(shown -> credentials.verify(shown.kind(), shown.secret()));
-    // Senders go on with the tokens that are known: an exporter that waits too long drops its data.
-    boolean isKnownSender = identity.isPresent() && need.right() == Right.INGEST;
-    if (presented.isPresent() && !isKnownSender && !credentials.isSure(identity)) {
-      return new Decision.Refused(STARTING, Optional.empty(), "");
+    for (Presented shown : presented) {
+      Optional<Identity> identity = credentials.verify(shown.kind(), shown.secret());
+      // Senders go on with the tokens that are known: an exporter that waits too long drops its
+      // data.
+      boolean isKnownSender = identity.isPresent() && need.right() == Right.INGEST;
+      if (!isKnownSender && !credentials.isSure(identity)) {
+        return new Decision.Refused(STARTING, Optional.empty(), "");
+      }
+      if (identity.isPresent()) {
+        return authorize(need, identity.get(), chosenTenant);
+      }
     }
-    if (identity.isPresent()) {
-      return authorize(need, identity.get(), chosenTenant);
-    }
+    Status status = presented.isEmpty() ? MISSING : notValid(presented.getFirst());
     return need.scope() == Need.Scope.OPTIONAL
         ? new Decision.Open()
-        : new Decision.Refused(presented.map(Gate::notValid).orElse(MISSING), identity, "");
+        : new Decision.Refused(status, Optional.empty(), "");
   }
 
   private static Status notValid(Presented presented) {
@@ -141,6 +158,21 @@ public final class Gate {
           .withDescription("credential: has ended meanwhile (expected: a new one)")
           .asRuntimeException();
     }
+  }
+
+  /** The client's address. */
+  String peer(ServiceRequestContext request) {
+    return proxies.clientOf(request);
+  }
+
+  /** The client's address. Only a call within the process may name it in {@link #PEER_HEADER}. */
+  String peer(ServerCall<?, ?> call, Metadata headers) {
+    return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
+            instanceof InetSocketAddress address
+        ? proxies.clientOf(
+            address.getAddress(),
+            Objects.requireNonNullElse(headers.getAll(FORWARDED_FOR), List.of()))
+        : Objects.requireNonNullElse(headers.get(PEER), "");
   }
 
   void noteRefusal(Decision.Refused refused, String action, String peer) {

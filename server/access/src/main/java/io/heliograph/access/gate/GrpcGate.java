@@ -3,7 +3,6 @@ package io.heliograph.access.gate;
 import com.google.common.net.PercentEscaper;
 import io.grpc.Context;
 import io.grpc.Contexts;
-import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -11,9 +10,7 @@ import io.grpc.ServerInterceptor;
 import io.heliograph.access.Identity;
 import io.heliograph.access.audit.Audit;
 import io.heliograph.access.credential.Presented;
-import java.net.InetSocketAddress;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.List;
 
 /**
  * Asks the gate before any method, and gives the method the tenant and the principal that count.
@@ -21,10 +18,9 @@ import java.util.Optional;
  */
 final class GrpcGate implements ServerInterceptor {
 
-  private static final Metadata.Key<String> AUTHORIZATION = key("authorization");
-  private static final Metadata.Key<String> COOKIE = key("cookie");
+  static final Metadata.Key<String> AUTHORIZATION = key("authorization");
+  static final Metadata.Key<String> COOKIE = key("cookie");
   private static final Metadata.Key<String> TENANT = key(Gate.TENANT_HEADER);
-  private static final Metadata.Key<String> PEER = key(Gate.PEER_HEADER);
   private static final Metadata.Key<String> PRINCIPAL = key("x-heliograph-principal");
   private static final PercentEscaper ASCII = new PercentEscaper("-_.:@", false);
 
@@ -36,7 +32,7 @@ final class GrpcGate implements ServerInterceptor {
     this.audit = audit;
   }
 
-  private static Metadata.Key<String> key(String name) {
+  static Metadata.Key<String> key(String name) {
     return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
   }
 
@@ -45,11 +41,11 @@ final class GrpcGate implements ServerInterceptor {
       ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
     String method = call.getMethodDescriptor().getFullMethodName();
     Need need = Needs.ofMethod(method);
-    Optional<Presented> presented = Presented.of(headers.get(AUTHORIZATION), headers.get(COOKIE));
+    List<Presented> presented = Presented.of(headers.get(AUTHORIZATION), headers.get(COOKIE));
     return switch (gate.decide(need, presented, headers.get(TENANT))) {
       case Decision.Open _ -> next.startCall(call, headers);
       case Decision.Refused refused -> {
-        gate.noteRefusal(refused, AdmittedCall.action(method), peer(call, headers));
+        gate.noteRefusal(refused, AdmittedCall.action(method), gate.peer(call, headers));
         call.close(refused.status(), new Metadata());
         yield new ServerCall.Listener<>() {};
       }
@@ -62,7 +58,7 @@ final class GrpcGate implements ServerInterceptor {
         }
         replace(headers, PRINCIPAL, ASCII.escape(admitted.identity().principal()));
         AdmittedCall<ReqT, RespT> watched =
-            new AdmittedCall<>(call, need, admitted, peer(call, headers), gate, audit);
+            new AdmittedCall<>(call, need, admitted, gate.peer(call, headers), gate, audit);
         Context known = Context.current().withValue(Identity.OF_CALL, admitted.identity());
         yield watched.listener(Contexts.interceptCall(known, watched, headers, next));
       }
@@ -72,13 +68,5 @@ final class GrpcGate implements ServerInterceptor {
   private static void replace(Metadata headers, Metadata.Key<String> key, String value) {
     headers.discardAll(key);
     headers.put(key, value);
-  }
-
-  /** Only a call within the process is believed where it says for whom it is made. */
-  private static String peer(ServerCall<?, ?> call, Metadata headers) {
-    return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
-            instanceof InetSocketAddress address
-        ? address.getAddress().getHostAddress()
-        : Objects.requireNonNullElse(headers.get(PEER), "");
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.net.PercentEscaper;
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpHeaderNames;
+import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
@@ -24,10 +25,14 @@ final class HttpRefusals {
     return request.get(HttpHeaderNames.CONTENT_TYPE, "").startsWith("application/grpc");
   }
 
+  /** Routes of gRPC have their service's package in front. */
+  static boolean isGrpcCall(RequestHeaders request, String pattern) {
+    return request.method() == HttpMethod.POST && isGrpc(request) && pattern.contains(".");
+  }
+
   static HttpResponse answer(Status status, RequestHeaders request, String pattern) {
     String message = String.valueOf(status.getDescription());
-    // Routes of gRPC have their service's package in front.
-    if (isGrpc(request) && pattern.contains(".")) {
+    if (isGrpcCall(request, pattern)) {
       return HttpResponse.of(
           ResponseHeaders.builder(HttpStatus.OK)
               .set(HttpHeaderNames.CONTENT_TYPE, request.get(HttpHeaderNames.CONTENT_TYPE, ""))

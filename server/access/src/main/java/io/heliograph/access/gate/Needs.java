@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * The requirements of each method and each route. An unlisted one is only for administrators of all
@@ -153,6 +154,12 @@ public final class Needs {
    */
   static Need ofMethod(String name) {
     return CALLED.computeIfAbsent(name, first -> findMethod(first).orElse(Need.ADMINISTER_ALL));
+  }
+
+  /** Whether the route is one of the HTTP health checks. */
+  static boolean isProbe(String pattern) {
+    return ofRoute(HttpMethod.GET, pattern).equals(Need.NOTHING)
+        && Stream.of("/livez", "/readyz", "/prometheus/-/").anyMatch(pattern::startsWith);
   }
 
   /** By the route that will answer, not by the path: no spelling of one leads past its need. */

@@ -68,7 +68,7 @@ class CredentialsTest {
         case 1 -> header.insert(at, (char) random.nextInt(0x200));
         default -> header.setCharAt(at, (char) random.nextInt(0x80));
       }
-      Presented presented = Presented.of(header.toString(), null).orElseThrow();
+      Presented presented = Presented.of(header.toString(), null).getFirst();
 
       assertThat(credentials.verify(TOKEN, presented.secret()).isPresent())
           .as("%s", header)

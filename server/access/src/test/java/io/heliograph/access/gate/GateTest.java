@@ -7,6 +7,7 @@ import io.grpc.Status;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
 import io.heliograph.access.Right;
+import io.heliograph.access.TrustedProxies;
 import io.heliograph.access.audit.Audit;
 import io.heliograph.access.credential.AdminToken;
 import io.heliograph.access.credential.Credentials;
@@ -40,11 +41,11 @@ class GateTest {
     AdminToken admin = AdminToken.make(directory.resolve("admin.token"), new SecureRandom());
     Credentials credentials =
         new Credentials(store, Optional.of(admin), InstantSource.system(), new SecureRandom());
-    Gate gate = new Gate(credentials, Audit.NONE);
-    Optional<Presented> known =
+    Gate gate = new Gate(credentials, Audit.NONE, TrustedProxies.NONE);
+    List<Presented> known =
         Presented.of(
             "Bearer " + MapStore.token(credentials, Grant.everywhere(Right.ADMINISTER)), null);
-    Optional<Presented> unknown = Presented.of("Bearer hg_0123456789abcdef_00", null);
+    List<Presented> unknown = Presented.of("Bearer hg_0123456789abcdef_00", null);
 
     store.isReady = false;
     assertThat(code(gate.decide(Need.INGEST, unknown, null))).isEqualTo(Status.Code.UNAVAILABLE);

@@ -3,6 +3,7 @@ package io.heliograph.server.access;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.heliograph.access.Identity;
+import io.heliograph.access.TrustedProxies;
 import io.heliograph.access.audit.Audit;
 import io.heliograph.access.audit.AuditLog;
 import io.heliograph.access.credential.AccessApi;
@@ -10,6 +11,7 @@ import io.heliograph.access.credential.AdminToken;
 import io.heliograph.access.credential.CookieSessions;
 import io.heliograph.access.credential.Credentials;
 import io.heliograph.access.gate.Gate;
+import io.heliograph.access.gate.SiteGate;
 import io.heliograph.access.login.LoginConfig;
 import io.heliograph.access.login.LoginPaths;
 import io.heliograph.api.v1.GetIdentityResponse;
@@ -52,6 +54,7 @@ public final class Access implements AutoCloseable {
   /** Empty without authentication. */
   private final Optional<Gate> gate;
 
+  private final Settings settings;
   private final Consumer<ServerBuilder> paths;
   private final Audit audit;
 
@@ -72,11 +75,13 @@ public final class Access implements AutoCloseable {
       InstantSource clock) {}
 
   private Access(
+      Settings settings,
       ServerTls tls,
       AccessApi api,
       Optional<Gate> gate,
       Consumer<ServerBuilder> paths,
       Audit audit) {
+    this.settings = settings;
     this.tls = tls;
     this.api = api;
     this.gate = gate;
@@ -95,9 +100,10 @@ public final class Access implements AutoCloseable {
     warnings.forEach(log::warn);
     GetIdentityResponse server = describe(settings, tls, provider.isPresent(), warnings);
     InstantSource clock = around.clock();
+    TrustedProxies proxies = SiteSettings.proxies(settings);
     if (!settings.enabled(ConfigKey.AUTH_ENABLED)) {
       AccessApi api = new AccessApi(credentials(around, Optional.empty()), server, clock);
-      return new Access(tls, api, Optional.empty(), builder -> {}, Audit.NONE);
+      return new Access(settings, tls, api, Optional.empty(), builder -> {}, Audit.NONE);
     }
     Credentials credentials =
         credentials(around, Optional.of(adminToken(settings, !around.isShared())));
@@ -107,15 +113,19 @@ public final class Access implements AutoCloseable {
             credentials,
             audit,
             settings.duration(ConfigKey.AUTH_SESSION_DURATION),
-            ServerTls.externalUrl(settings).startsWith("https:"),
+            new CookieSessions.Site(
+                ServerTls.externalUrl(settings).startsWith("https:"),
+                SiteSettings.basePath(settings),
+                proxies),
             clock);
     Optional<LoginPaths> login =
         provider.map(
             config -> new LoginPaths(config, ServerTls.outgoing(settings), sessions, clock));
     return new Access(
+        settings,
         tls,
         new AccessApi(credentials, server, clock),
-        Optional.of(new Gate(credentials, audit)),
+        Optional.of(new Gate(credentials, audit, proxies)),
         builder -> {
           sessions.install(builder);
           login.ifPresent(paths -> paths.install(builder));
@@ -197,20 +207,24 @@ public final class Access implements AutoCloseable {
     }
   }
 
-  /** TLS, and the gate behind it. */
+  /** TLS, then the checks of Host and Origin, then the gate. */
   public PortGuard guard(Port port) {
     PortGuard encryption = tls.guard(port);
+    SiteGate site =
+        new SiteGate(SiteSettings.hosts(settings, port), SiteSettings.origins(settings), gate);
     return new PortGuard() {
       @Override
       public void listen(ServerBuilder builder, InetSocketAddress address) {
         encryption.listen(builder, address);
         gate.ifPresent(present -> builder.decorator(present.http()));
+        builder.decorator(site);
       }
 
       @Override
       public void protect(NettyServerBuilder builder) {
         encryption.protect(builder);
         gate.ifPresent(present -> builder.intercept(present.grpc()));
+        builder.intercept(site);
       }
     };
   }

@@ -13,6 +13,11 @@ public enum ConfigKey {
       "otlp-http-address", Kind.ADDRESS, "127.0.0.1:4318", "where OTLP/HTTP is received"),
   QUERY_ADDRESS(
       "query-address", Kind.ADDRESS, "127.0.0.1:4319", "where the UI and the query API are served"),
+  QUERY_ALLOWED_HOSTS(
+      "query.allowed-hosts",
+      Kind.LIST,
+      "",
+      "further names that the query port accepts in the Host header; *.DOMAIN, or * for any"),
 
   OTLP_MAX_REQUEST_SIZE(
       "otlp.max-request-size", Kind.SIZE, "64MiB", "of one request after decompression"),
@@ -305,6 +310,11 @@ public enum ConfigKey {
       Kind.TEXT,
       "admin.token",
       "token with all rights, made if it is not there; a relative path is in data-dir"),
+  AUTH_TRUSTED_PROXIES(
+      "auth.trusted-proxies",
+      Kind.LIST,
+      "",
+      "IP addresses or CIDR ranges of proxies whose X-Forwarded-For names the client in the audit log"),
   AUTH_SESSION_DURATION(
       "auth.session-duration", Kind.DURATION, "12h", "after which people log in again"),
   AUTH_AUDIT(

@@ -41,6 +41,7 @@ public final class QueryPort implements AutoCloseable {
   /**
    * Listens on {@code address}.
    *
+   * @param basePath of external-url, without a trailing slash; empty for none
    * @param api adds the services of the API
    * @param metrics the server's own, in Prometheus's text format
    * @param ui folder with the built UI; empty when there is none
@@ -50,6 +51,7 @@ public final class QueryPort implements AutoCloseable {
   public static QueryPort open(
       InetSocketAddress address,
       PortGuard guard,
+      String basePath,
       Consumer<ServerBuilder> api,
       Readiness readiness,
       Supplier<String> metrics,
@@ -69,13 +71,16 @@ public final class QueryPort implements AutoCloseable {
             .gracefulShutdownTimeout(Duration.ofMillis(1), drainPatience)
             .decorator(EncodingService.newDecorator());
     guard.listen(builder, address);
+    BasePath base = new BasePath(basePath);
+    base.install(builder);
     api.accept(builder);
     HealthPaths.install(builder, readiness);
     builder.service(
         "/metrics",
         (context, request) -> HttpResponse.of(HttpStatus.OK, PROMETHEUS_TEXT, metrics.get()));
-    UiFiles.install(builder, ui);
+    UiFiles.install(builder, ui, base);
     Server server = builder.build();
+    base.checkRoutes(server);
     try {
       server.start().join();
     } catch (CompletionException e) {

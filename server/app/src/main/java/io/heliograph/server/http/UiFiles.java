@@ -1,18 +1,22 @@
 package io.heliograph.server.http;
 
+import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
+import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.common.ServerCacheControl;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.file.FileService;
-import com.linecorp.armeria.server.file.HttpFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The UI's files. A path that is no file is a page of the UI: it gets the one HTML file, whose
@@ -21,6 +25,7 @@ import java.util.Optional;
 final class UiFiles {
 
   private static final String INDEX = "index.html";
+  private static final Set<String> PAGE_PATHS = Set.of("/", "/" + INDEX);
 
   /** Nothing is loaded from elsewhere, and nothing in telemetry can become script or style. */
   private static final String CONTENT_SECURITY_POLICY =
@@ -32,19 +37,18 @@ final class UiFiles {
   /**
    * @param folder with the built UI; empty when there is none
    */
-  static void install(ServerBuilder builder, Optional<Path> folder) {
+  static void install(ServerBuilder builder, Optional<Path> folder, BasePath base) {
     if (folder.isEmpty() || !Files.isRegularFile(folder.get().resolve(INDEX))) {
       builder.serviceUnder("/", UiFiles::notBuilt);
       return;
     }
     Path root = folder.get();
     HttpService page =
-        HttpFile.builder(root.resolve(INDEX))
-            .setHeader(
-                HttpHeaderNames.CACHE_CONTROL, ServerCacheControl.REVALIDATED.asHeaderValue())
-            .setHeader(HttpHeaderNames.CONTENT_TYPE, MediaType.HTML_UTF_8)
-            .build()
-            .asService();
+        (context, request) ->
+            HttpResponse.of(
+                CompletableFuture.supplyAsync(
+                    () -> page(root.resolve(INDEX), base), context.blockingTaskExecutor()));
+    HttpService files = FileService.builder(root).serveCompressedFiles(true).build().orElse(page);
     // File names under assets carry a hash of their content.
     builder.serviceUnder(
         "/assets",
@@ -54,7 +58,23 @@ final class UiFiles {
                 .cacheControl(ServerCacheControl.IMMUTABLE)
                 .build()));
     builder.serviceUnder(
-        "/", secure(FileService.builder(root).serveCompressedFiles(true).build().orElse(page)));
+        "/",
+        secure((context, request) ->
+            (PAGE_PATHS.contains(context.path()) ? page : files).serve(context, request)));
+  }
+
+  /** Read for each request, because a build may replace the file while the server runs. */
+  private static HttpResponse page(Path file, BasePath base) {
+    try {
+      return HttpResponse.of(
+          ResponseHeaders.builder(HttpStatus.OK)
+              .contentType(MediaType.HTML_UTF_8)
+              .set(HttpHeaderNames.CACHE_CONTROL, ServerCacheControl.REVALIDATED.asHeaderValue())
+              .build(),
+          HttpData.ofUtf8(base.rebase(Files.readString(file))));
+    } catch (IOException e) {
+      return HttpResponse.of(HttpStatus.NOT_FOUND);
+    }
   }
 
   private static HttpService secure(HttpService files) {

@@ -44,6 +44,7 @@ class QueryPortTest {
         QueryPort.open(
             new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
             PortGuard.NONE,
+            "",
             _ -> {},
             new Ready(Map.of(), List.of(), Map.of()),
             () -> LONG_ANSWER,

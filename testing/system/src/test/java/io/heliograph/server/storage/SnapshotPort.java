@@ -38,6 +38,7 @@ record SnapshotPort(Snapshots snapshots, QueryPort port) implements AutoCloseabl
         QueryPort.open(
             new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
             PortGuard.NONE,
+            "",
             builder -> SnapshotPaths.install(builder.decorator(network), snapshots),
             new Ready(Map.of(), List.of(), Map.of()),
             () -> "",

@@ -1,0 +1,105 @@
+package io.heliograph.access.gate;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Suppliers;
+import com.google.common.net.InetAddresses;
+import com.linecorp.armeria.common.util.SystemInfo;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * The names that a port accepts in the {@code Host} header. DNS rebinding points a name of another
+ * site at this machine, so the port accepts only names that no other site controls. An IP address
+ * involves no DNS and is always accepted. Thread-safe.
+ */
+public final class AllowedHosts {
+
+  /** Turns the check off. */
+  public static final AllowedHosts ANY = new AllowedHosts(Set.of("*"));
+
+  /** Loopback, and this machine as containers on it call it. Public DNS has none of these. */
+  private static final List<String> LOCAL =
+      List.of(
+          "localhost",
+          "*.localhost",
+          "localhost.localdomain",
+          "ip6-localhost",
+          "host.docker.internal",
+          "gateway.docker.internal",
+          "host.containers.internal",
+          "host.lima.internal",
+          "host.minikube.internal");
+
+  private static final Pattern NAME = Pattern.compile("\\*|(\\*\\.)?[\\w-][\\w.-]*");
+  private static final Pattern DOT_AND_PORT = Pattern.compile("\\.?(:\\d*)?$");
+
+  /** Needs a DNS query, so it is looked up only when no other name matches. */
+  private static final Supplier<String> QUALIFIED_NAME =
+      Suppliers.memoize(AllowedHosts::qualifiedName);
+
+  private final Set<String> names;
+
+  private AllowedHosts(Set<String> names) {
+    this.names = names;
+  }
+
+  /**
+   * Loopback names, the machine's own name, and further names.
+   *
+   * @param others host names, {@code *.DOMAIN} or {@code *}; a port is ignored
+   * @throws IllegalArgumentException if an entry is none of these
+   */
+  public static AllowedHosts localAnd(Collection<String> others) {
+    Set<String> names = new HashSet<>(LOCAL);
+    String machine = hostOf(SystemInfo.hostname());
+    names.add(machine);
+    names.add(machine.split("\\.", 2)[0]);
+    for (String other : others) {
+      String name = hostOf(other.strip());
+      checkArgument(
+          NAME.matcher(name).matches() || isAddress(name) || isAddress(other),
+          "'%s' (expected: a host name without scheme or path, *.DOMAIN, or *)",
+          other);
+      names.add(name);
+    }
+    return new AllowedHosts(Set.copyOf(names));
+  }
+
+  /**
+   * @param authority the value of the header, with or without a port
+   */
+  boolean accepts(String authority) {
+    if (names.contains("*")) {
+      return true;
+    }
+    String host = hostOf(authority);
+    return names.contains(host)
+        || isAddress(host)
+        || names.stream().anyMatch(name -> name.startsWith("*") && host.endsWith(name.substring(1)))
+        || host.equals(QUALIFIED_NAME.get());
+  }
+
+  private static boolean isAddress(String host) {
+    return InetAddresses.isUriInetAddress(host) || InetAddresses.isInetAddress(host);
+  }
+
+  private static String hostOf(String authority) {
+    return DOT_AND_PORT.matcher(Ascii.toLowerCase(authority)).replaceFirst("");
+  }
+
+  private static String qualifiedName() {
+    try {
+      return hostOf(InetAddress.getLocalHost().getCanonicalHostName());
+    } catch (UnknownHostException e) {
+      return "localhost";
+    }
+  }
+}
