@@ -40,7 +40,7 @@ export async function* tailLogLines(http: HttpClient, query: string, cursor: str
   const request = { query, cursor, heartbeats: true, gatherNanos: String(GATHER_NANOS) };
   for await (const part of http.callStream("LogService/TailLogLines", request, signal)) {
     const json = part as TailLogLinesResponseJson;
-    yield { records: readLines(json.lines, json.streams), dropped: readCount(json.dropped), cursor: readText(json.cursor) };
+    yield { records: readLines(json.lines, json.streams), dropped: readCount(json.dropped), warning: json.warnings?.at(-1), cursor: readText(json.cursor) };
   }
 }
 

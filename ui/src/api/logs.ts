@@ -114,6 +114,8 @@ export interface Arrived {
   readonly records: readonly LogRecord[];
   /** Those that the server left out because this client read too slowly. */
   readonly dropped: number;
+  /** Why the server skipped an unknown number of records, if it did. */
+  readonly warning?: string | undefined;
 }
 
 /** A message of a tail. The first has no records, and neither has a heartbeat. */
@@ -126,7 +128,7 @@ export interface TailPart extends Arrived {
 export async function* tailLogs(http: HttpClient, query: string, cursor: string, signal: AbortSignal): AsyncGenerator<TailPart> {
   for await (const part of http.callStream("LogService/TailLogs", { query, cursor, heartbeats: true }, signal)) {
     const json = part as TailLogsResponseJson;
-    yield { records: readLogBatch(json.batch), dropped: readCount(json.dropped), cursor: readText(json.cursor) };
+    yield { records: readLogBatch(json.batch), dropped: readCount(json.dropped), warning: json.warnings?.at(-1), cursor: readText(json.cursor) };
   }
 }
 

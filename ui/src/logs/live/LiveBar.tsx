@@ -27,7 +27,9 @@ function Pace({ tail }: { readonly tail: LiveTail }) {
     <span className="text3">
       {formatCount(tail.perSecond)} records/s
       {tail.lagNanos !== undefined && `, lag ${formatDuration(tail.lagNanos).replace(/\.(\d)\d+/, ".$1")}`}
-      {tail.dropped === 0 ? ", none dropped" : <span className="warnText">, {formatCount(tail.dropped)} dropped</span>}
+      {tail.dropped === 0 && tail.warning === undefined && ", none dropped"}
+      {tail.dropped > 0 && <span className="warnText">, {formatCount(tail.dropped)} dropped</span>}
+      {tail.warning !== undefined && <span className="warnText" title={tail.warning}>, records skipped at a query limit</span>}
     </span>
   );
 }

@@ -18,6 +18,17 @@ test("a burst costs the oldest records, which are counted", () => {
   expect(batches.isEmpty).toBe(true);
 });
 
+test("a warning without records reaches the page and stays", () => {
+  const batches = new TailBatches();
+  const buffer = new TailBuffer([]);
+  batches.add({ records: [], dropped: 0, warning: "skipped" });
+  batches.add({ records: [], dropped: 0 });
+  expect(batches.isEmpty).toBe(false);
+  buffer.add(batches.take(), 0);
+  buffer.add({ records: records(1, 1), dropped: 0 }, 0);
+  expect([buffer.snapshot().warning, batches.isEmpty]).toEqual(["skipped", true]);
+});
+
 test("new records come first, and those that were there already do not come twice", () => {
   const buffer = new TailBuffer([record(2), record(1)]);
   buffer.add({ records: [record(2), record(4), record(3)], dropped: 0 }, 5_000);

@@ -10,10 +10,12 @@ export const BATCH_RECORDS_MAX = 1_000;
 export class TailBatches {
   private records: LogRecord[] = [];
   private dropped = 0;
+  private warning: string | undefined;
 
   add(arrived: Arrived): void {
     this.records = this.records.concat(arrived.records);
     this.dropped += arrived.dropped;
+    this.warning = arrived.warning ?? this.warning;
     const excess = this.records.length - BATCH_RECORDS_MAX;
     if (excess > 0) {
       this.records = this.records.slice(excess);
@@ -22,13 +24,14 @@ export class TailBatches {
   }
 
   get isEmpty(): boolean {
-    return this.records.length === 0 && this.dropped === 0;
+    return this.records.length === 0 && this.dropped === 0 && this.warning === undefined;
   }
 
   take(): Arrived {
-    const batch = { records: this.records, dropped: this.dropped };
+    const batch = { records: this.records, dropped: this.dropped, warning: this.warning };
     this.records = [];
     this.dropped = 0;
+    this.warning = undefined;
     return batch;
   }
 }

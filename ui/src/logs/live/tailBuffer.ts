@@ -16,6 +16,8 @@ export interface Tail {
   readonly lagNanos: number | undefined;
   /** Records that were left out since the start because there were too many. */
   readonly dropped: number;
+  /** Why the server last skipped an unknown number of records; undefined if it never did. */
+  readonly warning: string | undefined;
 }
 
 /** The latest records of a tail. While it is held, what arrives waits, so that nothing moves under the reader's eyes. */
@@ -31,7 +33,7 @@ export class TailBuffer {
   /** @param records what is there already, newest first */
   constructor(records: readonly LogRecord[]) {
     this.known = new Set(records.map(keyOf));
-    this.tail = { records, waiting: 0, perSecond: 0, lagNanos: undefined, dropped: 0 };
+    this.tail = { records, waiting: 0, perSecond: 0, lagNanos: undefined, dropped: 0, warning: undefined };
   }
 
   readonly snapshot = (): Tail => this.tail;
@@ -41,7 +43,7 @@ export class TailBuffer {
     return () => this.listeners.delete(listener);
   };
 
-  add({ records, dropped }: Arrived, nowMillis: number): void {
+  add({ records, dropped, warning }: Arrived, nowMillis: number): void {
     const arrived = records.filter((one) => !this.known.has(keyOf(one))).sort((a, b) => (a.time < b.time ? 1 : a.time > b.time ? -1 : 0));
     this.waiting = merged(arrived, this.waiting);
     this.recent = [...this.recent.filter((one) => one.millis > nowMillis - RATE_MILLIS), { millis: nowMillis, count: records.length + dropped }];
@@ -50,6 +52,7 @@ export class TailBuffer {
       perSecond: this.recent.reduce((sum, one) => sum + one.count, 0) / (RATE_MILLIS / 1_000),
       lagNanos: latest === undefined ? this.tail.lagNanos : Math.max(0, nanosBetween(latest, unixNanosOfMillis(nowMillis))),
       dropped: this.tail.dropped + dropped,
+      warning: warning ?? this.tail.warning,
     });
   }
 

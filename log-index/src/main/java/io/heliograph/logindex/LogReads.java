@@ -2,7 +2,6 @@ package io.heliograph.logindex;
 
 import io.heliograph.logindex.answer.AnswerStatistics;
 import io.heliograph.logindex.answer.LogAnswer;
-import io.heliograph.logindex.answer.LogBatch;
 import io.heliograph.logindex.answer.LogContext;
 import io.heliograph.logindex.answer.LogKeys;
 import io.heliograph.logindex.answer.LogRecordId;
@@ -123,40 +122,54 @@ final class LogReads {
     return new LogKeys(keys.keys(), source.statistics());
   }
 
+  /**
+   * The last records that arrived behind a position, and the number of the others.
+   *
+   * @throws SearchBudgetExceededException if the budget is not enough to read them all
+   */
   LogTail.Arrived arrived(RecordQuery query, LogEnds visible, TailPosition from, int capacity) {
     RecordSource source = new RecordSource(snapshot, budget, from.seen(), visible);
     RecordRanking ranking =
         RecordRanking.byArrival(
             source, query, from.within(), capacity, (one, other) -> other.compareArrival(one));
+    requireBudget(source);
     List<FoundRecord> records = ranking.records().reversed();
     return new LogTail.Arrived(
-        BatchBuilder.batch(records), ranking.matched() - records.size(), source.statistics());
-  }
-
-  LogTail.Arrived nothing() {
-    return new LogTail.Arrived(LogBatch.EMPTY, 0, new RecordSource(snapshot, budget).statistics());
+        BatchBuilder.batch(records), ranking.matched() - records.size(), List.of());
   }
 
   /**
-   * The first records that arrived behind a position, none left out.
+   * The first records that arrived behind a position.
    *
-   * @throws SearchBudgetExceededException if the budget is not enough to be sure of that
+   * @param maySkip whether to skip, with a warning, the records that the budget is not enough for
+   * @throws SearchBudgetExceededException if the budget is not enough and none may be skipped
    */
-  Backlog backlog(RecordQuery query, TailPosition from, int capacity) {
+  Backlog backlog(RecordQuery query, TailPosition from, int capacity, boolean maySkip) {
     LogEnds end = from.nextStretch(snapshot, query, budget);
     RecordSource source = new RecordSource(snapshot, budget, from.seen(), end);
     RecordRanking ranking =
         RecordRanking.byArrival(source, query, from.within(), capacity, RecordKey::compareArrival);
-    if (source.exhausted().isPresent()) {
-      throw new SearchBudgetExceededException(source.exhausted().get());
-    }
     List<FoundRecord> records = ranking.records();
+    if (maySkip && source.exhausted().isPresent()) {
+      String warning = "the tail skipped records at a query limit: " + source.exhausted().get();
+      return new Backlog(
+          new LogTail.Arrived(
+              BatchBuilder.batch(records), ranking.matched() - records.size(), List.of(warning)),
+          TailPosition.at(end));
+    }
+    requireBudget(source);
     requireObjectsRead();
     return new Backlog(
-        new LogTail.Arrived(BatchBuilder.batch(records), 0, source.statistics()),
+        new LogTail.Arrived(BatchBuilder.batch(records), 0, List.of()),
         ranking.matched() > records.size() && !records.isEmpty()
             ? from.behind(records.getLast().key())
             : TailPosition.at(end));
+  }
+
+  private static void requireBudget(RecordSource source) {
+    if (source.exhausted().isPresent()) {
+      throw new SearchBudgetExceededException(source.exhausted().get());
+    }
   }
 
   /** For answers that can't be incomplete: they would pass for saying that there is nothing. */

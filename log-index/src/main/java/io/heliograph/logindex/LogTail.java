@@ -5,15 +5,16 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.ingestlog.Watermark;
-import io.heliograph.logindex.answer.AnswerStatistics;
 import io.heliograph.logindex.answer.LogBatch;
 import io.heliograph.logindex.record.RecordRows;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.search.SearchSnapshot;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
@@ -24,7 +25,8 @@ import java.util.concurrent.FutureTask;
  * <p>Nothing is queued: records are read from the index when asked for. Who asks too seldom gets
  * the latest records and the number of those left out. A tail that goes on from a cursor first
  * catches up with what it has missed, oldest first and without leaving anything out, for up to
- * {@value #BACKLOG_CAPACITIES} times its capacity. Confined to the thread that reads it.
+ * {@value #BACKLOG_CAPACITIES} times its capacity. A tail whose budget runs out catches up in the
+ * same way with the next budgets. Confined to the thread that reads it.
  */
 public final class LogTail {
 
@@ -33,9 +35,12 @@ public final class LogTail {
    *
    * @param batch in order of arrival within each log partition
    * @param dropped matching records that were left out because there were more than the tail holds
-   * @param statistics whether everything was looked at, and what it cost
+   * @param warnings why an unknown number of records was skipped; usually empty
    */
-  public record Arrived(LogBatch batch, long dropped, AnswerStatistics statistics) {}
+  public record Arrived(LogBatch batch, long dropped, List<String> warnings) {
+
+    static final Arrived NOTHING = new Arrived(LogBatch.EMPTY, 0, List.of());
+  }
 
   /** Bounds how long a reader that is slower than the senders is given old records. */
   static final int BACKLOG_CAPACITIES = 100;
@@ -57,6 +62,12 @@ public final class LogTail {
    * not end that: the index may be catching up itself.
    */
   private long backlogLeft;
+
+  /**
+   * Whether the last look ran out of budget at {@link #position}. The next one has a new budget; if
+   * that is too small for a single part of the backlog, the part is skipped with a warning.
+   */
+  private boolean isStalled;
 
   LogTail(
       PageStore<RecordRows> store,
@@ -102,7 +113,7 @@ public final class LogTail {
   /**
    * Waits up to {@code timeout} for matching records; an empty batch if none came.
    *
-   * @param budget for this call
+   * @param budget for this call; once it is exceeded, the next call needs a new one
    * @throws io.heliograph.storage.file.StorageUnavailableException if it has to catch up with
    *     evicted records that can't be read; it stays where it was
    */
@@ -140,27 +151,45 @@ public final class LogTail {
       LogReads reads = new LogReads(snapshot, budget);
       if (!position.needed().isWithin(now)) {
         // A store that was rolled back, or is behind another server, comes to the same records.
-        return reads.nothing();
+        return Arrived.NOTHING;
       }
-      if (backlogLeft > 0) {
-        return catchUp(reads, now);
-      }
-      Arrived arrived = reads.arrived(position.narrow(query, now), now, position, capacity);
-      position = TailPosition.at(now);
-      return arrived;
+      return backlogLeft > 0 ? catchUp(reads, now) : latest(reads, now);
     }
   }
 
-  /** The next records of the backlog; none only if it has no more. */
+  private Arrived latest(LogReads reads, LogEnds now) {
+    try {
+      Arrived arrived = reads.arrived(position.narrow(query, now), now, position, capacity);
+      position = TailPosition.at(now);
+      return arrived;
+    } catch (SearchBudgetExceededException e) {
+      backlogLeft = (long) BACKLOG_CAPACITIES * capacity;
+      isStalled = true;
+      return Arrived.NOTHING;
+    }
+  }
+
+  /** The next records of the backlog; none only if it has no more, or the budget is used up. */
   private Arrived catchUp(LogReads reads, LogEnds now) {
     while (true) {
-      RecordQuery rest = position.narrow(query, now);
-      LogReads.Backlog part = reads.backlog(rest, position, capacity);
+      LogReads.Backlog part;
+      try {
+        part = reads.backlog(position.narrow(query, now), position, capacity, isStalled);
+      } catch (SearchBudgetExceededException e) {
+        if (isStalled) {
+          // Not even the index could be read: the tail ends with this error.
+          throw e;
+        }
+        isStalled = true;
+        return Arrived.NOTHING;
+      }
+      isStalled = false;
       position = part.position();
-      int records = part.arrived().batch().entries().size();
+      Arrived arrived = part.arrived();
+      int records = arrived.batch().entries().size();
       backlogLeft -= records;
-      if (records > 0 || now.isWithin(position.seen())) {
-        return part.arrived();
+      if (records > 0 || !arrived.warnings().isEmpty() || now.isWithin(position.seen())) {
+        return arrived;
       }
     }
   }

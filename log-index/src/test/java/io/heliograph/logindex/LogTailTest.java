@@ -184,4 +184,45 @@ class LogTailTest {
 
     assertThat(ended.get(30, TimeUnit.SECONDS)).isTrue();
   }
+
+  /** Reads until the tail stops moving, with a new budget of so many rows for each call. */
+  private List<LogTail.Arrived> drain(LogTail tail, long rows) throws InterruptedException {
+    SearchBudget.Limits limits =
+        new SearchBudget.Limits(Duration.ofHours(1), Long.MAX_VALUE, rows, 1 << 26);
+    List<LogTail.Arrived> parts = new ArrayList<>();
+    for (int call = 0; call < 100; call++) {
+      try (SearchBudget budget = new SearchBudget(limits, fixture.memory, () -> 0)) {
+        parts.add(tail.next(Duration.ZERO, budget));
+      }
+    }
+    return parts;
+  }
+
+  @Test
+  void tail_thatRunsOutOfBudget_deliversEveryRecordWithLaterBudgets() throws InterruptedException {
+    LogTail tail = fixture.index().tail(TENANT, ERROR, 1_000);
+    for (int from = 0; from < 300; from += 10) {
+      sendErrors(from, from + 10);
+    }
+
+    List<LogTail.Arrived> parts = drain(tail, 100);
+
+    assertThat(parts.stream().flatMap(part -> bodies(part.batch()).stream()))
+        .isEqualTo(IntStream.range(0, 300).mapToObj(i -> "error " + i).toList());
+    assertThat(parts).allMatch(part -> part.dropped() == 0 && part.warnings().isEmpty());
+  }
+
+  @Test
+  void tail_whoseBudgetIsTooSmallForOnePart_warnsAndContinues() throws InterruptedException {
+    LogTail tail = fixture.index().tail(TENANT, ERROR, 1_000);
+    sendErrors(0, 300);
+
+    assertThat(drain(tail, 100).stream().flatMap(part -> part.warnings().stream()))
+        .singleElement()
+        .asString()
+        .contains("skipped records", "rows read by the search");
+
+    sendErrors(300, 301);
+    assertThat(bodies(next(tail).batch())).containsExactly("error 300");
+  }
 }

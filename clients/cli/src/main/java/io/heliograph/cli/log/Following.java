@@ -25,6 +25,7 @@ record Following(List<Supplier<HeliographClient>> servers, LogPrinter printer)
             this,
             part -> {
               sayDropped(part.getDropped());
+              part.getWarningsList().forEach(this::say);
               var _ = printer.print(part.getBatch());
               return !printer.isFull();
             });
@@ -38,6 +39,7 @@ record Following(List<Supplier<HeliographClient>> servers, LogPrinter printer)
             this,
             part -> {
               sayDropped(part.getDropped());
+              part.getWarningsList().forEach(this::say);
               var _ = printer.print(part.getLinesList(), part.getStreamsList());
               return !printer.isFull();
             });

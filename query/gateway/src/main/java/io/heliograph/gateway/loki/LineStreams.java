@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Lines put together by their labels, in the order in which they were added. Confined to one
@@ -84,13 +85,14 @@ final class LineStreams {
    * The lines as a message of a tail.
    *
    * @param dropped lines before them that the client was too slow for
+   * @param warnings why an unknown number of lines before them was skipped
    */
-  byte[] frame(long dropped) {
+  byte[] frame(long dropped, List<String> warnings) {
     return JsonText.object(out -> {
       out.writeFieldName("streams");
       write(out);
-      if (dropped > 0) {
-        writeDropped(out, dropped);
+      if (dropped > 0 || !warnings.isEmpty()) {
+        writeDropped(out, dropped, warnings);
       }
       if (isCategorized) {
         out.writeFieldName("encodingFlags");
@@ -100,11 +102,19 @@ final class LineStreams {
   }
 
   /** Nobody knows their labels: one entry stands for all, and has their number for a label. */
-  private void writeDropped(JsonGenerator out, long dropped) throws IOException {
+  private void writeDropped(JsonGenerator out, long dropped, List<String> warnings)
+      throws IOException {
+    Map<String, String> labels = new TreeMap<>();
+    if (dropped > 0) {
+      labels.put("dropped_lines", Long.toString(dropped));
+    }
+    if (!warnings.isEmpty()) {
+      labels.put("dropped_reason", String.join("; ", warnings));
+    }
     out.writeArrayFieldStart("dropped_entries");
     out.writeStartObject();
     out.writeFieldName("labels");
-    JsonText.writeLabels(out, Map.of("dropped_lines", Long.toString(dropped)));
+    JsonText.writeLabels(out, labels);
     out.writeStringField("timestamp", Long.toString(earliestUnixNanos()));
     out.writeEndObject();
     out.writeEndArray();

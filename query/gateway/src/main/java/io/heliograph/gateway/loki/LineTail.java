@@ -55,7 +55,7 @@ final class LineTail {
         earlier.add(withoutStream(line));
       }
     }
-    send(streams, 0);
+    send(streams, 0, List.of());
   }
 
   private static QueriedLine withoutStream(QueriedLine line) {
@@ -70,13 +70,13 @@ final class LineTail {
         streams.add(arrived.getStreams(line.getStreamIndex()).getLabelsMap(), line);
       }
     }
-    send(streams, arrived.getDropped());
+    send(streams, arrived.getDropped(), arrived.getWarningsList());
   }
 
   /** Waits until the client has taken the lines: one that is too slow misses some. */
-  private void send(LineStreams streams, long dropped) {
-    if (streams.size() > 0 || dropped > 0) {
-      out.write(WebSocketFrame.ofText(streams.frame(dropped)));
+  private void send(LineStreams streams, long dropped, List<String> warnings) {
+    if (streams.size() > 0 || dropped > 0 || !warnings.isEmpty()) {
+      out.write(WebSocketFrame.ofText(streams.frame(dropped, warnings)));
       out.whenConsumed().join();
     }
   }

@@ -53,7 +53,10 @@ final class Tails {
     send(
         answers,
         budget -> next(tail, budget),
-        arrived -> arrived.getBatch().getEntriesCount() > 0 || arrived.getDropped() > 0,
+        arrived ->
+            arrived.getBatch().getEntriesCount() > 0
+                || arrived.getDropped() > 0
+                || arrived.getWarningsCount() > 0,
         request.getHeartbeats());
   }
 
@@ -63,6 +66,7 @@ final class Tails {
     return TailLogsResponse.newBuilder()
         .setBatch(LogMessages.batch(arrived.batch()))
         .setDropped(arrived.dropped())
+        .addAllWarnings(arrived.warnings())
         .setCursor(tail.cursor())
         .build();
   }
@@ -74,7 +78,10 @@ final class Tails {
     send(
         answers,
         budget -> tail.next(POLL, budget),
-        arrived -> arrived.getLinesCount() > 0 || arrived.getDropped() > 0,
+        arrived ->
+            arrived.getLinesCount() > 0
+                || arrived.getDropped() > 0
+                || arrived.getWarningsCount() > 0,
         request.getHeartbeats());
   }
 

@@ -48,6 +48,7 @@ public final class LineTail {
   private static final class Found {
     final Pipeline pipeline;
     final List<LogEntry> lines = new ArrayList<>();
+    final List<String> warnings = new ArrayList<>();
     long dropped;
 
     Found(Pipeline pipeline) {
@@ -56,6 +57,7 @@ public final class LineTail {
 
     void add(LogTail.Arrived arrived) {
       dropped += arrived.dropped();
+      warnings.addAll(arrived.warnings());
       LogBatch batch = arrived.batch();
       List<Labels> streams =
           batch.resources().stream().map(of -> RecordLabels.stream(of.message())).toList();
@@ -86,6 +88,7 @@ public final class LineTail {
         .addAllLines(lines.getLinesList())
         .addAllStreams(lines.getStreamsList())
         .setDropped(found.dropped)
+        .addAllWarnings(found.warnings)
         .setCursor(cursor())
         .build();
   }
@@ -98,7 +101,7 @@ public final class LineTail {
   private void gather(Found found, SearchBudget budget) throws InterruptedException {
     long end = budget.statistics().nanos() + gathering.toNanos();
     long left = gathering.toNanos();
-    while (left > 0 && found.lines.size() < LINES_ENOUGH) {
+    while (left > 0 && found.lines.size() < LINES_ENOUGH && budget.exceeded().isEmpty()) {
       LogTail.Arrived arrived = tail.next(Duration.ofNanos(left), budget);
       found.add(arrived);
       // Without records it has waited to the end.
