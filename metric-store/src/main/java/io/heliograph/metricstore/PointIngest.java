@@ -18,6 +18,7 @@ import io.heliograph.metricstore.head.Generation;
 import io.heliograph.metricstore.head.SeriesLimits;
 import io.heliograph.metricstore.manifest.FrameRange;
 import io.heliograph.metricstore.manifest.LogState;
+import io.heliograph.metricstore.span.SpanSeriesFilter;
 import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.metricstore.state.BlockCatalog;
 import io.heliograph.metricstore.state.Tenant;
@@ -34,6 +35,7 @@ import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.file.StoreSnapshot;
+import io.heliograph.storage.search.TimeRange;
 import io.heliograph.wire.WireWriter;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -330,6 +332,8 @@ final class PointIngest implements LogConsumer {
       return;
     }
     if (asked.signal() == Signal.METRICS) {
+      TimeRange range = new TimeRange(asked.startUnixNanos(), asked.endUnixNanos());
+      log.spans().delete(frame.tenant(), new SpanSeriesFilter(asked.filter(), range));
       catalog
           .tenant(frame.tenant())
           .ifPresentOrElse(

@@ -45,6 +45,7 @@ import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.read.TreeReader;
 import io.heliograph.tracestore.search.EndedSpanScan;
 import io.heliograph.tracestore.search.EndedSpanScanner;
+import io.heliograph.tracestore.search.ExclusiveLabels;
 import io.heliograph.tracestore.search.SearchGaps;
 import io.heliograph.tracestore.search.SlowestTraces;
 import io.heliograph.tracestore.search.SpanRows;
@@ -58,6 +59,7 @@ import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.SpanFilter;
 import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
+import io.heliograph.wire.trace.SpanLabel;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -311,6 +313,16 @@ public final class TraceStore implements AutoCloseable {
         store.snapshot(tenant, lane -> lane.has(traceId.high(), traceId.low()))) {
       return question.apply(new TraceReads(snapshot, budget));
     }
+  }
+
+  /**
+   * The label values that only the spans matching a filter and starting in a range have.
+   *
+   * @throws IllegalArgumentException if the filter is malformed
+   */
+  public Listing<SpanLabel> exclusiveLabels(
+      String tenant, Filter filter, TimeRange range, SearchBudget budget) {
+    return read(tenant, budget, reads -> ExclusiveLabels.find(reads, filter, range));
   }
 
   /** The warnings about gaps of the ingest log that a read of a range carries. */

@@ -4,11 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.wire.Slice;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -45,6 +49,24 @@ final class KeyedSums<T> {
       }
     }
     return sums.get(number);
+  }
+
+  /** Removes the sums whose first and second text match. */
+  void removeIf(BiPredicate<Bytes, Bytes> matches) {
+    Map<Bytes, T> kept = new LinkedHashMap<>();
+    Slice text = new Slice();
+    for (int i = 0; i < sums.size(); i++) {
+      if (isOverflow(i)
+          || !matches.test(StepKey.kept(first(i, text)), StepKey.kept(second(i, text)))) {
+        kept.put(keys.entry(i), at(i));
+      }
+    }
+    keys.clear();
+    sums.clear();
+    kept.forEach((key, sum) -> {
+      var _ = keys.add(key);
+      sums.add(sum);
+    });
   }
 
   int size() {

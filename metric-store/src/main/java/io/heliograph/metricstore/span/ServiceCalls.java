@@ -90,6 +90,10 @@ final class ServiceCalls {
     return step.calls().of(key.with(connection.code(), text), steps.known());
   }
 
+  void delete(SpanSeriesFilter filter) {
+    waiting.removeIf(filter::matches);
+  }
+
   /** Ten seconds have passed. */
   void pass() {
     waiting.pass(this::alone);

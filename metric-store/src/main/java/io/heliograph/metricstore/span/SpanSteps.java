@@ -156,6 +156,14 @@ public final class SpanSteps {
     close(frame.tenant(), steps, sink);
   }
 
+  /** Applies a deletion to the open steps, whose points would otherwise appear after it. */
+  public void delete(String tenant, SpanSeriesFilter filter) {
+    TenantSteps steps = tenants.get(tenant);
+    if (steps != null) {
+      steps.delete(filter);
+    }
+  }
+
   /** Tenants that have closed steps. Any thread. */
   public Set<String> tenants() {
     return closedEnds.entrySet().stream()

@@ -13,7 +13,7 @@ import java.util.function.IntConsumer;
  */
 final class StepMetrics {
 
-  private static final String SCOPE = "heliograph.spanmetrics";
+  static final String SCOPE = "heliograph.spanmetrics";
   private static final int DELTA = 1;
 
   private static final String[] KINDS = {

@@ -64,6 +64,12 @@ final class TenantSteps {
     lastSpansUnixNanos = logUnixNanos;
   }
 
+  /** Drops the counts that would become matching points. */
+  void delete(SpanSeriesFilter filter) {
+    open.values().forEach(filter::removeFrom);
+    calls.delete(filter);
+  }
+
   /** When spans came last, in the log's time. */
   long lastSpansUnixNanos() {
     return lastSpansUnixNanos;

@@ -6,6 +6,7 @@ import io.heliograph.storage.table.LongMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,13 @@ final class WaitingCalls {
   /** Has an end wait; false if there is no room, or the like of it is there. */
   boolean add(CallEnd end) {
     return newer.add(end);
+  }
+
+  /** Drops the ends that match. */
+  void removeIf(Predicate<CallEnd> matches) {
+    for (Ends each : List.of(older, newer)) {
+      each.ends.replaceAll(end -> end == null || matches.test(end) ? null : end);
+    }
   }
 
   /** Ten seconds more have passed; shows the ends that have waited long enough. */

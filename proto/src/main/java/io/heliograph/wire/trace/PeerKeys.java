@@ -7,7 +7,7 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.SliceList;
 import io.heliograph.wire.UsualKeyValue;
 import java.util.Arrays;
-import java.util.stream.Stream;
+import java.util.List;
 
 /**
  * The attributes by which a span says whom it talks to, ranked: 0 is the best name. The service
@@ -15,18 +15,20 @@ import java.util.stream.Stream;
  */
 public final class PeerKeys {
 
+  /** The keys, best first. */
+  public static final List<String> NAMES =
+      List.of(
+          "service.peer.name",
+          "peer.service",
+          "messaging.destination.name",
+          "messaging.system",
+          "db.system.name",
+          "db.system",
+          "server.address",
+          "net.peer.name");
+
   private static final byte[][] KEYS =
-      Stream.of(
-              "service.peer.name",
-              "peer.service",
-              "messaging.destination.name",
-              "messaging.system",
-              "db.system.name",
-              "db.system",
-              "server.address",
-              "net.peer.name")
-          .map(key -> key.getBytes(UTF_8))
-          .toArray(byte[][]::new);
+      NAMES.stream().map(key -> key.getBytes(UTF_8)).toArray(byte[][]::new);
 
   /** The rank of any other key; worse than all. */
   public static final int NONE = KEYS.length;

@@ -23,6 +23,7 @@ import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.query.admin.AdminApi;
 import io.heliograph.query.admin.Deletions;
+import io.heliograph.query.admin.DerivedSeries;
 import io.heliograph.query.admin.IngestFeed;
 import io.heliograph.query.admin.RowDeletions;
 import io.heliograph.query.admin.ServerStatus;
@@ -178,7 +179,11 @@ public final class QueryService implements AutoCloseable {
                 server.watermark(),
                 server.feed(),
                 server.status(),
-                new Deletions(server.deletions(), stores.logs()),
+                new Deletions(
+                    server.deletions(),
+                    stores.logs(),
+                    new DerivedSeries(
+                        stores.traces(), server.watermark(), config.patience().stores(), aside)),
                 new AdminApi.Insight(plans, slow, usage)));
     List<ServerServiceDefinition> services =
         Stream.concat(apis.stream(), server.access().services().stream())

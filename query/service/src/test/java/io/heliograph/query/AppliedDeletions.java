@@ -16,6 +16,7 @@ import io.heliograph.tracestore.TraceStore;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 
 /**
  * Deletions as frames that wait until the stores' thread hands them over. Thread-safe.
@@ -23,7 +24,11 @@ import java.util.concurrent.CompletableFuture;
  * @param frames takes them
  */
 record AppliedDeletions(
-    TraceStore traces, LogIndex logs, MetricStore metrics, Queue<IngestFrame> frames)
+    TraceStore traces,
+    LogIndex logs,
+    MetricStore metrics,
+    Queue<IngestFrame> frames,
+    LongSupplier unixNanos)
     implements RowDeletions {
 
   @Override
@@ -52,7 +57,7 @@ record AppliedDeletions(
         new IngestFrame(
             FrameKind.DELETION,
             tenant,
-            0,
+            unixNanos.getAsLong(),
             RowDeletion.FORMAT,
             payload,
             0,

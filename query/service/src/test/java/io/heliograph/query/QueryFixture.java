@@ -10,6 +10,7 @@ import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.Verdict;
 import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry.Gap;
 import io.heliograph.ingestlog.LogEntry.GapReason;
 import io.heliograph.ingestlog.Signal;
@@ -127,7 +128,9 @@ public class QueryFixture implements AutoCloseable {
                 TIMEOUT,
                 QueryRates.Limits.NONE),
             new QueryService.Stores(traces, logs, metrics, documents),
-            server.view(this::change, new AppliedDeletions(traces, logs, metrics, deletions)),
+            server.view(
+                this::change,
+                new AppliedDeletions(traces, logs, metrics, deletions, clock::unixNanos)),
             this::queryNanos);
     ServerBuilder builder =
         Server.builder()
@@ -163,6 +166,21 @@ public class QueryFixture implements AutoCloseable {
 
   /** Hands an export request to its store. */
   public void send(Signal signal, String tenant, Message request) {
+    LogConsumer store =
+        switch (signal) {
+          case TRACES -> traces.consumer();
+          case LOGS -> logs.consumer();
+          case METRICS -> metrics.consumer();
+        };
+    send(signal, tenant, request, List.of(store));
+  }
+
+  /** Hands spans to their store and to the metric store, which makes span metrics of them. */
+  public void sendCounted(Message spans) {
+    send(Signal.TRACES, TENANT, spans, List.of(traces.consumer(), metrics.consumer()));
+  }
+
+  private void send(Signal signal, String tenant, Message request, List<LogConsumer> stores) {
     byte[] payload = request.toByteArray();
     IngestFrame frame =
         new IngestFrame(
@@ -174,11 +192,7 @@ public class QueryFixture implements AutoCloseable {
             0,
             payload.length);
     LogPosition position = new LogPosition(0, frames++);
-    switch (signal) {
-      case TRACES -> traces.consumer().apply(frame, position);
-      case LOGS -> logs.consumer().apply(frame, position);
-      case METRICS -> metrics.consumer().apply(frame, position);
-    }
+    stores.forEach(store -> store.apply(frame, position));
   }
 
   /** Reports to every store that the frames received between two times are lost. */

@@ -149,13 +149,8 @@ public final class AdminApi implements BindableService {
       throws InterruptedException {
     DeletionChecks.rejectEmptyParts(request.getFilter());
     Filter filter = FilterTranslator.translate(request.getFilter(), FilteredItem.SPAN, "filter");
-    DeletedRows deleted =
-        deletions.spans(tenant, filter, DeletionChecks.range(request.getRange()), answers);
     answers.send(
-        DeleteSpansResponse.newBuilder()
-            .setDeletedCount(deleted.count())
-            .addAllWarnings(deleted.unread())
-            .build());
+        deletions.spans(tenant, filter, DeletionChecks.range(request.getRange()), answers));
   }
 
   private void deleteLogRecords(

@@ -1,6 +1,7 @@
 package io.heliograph.query.admin;
 
 import io.grpc.Status;
+import io.heliograph.api.v1.DeleteSpansResponse;
 import io.heliograph.logindex.LogFields;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.write.DeletedSeries;
@@ -13,6 +14,7 @@ import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -31,16 +33,35 @@ public final class Deletions {
 
   private final RowDeletions rows;
   private final LogIndex logs;
+  private final DerivedSeries derived;
 
-  public Deletions(RowDeletions rows, LogIndex logs) {
+  public Deletions(RowDeletions rows, LogIndex logs, DerivedSeries derived) {
     this.rows = rows;
     this.logs = logs;
+    this.derived = derived;
   }
 
-  DeletedRows spans(String tenant, Filter filter, TimeRange range, AnswerStream<?> answers)
+  /** Deletes spans, and the span metrics that would still name them. */
+  DeleteSpansResponse spans(String tenant, Filter filter, TimeRange range, AnswerStream<?> answers)
       throws InterruptedException {
     check(filter);
-    return await(rows.spans(tenant, filter, range), answers);
+    DerivedSeries.Plan plan = derived.plan(tenant, filter, range, answers::isCancelled);
+    // The series go first: after a crash in between, a retry still finds the spans. A point is
+    // later than the start of its spans, so the range has no end.
+    TimeRange points = new TimeRange(range.startUnixNanos(), Long.MAX_VALUE);
+    CompletableFuture<DeletedSeries> series =
+        plan.filter()
+            .map(ofSeries -> rows.dataPoints(tenant, ofSeries, points))
+            .orElseGet(() -> CompletableFuture.completedFuture(new DeletedSeries(0, List.of())));
+    DeletedRows spans = await(rows.spans(tenant, filter, range), answers);
+    DeletedSeries deleted = await(series, answers);
+    return DeleteSpansResponse.newBuilder()
+        .setDeletedCount(spans.count())
+        .setMetricSeriesCount(deleted.count())
+        .addAllWarnings(spans.unread())
+        .addAllWarnings(deleted.unread())
+        .addAllWarnings(plan.warnings())
+        .build();
   }
 
   /** A deletion must match the same records that a search with its query showed. */

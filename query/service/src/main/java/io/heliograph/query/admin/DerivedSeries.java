@@ -1,0 +1,77 @@
+package io.heliograph.query.admin;
+
+import io.grpc.Status;
+import io.heliograph.metricstore.span.SpanSeriesFilter;
+import io.heliograph.query.call.Budgets;
+import io.heliograph.query.call.Watermark;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.TraceStore;
+import io.heliograph.tracestore.catalogue.Listing;
+import io.heliograph.wire.trace.SpanLabel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides which span metrics are deleted with some spans: the series with a label value that no
+ * other span has. Series that other spans share stay, with their counts. Thread-safe.
+ */
+public final class DerivedSeries {
+
+  private final TraceStore traces;
+  private final Watermark watermark;
+  private final Duration patience;
+  private final Budgets budgets;
+
+  /**
+   * @param filter of the series to delete; empty if there are none
+   * @param warnings about names that stay
+   */
+  record Plan(Optional<Filter> filter, List<String> warnings) {}
+
+  /**
+   * @param patience how long to wait for the stores to apply all acknowledged spans
+   */
+  public DerivedSeries(TraceStore traces, Watermark watermark, Duration patience, Budgets budgets) {
+    this.traces = traces;
+    this.watermark = watermark;
+    this.patience = patience;
+    this.budgets = budgets;
+  }
+
+  /** To be called while the spans are still there. */
+  Plan plan(String tenant, Filter spans, TimeRange range, BooleanSupplier isCancelled)
+      throws InterruptedException {
+    if (!watermark.awaitApplied(patience)) {
+      return new Plan(Optional.empty(), List.of(remains("the stores are behind the ingest log")));
+    }
+    Listing<SpanLabel> labels;
+    try (SearchBudget budget = budgets.begin(isCancelled)) {
+      labels = traces.exclusiveLabels(tenant, spans, range, budget);
+    }
+    if (isCancelled.getAsBoolean()) {
+      // Without the spans, a retry could not find the names that this search has not reached.
+      throw Status.CANCELLED.asRuntimeException();
+    }
+    List<String> warnings = new ArrayList<>(labels.outcome().warnings());
+    warnings.removeAll(traces.gapWarnings(TimeRange.ALL));
+    warnings.replaceAll(DerivedSeries::remains);
+    if (labels.entries().isEmpty()) {
+      return new Plan(Optional.empty(), warnings);
+    }
+    warnings.add(
+        "the span metrics of names that only these spans had are deleted too; incidents, alerts and"
+            + " the state of anomaly detection may still contain those names");
+    return new Plan(Optional.of(SpanSeriesFilter.ofLabels(labels.entries())), warnings);
+  }
+
+  private static String remains(String why) {
+    return "span metrics may still contain names of the deleted spans; delete them with"
+        + " DeleteDataPoints: "
+        + why;
+  }
+}

@@ -1,0 +1,172 @@
+package io.heliograph.tracestore.search;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Utf8;
+import io.heliograph.storage.attribute.AttributeVisitor;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.attribute.ValueType;
+import io.heliograph.storage.budget.SearchBudgetExceededException;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.PageScan;
+import io.heliograph.storage.search.ScanOrder;
+import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.catalogue.Listing;
+import io.heliograph.tracestore.page.SpanPage;
+import io.heliograph.tracestore.read.TraceReads;
+import io.heliograph.wire.trace.PeerKeys;
+import io.heliograph.wire.trace.SpanLabel;
+import io.heliograph.wire.trace.SpanLabel.Kind;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Finds the label values that only the spans of a deletion have, so that no span accounts for them
+ * afterwards. Confined to the thread that reads.
+ */
+public final class ExclusiveLabels {
+
+  /** Bounds the filter that deletes their series, which must fit a frame of the ingest log. */
+  private static final long LABEL_BYTES_MAX = 512 << 10;
+
+  private static final int LABEL_OVERHEAD_BYTES = 16;
+
+  /** Of the budget; the rest is for looking for the values in other spans. */
+  private static final double COLLECTING_SHARE = 0.5;
+
+  private static final Field NAME = Field.intrinsic("name");
+  private static final Field SERVICE = Field.intrinsic("service");
+  private static final String VERSION_KEY = "service.version";
+
+  private final TraceReads reads;
+  private final SpanDeletion deletion;
+  private final Set<SpanLabel> labels = new LinkedHashSet<>();
+  private long labelBytes;
+
+  private ExclusiveLabels(TraceReads reads, SpanDeletion deletion) {
+    this.reads = reads;
+    this.deletion = deletion;
+  }
+
+  /**
+   * The values of the matching spans that no other span has. An incomplete read finds fewer.
+   *
+   * @throws IllegalArgumentException if the filter is malformed
+   */
+  public static Listing<SpanLabel> find(TraceReads reads, Filter filter, TimeRange range) {
+    ExclusiveLabels search = new ExclusiveLabels(reads, new SpanDeletion(filter, range));
+    reads.run(
+        COLLECTING_SHARE,
+        () -> reads.forEachPage(search.deletion.candidates(), range, search::collect));
+    List<SpanLabel> exclusive = new ArrayList<>();
+    reads.run(() -> {
+      for (SpanLabel label : search.labels) {
+        if (!search.isInOtherSpans(label)) {
+          exclusive.add(label);
+        }
+      }
+    });
+    return new Listing<>(exclusive, reads.outcome());
+  }
+
+  private void collect(ScannedPage scanned) {
+    PageReader columns = scanned.open();
+    RowSet rows = deletion.deleted(columns, reads.budget());
+    SpanPage page = new SpanPage(columns);
+    for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
+      int resource = (int) page.resources().at(row);
+      String service = page.services().at(resource).utf8();
+      add(Kind.SERVICE, "", service);
+      add(Kind.NODE, "", service);
+      add(Kind.OPERATION, service, page.names().at(row).utf8());
+      page.attributes(Level.RESOURCE)
+          .visit(
+              resource, new Texts(List.of(VERSION_KEY), text -> add(Kind.VERSION, service, text)));
+      page.attributes(Level.ITEM)
+          .visit(row, new Texts(PeerKeys.NAMES, text -> add(Kind.NODE, "", text)));
+    }
+  }
+
+  private void add(Kind kind, String service, String value) {
+    if (labels.add(new SpanLabel(kind, service, value))) {
+      labelBytes += LABEL_OVERHEAD_BYTES + Utf8.encodedLength(value);
+      if (labelBytes > LABEL_BYTES_MAX) {
+        throw new SearchBudgetExceededException(
+            "distinct names in the spans: > " + LABEL_BYTES_MAX + " bytes");
+      }
+    }
+  }
+
+  private boolean isInOtherSpans(SpanLabel label) {
+    SpanDeletion having = new SpanDeletion(spansWith(label), TimeRange.ALL);
+    PageScan scan = reads.scan(having.candidates(), TimeRange.ALL, ScanOrder.NEWEST_FIRST);
+    for (Optional<ScannedPage> next = scan.next(); next.isPresent(); next = scan.next()) {
+      PageReader page = next.get().open();
+      RowSet kept = deletion.deleted(page, reads.budget());
+      kept.flip();
+      kept.and(having.deleted(page, reads.budget()));
+      if (!kept.isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Filter spansWith(SpanLabel label) {
+    Value value = Value.of(label.value());
+    Filter ofService = Filter.equal(SERVICE, Value.of(label.service()));
+    return switch (label.kind()) {
+      case OPERATION -> Filter.and(ofService, Filter.equal(NAME, value));
+      case VERSION ->
+          Filter.and(ofService, Filter.equal(Field.attribute(Level.RESOURCE, VERSION_KEY), value));
+      case SERVICE -> Filter.equal(SERVICE, value);
+      case NODE ->
+          new Filter.Or(
+              Stream.concat(
+                      Stream.of(SERVICE),
+                      PeerKeys.NAMES.stream().map(key -> Field.attribute(Level.ITEM, key)))
+                  .map(field -> Filter.equal(field, value))
+                  .toList());
+    };
+  }
+
+  /** Passes on the string values of some attributes. */
+  private record Texts(List<String> keys, Consumer<String> sink) implements AttributeVisitor {
+
+    @Override
+    public void bytes(
+        byte[] key,
+        int keyOffset,
+        int keyLength,
+        ValueType type,
+        byte[] value,
+        int from,
+        int size) {
+      if (type == ValueType.STRING && keys.contains(new String(key, keyOffset, keyLength, UTF_8))) {
+        sink.accept(new String(value, from, size, UTF_8));
+      }
+    }
+
+    @Override
+    public void integer(byte[] key, int keyOffset, int keyLength, long value) {}
+
+    @Override
+    public void real(byte[] key, int keyOffset, int keyLength, double value) {}
+
+    @Override
+    public void bool(byte[] key, int keyOffset, int keyLength, boolean value) {}
+
+    @Override
+    public void nothing(byte[] key, int keyOffset, int keyLength, ValueType type) {}
+  }
+}
