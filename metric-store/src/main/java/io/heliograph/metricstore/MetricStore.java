@@ -16,6 +16,7 @@ import io.heliograph.metricstore.state.SealedBlocks;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.metricstore.write.SeriesShares;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CorruptFileException;
@@ -87,7 +88,14 @@ public final class MetricStore implements AutoCloseable {
         Executors.newFixedThreadPool(
             BACKGROUND_THREADS, Thread.ofPlatform().name("metric-blocks-", 0).factory());
     try {
-      return open(config, directory, clock, background, RemoteObjects.NONE, background);
+      return open(
+          config,
+          directory,
+          clock,
+          background,
+          RemoteObjects.NONE,
+          RetentionGuard.none(),
+          background);
     } catch (RuntimeException e) {
       background.shutdown();
       throw e;
@@ -116,7 +124,18 @@ public final class MetricStore implements AutoCloseable {
       InstantSource clock,
       Executor background,
       RemoteObjects remote) {
-    return open(config, directory, clock, background, remote, null);
+    return open(config, directory, clock, background, remote, RetentionGuard.none());
+  }
+
+  /** The same with retention that is guarded against a wrong clock and runs on a full disk. */
+  public static MetricStore open(
+      MetricStoreConfig config,
+      Path directory,
+      InstantSource clock,
+      Executor background,
+      RemoteObjects remote,
+      RetentionGuard guard) {
+    return open(config, directory, clock, background, remote, guard, null);
   }
 
   private static MetricStore open(
@@ -125,9 +144,10 @@ public final class MetricStore implements AutoCloseable {
       InstantSource clock,
       Executor background,
       RemoteObjects remote,
+      RetentionGuard guard,
       @Nullable ExecutorService owned) {
     BlockCatalog catalog = BlockCatalog.open(directory, remote, config.capacity());
-    PointIngest ingest = new PointIngest(config, clock, background, catalog);
+    PointIngest ingest = new PointIngest(config, clock, background, catalog, guard);
     return new MetricStore(config, owned, catalog, ingest);
   }
 
@@ -139,6 +159,11 @@ public final class MetricStore implements AutoCloseable {
   /** The sealed blocks, as an object store takes them. */
   public SealedStore sealedStore() {
     return new SealedBlocks(catalog, this::setAside);
+  }
+
+  /** The log's time at the last checkpoint, in nanoseconds since the epoch; 0 before the first. */
+  public long checkpointedUnixNanos() {
+    return ingest.checkpointedUnixNanos();
   }
 
   /** The frames of the log that the store was not given. */

@@ -28,7 +28,9 @@ import io.heliograph.metricstore.write.HeadWriter;
 import io.heliograph.metricstore.write.SeriesCount;
 import io.heliograph.metricstore.write.SeriesDeletion;
 import io.heliograph.metricstore.write.SeriesShares;
+import io.heliograph.storage.Intervals;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.encoding.DamagedBytesException;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.FileLinks;
@@ -37,6 +39,7 @@ import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.file.StoreSnapshot;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.wire.WireWriter;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -71,9 +74,13 @@ final class PointIngest implements LogConsumer {
 
   private static final Logger LOG = LoggerFactory.getLogger(PointIngest.class);
 
+  /** How often retention runs while writes are rejected. */
+  private static final Duration RETENTION_INTERVAL = Duration.ofSeconds(5);
+
   private final MetricStoreConfig config;
   private final InstantSource clock;
   private final BlockCatalog catalog;
+  private final RetentionGuard guard;
   private final HeadWriter heads;
   private final FrameReader frames = new FrameReader();
   private final AtomicLongMap<String> refused = AtomicLongMap.create();
@@ -85,7 +92,8 @@ final class PointIngest implements LogConsumer {
 
   private final LimitWarnings warnings;
   private final AppliedLog log;
-  private Instant nextCheckpoint;
+  private Instant lastCheckpoint;
+  private Instant lastRetention = Instant.EPOCH;
   private boolean isClosed;
   private final AtomicLong points = new AtomicLong();
 
@@ -93,14 +101,19 @@ final class PointIngest implements LogConsumer {
    * @param background runs checkpoints and compaction; both at once if it has two threads
    */
   PointIngest(
-      MetricStoreConfig config, InstantSource clock, Executor background, BlockCatalog catalog) {
+      MetricStoreConfig config,
+      InstantSource clock,
+      Executor background,
+      BlockCatalog catalog,
+      RetentionGuard guard) {
+    this.guard = guard;
     this.config = config;
     this.clock = clock;
     this.catalog = catalog;
     warnings = new LimitWarnings(clock);
-    heads = new HeadWriter(config.headBytes(), config.retention(), catalog, background);
+    heads = new HeadWriter(config.headBytes(), config.retention(), guard, catalog, background);
     log = new AppliedLog(catalog.log(), config.maxTenants(), config.retention());
-    nextCheckpoint = clock.instant().plus(config.checkpointInterval());
+    lastCheckpoint = clock.instant();
   }
 
   @Override
@@ -164,6 +177,11 @@ final class PointIngest implements LogConsumer {
     }
   }
 
+  /** The log's time at the last checkpoint; 0 before the first. Any thread. */
+  long checkpointedUnixNanos() {
+    return catalog.log().unixNanos();
+  }
+
   /** Tenants of whose spans there are metrics. Any thread. */
   Set<String> spanTenants() {
     return log.spans().tenants();
@@ -196,7 +214,7 @@ final class PointIngest implements LogConsumer {
       if (isInNewWindow) {
         endGenerations(position);
       }
-      log.spans().pass(log.unixNanos(position.partition()), spanMetrics(frame, position));
+      log.spans().pass(frame, spanMetrics(frame, position));
       switch (frame.kind()) {
         case METRICS -> take(frame, position);
         case TRACES -> countSpans(frame, position);
@@ -306,7 +324,7 @@ final class PointIngest implements LogConsumer {
     long received = frame.receivedUnixNanos();
     FrameApplier.Bounds bounds =
         new FrameApplier.Bounds(
-            received - config.retention().ageOf(tenant.name()).toNanos(),
+            guard.limit(received) - config.retention().ageOf(tenant.name()).toNanos(),
             received + config.futureTolerance().toNanos(),
             limits(tenant, time));
     try {
@@ -371,14 +389,21 @@ final class PointIngest implements LogConsumer {
     synchronized (applyLock) {
       requireSound();
       log.advance(partition, appliedOffset);
-      boolean isDue = !clock.instant().isBefore(nextCheckpoint);
+      Instant now = clock.instant();
+      if (guard.areWritesRejected() && Intervals.isOver(lastRetention, RETENTION_INTERVAL, now)) {
+        lastRetention = now;
+        heads.enforceRetention(log, partition);
+      }
+      boolean isDue =
+          Intervals.isOver(lastCheckpoint, config.checkpointInterval(), now)
+              && !guard.disk().isExhausted();
       if (heads.isWaitedFor() || (isDue && (log.hasNews() || heads.isPending()))) {
         var _ = startCheckpoint();
         return;
       }
       heads.retry(isDue);
       if (isDue) {
-        nextCheckpoint = clock.instant().plus(config.checkpointInterval());
+        lastCheckpoint = clock.instant();
       }
     }
   }
@@ -404,7 +429,7 @@ final class PointIngest implements LogConsumer {
   private @Nullable CompletableFuture<Void> startCheckpoint() {
     CompletableFuture<Void> started = heads.start(log);
     if (started != null) {
-      nextCheckpoint = clock.instant().plus(config.checkpointInterval());
+      lastCheckpoint = clock.instant();
     }
     return started;
   }

@@ -12,8 +12,10 @@ import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.series.SeriesId;
 import io.heliograph.metricstore.series.SeriesPoints;
+import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.budget.MemoryBudget;
@@ -637,6 +639,44 @@ class MetricStoreTest {
     harness.store().checkpoint();
     assertThat(blockFiles()).isEmpty();
     assertThat(values(Filter.ALL)).isEmpty();
+  }
+
+  @Test
+  void blocks_pastRetention_areDeleted_whileTheLogRejectsFrames() throws IOException {
+    harness.guard = new RetentionGuard(harness.clock::unixNanos, DiskSpace.UNLIMITED);
+    harness.restart();
+    harness.send(TENANT, Points.gauge("a", "m", Points.point(now, 1)));
+    harness.pass(Duration.ofHours(3));
+    harness.store().checkpoint();
+    harness.clock.advance(Duration.ofDays(31));
+    harness.store().consumer().tick(0, 2);
+    assertThat(blockFiles()).hasSize(1);
+
+    harness.guard.logRejects(true);
+    harness.store().consumer().tick(0, 2);
+
+    assertThat(blockFiles()).isEmpty();
+  }
+
+  @Test
+  void sizeLimit_reachesTheOpenWindow_onAFullDisk() {
+    Retention tiny = new Retention(Duration.ofDays(30), 1);
+    MetricStoreConfig small =
+        new MetricStoreConfig(
+            tiny, Duration.ofMinutes(1), 1L << 20, 100, 100, 2, Duration.ofHours(1), 1L << 20);
+    StoreHarness bounded = new StoreHarness(small, () -> files.path("/bounded"));
+    bounded.send(TENANT, Points.gauge("a", "m", Points.point(now, 1)));
+    bounded.store().checkpoint();
+    assertThat(bounded.store().statistics().blockBytes()).isPositive();
+
+    bounded.guard =
+        new RetentionGuard(bounded.clock::unixNanos, new DiskSpace(() -> 1L << 29, 1L << 30));
+    bounded.restart();
+    bounded.store().consumer().tick(0, 1);
+
+    assertThat(bounded.store().statistics().blockBytes()).isZero();
+    bounded.send(TENANT, Points.gauge("a", "m", Points.point(now + 1, 2)));
+    assertThat(bounded.store().statistics().headPoints()).isEqualTo(1);
   }
 
   @Test

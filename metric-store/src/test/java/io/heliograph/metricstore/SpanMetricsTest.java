@@ -82,6 +82,33 @@ class SpanMetricsTest {
   }
 
   @Test
+  void spans_areCountedAgain_asSoonAsAClockThatWasAheadIsCorrected() {
+    for (Duration error :
+        List.of(Duration.ofMinutes(2), Duration.ofMinutes(10), Duration.ofDays(3))) {
+      send(Spans.span("before", harness.clock.unixNanos(), MILLI));
+      harness.clock.jump(error);
+      harness.pass(Duration.ofSeconds(20));
+      harness.clock.jump(error.negated());
+      harness.pass(Duration.ZERO);
+      send(Spans.span("after", harness.clock.unixNanos(), MILLI));
+      harness.pass(Duration.ofSeconds(40));
+      assertThat(harness.store().spanStepsEnd(TENANT))
+          .isEqualTo(harness.clock.unixNanos() - seconds(10));
+    }
+
+    assertThat(points())
+        .filteredOn(point -> point.startsWith("traces_spanmetrics_calls"))
+        .map(point -> point.replaceAll(".*span_name=(\\w+).*}", "$1"))
+        .containsExactlyInAnyOrder(
+            "before @10 1",
+            "after @40 1",
+            "before @70 1",
+            "after @100 1",
+            "before @130 1",
+            "after @160 1");
+  }
+
+  @Test
   void name_thatIsLong_isCutBeforeACharacter() {
     String kept = "x".repeat(1_023);
     send(

@@ -15,6 +15,7 @@ import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
@@ -62,6 +63,9 @@ final class StoreHarness {
   private final RemoteObjects remote;
   private MetricStore store;
 
+  /** Used from the next {@link #restart} on. */
+  RetentionGuard guard = RetentionGuard.none();
+
   StoreHarness(MetricStoreConfig config, Supplier<Path> directory) {
     this(config, directory, Runnable::run);
   }
@@ -83,7 +87,7 @@ final class StoreHarness {
   }
 
   private MetricStore open() {
-    return MetricStore.open(config, directory.get(), clock, background, remote);
+    return MetricStore.open(config, directory.get(), clock, background, remote, guard);
   }
 
   MetricStore store() {

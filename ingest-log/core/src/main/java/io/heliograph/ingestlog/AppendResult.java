@@ -35,8 +35,10 @@ public sealed interface AppendResult {
 
   /** Why a frame was refused. */
   enum Reason {
-    /** The log's disk budget, or the free space it leaves to others, is used up. */
+    /** The log has reached its maximum size. */
     NO_SPACE,
+    /** The disk has less free space than the configured minimum. */
+    DISK_FULL,
     /** The log could not make the frame durable, or has not been able to for a while. */
     FAILING,
     /** The log is closed. */

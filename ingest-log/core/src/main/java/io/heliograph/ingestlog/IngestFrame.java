@@ -87,6 +87,21 @@ public record IngestFrame(
         null);
   }
 
+  /** The same frame with another received time. */
+  IngestFrame receivedAt(long unixNanos) {
+    return unixNanos == receivedUnixNanos
+        ? this
+        : new IngestFrame(
+            kind,
+            tenant,
+            unixNanos,
+            formatVersion,
+            payload,
+            payloadOffset,
+            payloadLength,
+            requestId);
+  }
+
   /** The same frame with another payload. */
   public IngestFrame withPayload(byte[] array, int offset, int length) {
     return new IngestFrame(

@@ -1,5 +1,7 @@
 package io.heliograph.ingestlog;
 
+import io.heliograph.storage.DiskSpace;
+
 /**
  * A log's size and health. Counts begin when the log is opened.
  *
@@ -29,6 +31,6 @@ public record LogStatistics(
 
   /** Whether appends are refused because the disk is as full as it may be. */
   public boolean isDiskFull() {
-    return freeBytes <= freeBytesReserve;
+    return new DiskSpace(() -> freeBytes, freeBytesReserve).isFull();
   }
 }

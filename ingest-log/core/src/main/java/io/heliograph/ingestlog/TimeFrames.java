@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -24,6 +25,7 @@ public final class TimeFrames implements AutoCloseable {
   private final IngestLog log;
   private final InstantSource clock;
   private final LongSupplier nanoTime;
+  private final Consumer<Boolean> onResult;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread = Thread.ofVirtual().name("time-frames").unstarted(this::run);
   private long lastNanos;
@@ -31,8 +33,10 @@ public final class TimeFrames implements AutoCloseable {
   /** Whether a frame has no answer yet. */
   private volatile boolean isUnderWay;
 
-  TimeFrames(IngestLog log, InstantSource clock, LongSupplier nanoTime) {
+  TimeFrames(
+      IngestLog log, InstantSource clock, LongSupplier nanoTime, Consumer<Boolean> onResult) {
     this.log = log;
+    this.onResult = onResult;
     this.clock = clock;
     this.nanoTime = nanoTime;
     this.lastNanos = nanoTime.getAsLong();
@@ -42,9 +46,11 @@ public final class TimeFrames implements AutoCloseable {
    * Begins; the first frame comes after the first 10 s.
    *
    * @param nanoTime monotonic clock that paces the frames
+   * @param onResult is called for each frame with whether the log rejected it
    */
-  public static TimeFrames start(IngestLog log, InstantSource clock, LongSupplier nanoTime) {
-    TimeFrames frames = new TimeFrames(log, clock, nanoTime);
+  public static TimeFrames start(
+      IngestLog log, InstantSource clock, LongSupplier nanoTime, Consumer<Boolean> onResult) {
+    TimeFrames frames = new TimeFrames(log, clock, nanoTime, onResult);
     frames.thread.start();
     return frames;
   }
@@ -75,7 +81,12 @@ public final class TimeFrames implements AutoCloseable {
     lastNanos = nanoTime.getAsLong();
     if (!isUnderWay) {
       isUnderWay = true;
-      log.append(frame(clock.instant()), result -> isUnderWay = false);
+      log.append(
+          frame(clock.instant()),
+          result -> {
+            onResult.accept(result instanceof AppendResult.Refused);
+            isUnderWay = false;
+          });
     }
     return INTERVAL;
   }

@@ -30,7 +30,7 @@ class TimeFramesTest {
           0,
           new SplittableRandom(1),
           System::nanoTime);
-  private final TimeFrames frames = new TimeFrames(log, clock, clock::nanoTime);
+  private final TimeFrames frames = new TimeFrames(log, clock, clock::nanoTime, _ -> {});
 
   @AfterEach
   void close() {
@@ -94,7 +94,7 @@ class TimeFramesTest {
 
   @Test
   void thread_ends_atOnce() {
-    TimeFrames started = TimeFrames.start(log, clock, clock::nanoTime);
+    TimeFrames started = TimeFrames.start(log, clock, clock::nanoTime, _ -> {});
     started.close();
     assertThat(log.endOffset(0)).isZero();
   }

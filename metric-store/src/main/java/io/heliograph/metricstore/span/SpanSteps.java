@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.span;
 
+import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.store.FrameReader;
 import io.heliograph.storage.LogPosition;
@@ -35,6 +36,12 @@ public final class SpanSteps {
 
   /** A tenant without spans for so long is forgotten. */
   private static final long QUIET_NANOS = Duration.ofDays(7).toNanos();
+
+  /** A time frame that is older than the log's time by more than this is from a corrected clock. */
+  private static final long TIME_DELAY_SECONDS = 60;
+
+  /** The same for other frames, which may have taken long to arrive. */
+  private static final long REQUEST_DELAY_SECONDS = 240;
 
   /** Takes what becomes of spans. */
   public interface Sink {
@@ -104,13 +111,14 @@ public final class SpanSteps {
 
   /**
    * Closes steps because time has passed. Whole seconds count, so that it doesn't matter which of
-   * the frames of a second tells the time.
-   *
-   * @param logUnixNanos the log's time
+   * the frames of a second tells the time. A frame from well before the last one shows that a clock
+   * was ahead, and sets the steps back.
    */
-  public void pass(long logUnixNanos, Sink sink) {
+  public void pass(IngestFrame frame, Sink sink) {
+    long logUnixNanos = frame.receivedUnixNanos();
     long now = Math.floorDiv(logUnixNanos, SECOND_NANOS);
-    if (now == second) {
+    long delaySeconds = frame.kind() == FrameKind.TIME ? TIME_DELAY_SECONDS : REQUEST_DELAY_SECONDS;
+    if (!tenants.isEmpty() && now <= second && second - now <= delaySeconds) {
       return;
     }
     second = now;

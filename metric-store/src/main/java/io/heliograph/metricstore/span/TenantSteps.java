@@ -49,6 +49,9 @@ final class TenantSteps {
 
   /** The log has come to a time. */
   void pass(long unixNanos) {
+    if (unixNanos < logUnixNanos) {
+      setBack(unixNanos);
+    }
     if (clockUnixNanos > 0 && unixNanos > logUnixNanos) {
       clockUnixNanos += unixNanos - logUnixNanos;
     }
@@ -56,6 +59,15 @@ final class TenantSteps {
       known.clear();
     }
     logUnixNanos = unixNanos;
+  }
+
+  /** Reopens the steps after the current one, which a clock that was ahead had closed. */
+  private void setBack(long unixNanos) {
+    clockUnixNanos = Math.min(clockUnixNanos, unixNanos);
+    lastSpansUnixNanos = Math.min(lastSpansUnixNanos, unixNanos);
+    // The current step may have been written, and a second point would replace the first.
+    closedEndUnixNanos = Math.min(closedEndUnixNanos, begin(unixNanos) + SpanSteps.STEP_NANOS);
+    latest = null;
   }
 
   /** Spans have come that ended at this time at the latest. */

@@ -2,6 +2,7 @@ package io.heliograph.metricstore.state;
 
 import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.file.CorruptFileException;
 import java.util.List;
 import java.util.Optional;
@@ -31,15 +32,17 @@ public final class Compactor {
   private static final int INCREMENT_FAN_IN = 8;
 
   private final BlockCatalog catalog;
+  private final RetentionGuard guard;
   private final BlockMerges merges;
   private final ExpiredBlocks expired;
   private final PostponedDays postponed;
   private final Queue<CorruptFileException> damages = new ConcurrentLinkedQueue<>();
 
-  public Compactor(BlockCatalog catalog, Retention retention) {
+  public Compactor(BlockCatalog catalog, Retention retention, RetentionGuard guard) {
     this.catalog = catalog;
+    this.guard = guard;
     merges = new BlockMerges(catalog);
-    expired = new ExpiredBlocks(catalog, retention);
+    expired = new ExpiredBlocks(catalog, retention, guard);
     postponed = new PostponedDays(catalog, merges, expired);
   }
 
@@ -68,10 +71,37 @@ public final class Compactor {
   public void run() {
     catalog.mergeLock().lock();
     try {
-      setDamagedAside();
-      compact();
+      if (guard.areWritesRejected()) {
+        freeSpace();
+      }
+      if (!guard.disk().isExhausted()) {
+        setDamagedAside();
+        compact();
+      }
     } finally {
       catalog.mergeLock().unlock();
+    }
+  }
+
+  /**
+   * Whether the disk is full and a size limit is exceeded, open generations included. Any thread.
+   */
+  public boolean isShortOfSpace() {
+    return guard.disk().isFull() && expired.isOverBudgetWithIncrements();
+  }
+
+  /** Runs retention before any merge, which needs space, and without waiting for a frame. */
+  private void freeSpace() {
+    long logUnixNanos = catalog.log().unixNanos();
+    long now = guard.retentionTime(logUnixNanos);
+    catalog.tenants().forEach(tenant -> expired.dropOld(tenant, now));
+    expired.dropOverBudget(catalog.settledWindow());
+    if (isShortOfSpace()) {
+      long window = Windows.of(logUnixNanos);
+      for (Tenant tenant : catalog.tenants()) {
+        repeat(tenant, each -> seal(each, window + 1, window));
+      }
+      expired.dropOverBudget(catalog.settledWindow());
     }
   }
 

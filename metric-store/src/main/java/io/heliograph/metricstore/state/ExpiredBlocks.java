@@ -5,9 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.TenantDay;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.RetentionGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,8 +30,10 @@ final class ExpiredBlocks {
 
   private final BlockCatalog catalog;
   private final Retention retention;
+  private final RetentionGuard guard;
 
-  ExpiredBlocks(BlockCatalog catalog, Retention retention) {
+  ExpiredBlocks(BlockCatalog catalog, Retention retention, RetentionGuard guard) {
+    this.guard = guard;
     this.catalog = catalog;
     this.retention = retention;
   }
@@ -51,7 +55,7 @@ final class ExpiredBlocks {
   }
 
   private long leastTime(Tenant tenant, long logUnixNanos) {
-    return logUnixNanos - retention.ageOf(tenant.name()).toNanos();
+    return guard.limit(logUnixNanos) - retention.ageOf(tenant.name()).toNanos();
   }
 
   private Predicate<HeldBlock> isOld(Tenant tenant, long logUnixNanos) {
@@ -70,8 +74,21 @@ final class ExpiredBlocks {
     if (!old.isEmpty() || !damaged.isEmpty()) {
       catalog.commit(tenant, view -> view.withReplaced(old, List.of()).withoutDamaged(damaged));
       old.forEach(HeldBlock::discard);
+      old.forEach(block -> logDrop(block.entry(), "retention"));
+      damaged.forEach(entry -> logDrop(entry, "retention"));
       damaged.forEach(entry -> delete(tenant.directory().resolve(entry.fileName())));
     }
+  }
+
+  private static void logDrop(BlockEntry block, String limit) {
+    LOG.atInfo()
+        .addKeyValue("store", "metrics")
+        .addKeyValue("tenant", block.tenant())
+        .addKeyValue("limit", limit)
+        .addKeyValue("block", block.fileName())
+        .addKeyValue("newest_point", Instant.EPOCH.plusNanos(block.greatestTimeUnixNanos()))
+        .addKeyValue("bytes", block.sizeBytes())
+        .log("retention dropped data");
   }
 
   private static void delete(Path path) {
@@ -92,6 +109,7 @@ final class ExpiredBlocks {
     for (Tenant tenant : catalog.tenants()) {
       findOldest(List.of(tenant), retention.sizeBytesOf(tenant.name()), dropped);
     }
+    Set<HeldBlock> overTenantLimit = Set.copyOf(dropped.keySet());
     findOldest(catalog.tenants(), retention.sizeBytes(), dropped);
     Map<Tenant, UnaryOperator<TenantView>> edits = new HashMap<>();
     for (Tenant tenant : new HashSet<>(dropped.values())) {
@@ -100,7 +118,23 @@ final class ExpiredBlocks {
       edits.put(tenant, view -> view.withReplaced(ofTenant, List.of()));
     }
     catalog.settle(window, edits);
-    dropped.keySet().forEach(HeldBlock::discard);
+    for (HeldBlock block : dropped.keySet()) {
+      block.discard();
+      logDrop(block.entry(), overTenantLimit.contains(block) ? "tenant-max-size" : "max-size");
+    }
+  }
+
+  /** Whether a size limit is exceeded if the increments of open generations count too. */
+  boolean isOverBudgetWithIncrements() {
+    long ofAll = 0;
+    for (Tenant tenant : catalog.tenants()) {
+      long bytes = tenant.view().blocks().mapToLong(block -> block.entry().sizeBytes()).sum();
+      if (bytes > retention.sizeBytesOf(tenant.name())) {
+        return true;
+      }
+      ofAll += bytes;
+    }
+    return ofAll > retention.sizeBytes();
   }
 
   /** Adds the blocks with the oldest points until the others of the tenants fit. */

@@ -8,6 +8,7 @@ import io.heliograph.metricstore.state.Checkpointer;
 import io.heliograph.metricstore.state.Compactor;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.StorageUnavailableException;
 import java.util.Queue;
@@ -40,6 +41,7 @@ public final class HeadWriter {
   private record Step(long sequence, LogState log, long frozenBytes, @Nullable Runnable then) {}
 
   private final long bytesMax;
+  private final RetentionGuard guard;
   private final BlockCatalog catalog;
   private final Checkpointer checkpointer;
   private final BackgroundWork checkpoint;
@@ -59,12 +61,18 @@ public final class HeadWriter {
    * @param bytesMax of the heads, from which on they are written
    * @param background runs checkpoints and compaction; both at once if it has two threads
    */
-  public HeadWriter(long bytesMax, Retention retention, BlockCatalog catalog, Executor background) {
+  public HeadWriter(
+      long bytesMax,
+      Retention retention,
+      RetentionGuard guard,
+      BlockCatalog catalog,
+      Executor background) {
     this.bytesMax = bytesMax;
+    this.guard = guard;
     this.catalog = catalog;
     checkpointer = new Checkpointer(catalog);
     checkpoint = new BackgroundWork("checkpoint", background);
-    compactor = new Compactor(catalog, retention);
+    compactor = new Compactor(catalog, retention, guard);
     compaction = new BackgroundWork("compaction", background);
   }
 
@@ -203,6 +211,20 @@ public final class HeadWriter {
     }
   }
 
+  /**
+   * Runs retention while no frame can start it. If the store exceeds a size limit on a full disk,
+   * the open generations end early, so that their blocks can be dropped too.
+   */
+  public void enforceRetention(AppliedLog log, int partition) {
+    boolean hasOpen =
+        catalog.tenants().stream()
+            .anyMatch(tenant -> tenant.currentGeneration(partition).isPresent());
+    if (hasOpen && compactor.isShortOfSpace()) {
+      endGenerations(log, partition, log.offset(partition));
+    }
+    compact();
+  }
+
   /** Tells the outcome of a deletion when its series in evicted blocks are counted. Any thread. */
   public void whenCounted(SeriesCount count, Consumer<DeletedSeries> outcome) {
     counts.tell(count, outcome);
@@ -235,10 +257,10 @@ public final class HeadWriter {
     writtenBytes = frozenBytes;
   }
 
-  /** Makes a last checkpoint. */
+  /** Makes a last checkpoint, unless the disk has no space for it. */
   public void close(AppliedLog log) {
     checkpoint.await();
-    if (checkpoint.isSound()) {
+    if (checkpoint.isSound() && !guard.disk().isExhausted()) {
       var _ = start(log);
       checkpoint.await();
     }

@@ -192,6 +192,8 @@ public final class Ingestion {
     String reason =
         switch (refused.reason()) {
           case NO_SPACE -> "the ingest log's disk budget is used up";
+          case DISK_FULL ->
+              "the server's disk is full: free space is below ingest-log.min-free-space";
           case FAILING -> "the ingest log cannot be written";
           case CLOSED -> "the server is stopping";
           case NO_LEASE -> "the server does not hold the lease";

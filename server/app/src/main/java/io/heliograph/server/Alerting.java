@@ -81,10 +81,13 @@ record Alerting(
     InstantSource clock = around.clock();
     Lease lease = around.lease();
     LoggedDocuments leased = around.documents().through(lease.log());
-    Incidents incidents = new Incidents(storage.documents(), around.documents());
-    Incidents own = around.isShared() ? new Incidents(storage.documents(), leased) : incidents;
+    Incidents incidents = new Incidents(storage.documents(), around.documents(), storage.guard());
+    Incidents own =
+        around.isShared() ? new Incidents(storage.documents(), leased, storage.guard()) : incidents;
     ReceiptDocuments receipts =
-        open.add(ReceiptDocuments.start(storage.documents(), leased, lease, clock));
+        open.add(
+            ReceiptDocuments.start(
+                storage.documents(), leased, lease, storage.guard().limited(clock)));
     Servers servers =
         around.isShared()
             ? new Servers.Several(

@@ -19,14 +19,17 @@ import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.DataSnapshots;
 import io.heliograph.server.storage.HeapShares;
+import io.heliograph.server.storage.HostWatch;
 import io.heliograph.server.storage.LaneSetting;
 import io.heliograph.server.storage.Storage;
+import io.heliograph.server.storage.StorageMetrics;
 import io.heliograph.server.storage.StorageThreads;
 import io.heliograph.server.telemetry.SelfTelemetry;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.opentelemetry.api.metrics.Meter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -35,9 +38,11 @@ import java.util.function.UnaryOperator;
 /**
  * The server behind the ports: the stores, following their log. Thread-safe.
  *
+ * @param clock the wall clock
  * @param isShared whether other servers may have the same log
  */
 record Backend(
+    InstantSource clock,
     Storage storage,
     Mode.Running running,
     boolean isShared,
@@ -60,14 +65,20 @@ record Backend(
         LaneSetting.read(settings, machine.availableProcessors(), machine.maxMemory());
     DataDirectory directory =
         open.add(DataDirectory.open(Path.of(settings.text(ConfigKey.DATA_DIR))));
+    HostWatch host = open.add(new HostWatch(settings, directory.root(), clock));
     DataSnapshots.recover(directory.root());
     Optional<ArchiveSource> source = ArchiveSource.open(settings, directory.root()).map(open::add);
     RemoteObjects remote =
         source.<RemoteObjects>map(ArchiveSource::cache).orElse(RemoteObjects.NONE);
     Mode mode =
         Mode.open(
-            settings, directory, StorageThreads.environment(clock, remote, open), source, open);
+            settings,
+            directory,
+            StorageThreads.environment(clock, host.clock(), host.disk(), remote, open),
+            source,
+            open);
     Storage storage = mode.storage();
+    host.start(storage);
     IngestLog log = storage.ingestLog();
     Optional<Archiving> archiving = source.map(found -> Archiving.prepare(settings, found, mode));
     SelfTelemetry telemetry =
@@ -75,19 +86,25 @@ record Backend(
             SelfTelemetry.start(
                 log, clock, Version.TEXT, settings.enabled(ConfigKey.SELF_TELEMETRY)));
     Mode.Running running = mode.follow(consumers.apply(storage.consumers()), open);
-    Optional<ArchiveReport> archive = archiving.map(next -> next.start(running, clock, open));
+    host.follow(running::peerClocks);
+    InstantSource receivedClock = () -> Instant.EPOCH.plusNanos(host.clock().read().latest());
+    Optional<ArchiveReport> archive =
+        archiving.map(next -> next.start(running, receivedClock, open));
     lanes.tell(storage, !running.agents().behind().isEmpty(), clock);
     open.add(
         CapacityAnnouncer.start(
             log, HeapShares.ofThisProcess().series(settings), mode.isShared(), clock));
-    open.add(TimeFrames.start(log, clock, System::nanoTime));
+    open.add(TimeFrames.start(log, clock, System::nanoTime, storage.guard()::logRejects));
     if (settings.enabled(ConfigKey.METRICS_SPAN_METRICS)) {
       open.add(SpanHistory.open(storage.traces(), log, storage.root(), clock));
     }
     LoggedDocuments documents =
         new LoggedDocuments(
             log, storage.documents(), clock, settings.duration(ConfigKey.STRONG_READ_TIMEOUT));
-    return new Backend(storage, running, mode.isShared(), telemetry, documents, archive);
+    Backend backend =
+        new Backend(clock, storage, running, mode.isShared(), telemetry, documents, archive);
+    StorageMetrics.register(backend.meter(), settings, storage, host);
+    return backend;
   }
 
   IngestLog ingestLog() {

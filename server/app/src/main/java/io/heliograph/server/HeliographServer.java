@@ -1,5 +1,6 @@
 package io.heliograph.server;
 
+import com.google.common.base.Throwables;
 import io.grpc.BindableService;
 import io.heliograph.cluster.Lease;
 import io.heliograph.gateway.Gateway;
@@ -28,6 +29,7 @@ import io.heliograph.server.storage.LoggedChanges;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StoreConfigs;
 import io.heliograph.storage.UnixNanos;
+import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.file.UnknownVersionException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,8 +60,6 @@ public final class HeliographServer implements AutoCloseable {
   /** Set by the launcher, which knows where the UI was built. */
   private static final String UI_PROPERTY = "heliograph.ui";
 
-  private static final InstantSource CLOCK = InstantSource.system();
-
   private final Closeables open;
   private final OtlpReceiver receiver;
   private final QueryPort queryPort;
@@ -89,14 +89,24 @@ public final class HeliographServer implements AutoCloseable {
    * @param consumers replaces the consumers that the agents feed
    */
   static HeliographServer start(Settings settings, UnaryOperator<List<LogConsumer>> consumers) {
+    return start(settings, consumers, InstantSource.system());
+  }
+
+  /** The same with another wall clock. */
+  static HeliographServer start(
+      Settings settings, UnaryOperator<List<LogConsumer>> consumers, InstantSource clock) {
     Closeables open = new Closeables();
     boolean started = false;
     try {
-      HeliographServer server = start(settings, consumers, open);
+      HeliographServer server = start(settings, consumers, clock, open);
       started = true;
       return server;
     } catch (IOException | UnknownVersionException e) {
       throw new ConfigException(String.valueOf(e.getMessage()));
+    } catch (StorageUnavailableException e) {
+      throw new ConfigException(
+          "data-dir: %s: %s (expected: a writable directory on a disk with free space)"
+              .formatted(e.getMessage(), Throwables.getRootCause(e).getMessage()));
     } finally {
       if (!started) {
         open.close();
@@ -105,11 +115,14 @@ public final class HeliographServer implements AutoCloseable {
   }
 
   private static HeliographServer start(
-      Settings settings, UnaryOperator<List<LogConsumer>> consumers, Closeables open)
+      Settings settings,
+      UnaryOperator<List<LogConsumer>> consumers,
+      InstantSource clock,
+      Closeables open)
       throws IOException {
-    Instant startTime = CLOCK.instant();
+    Instant startTime = clock.instant();
     ServerTls tls = open.add(ServerTls.open(settings));
-    Backend backend = Backend.open(settings, consumers, CLOCK, open);
+    Backend backend = Backend.open(settings, consumers, clock, open);
     Access access = open.add(Access.open(settings, tls, surroundings(backend)));
     Ingest ingest = openIngest(settings, backend, access, startTime, open);
     QueryPort queryPort = openQueryPort(settings, backend, access, ingest, startTime, open);
@@ -120,7 +133,8 @@ public final class HeliographServer implements AutoCloseable {
         .addKeyValue("otlp_http", ingest.receiver().httpPort())
         .addKeyValue("query", queryPort.port())
         .addKeyValue("data_dir", backend.storage().root())
-        .addKeyValue("start_millis", Duration.between(startTime, CLOCK.instant()).toMillis())
+        .addKeyValue(
+            "start_millis", Duration.between(startTime, backend.clock().instant()).toMillis())
         .log("ready");
     return new HeliographServer(open, ingest.receiver(), queryPort);
   }
@@ -133,7 +147,7 @@ public final class HeliographServer implements AutoCloseable {
         backend.documents(),
         backend::areDocumentsReady,
         backend.isShared(),
-        CLOCK);
+        backend.clock());
   }
 
   private static Ingest openIngest(
@@ -156,7 +170,7 @@ public final class HeliographServer implements AutoCloseable {
               metrics.onRequest(event);
               ledger.onRequest(event);
             },
-            CLOCK,
+            backend.clock(),
             settings.duration(ConfigKey.DRAIN_TIMEOUT));
     return new Ingest(open.add(receiver), feed, ledger);
   }
@@ -185,7 +199,7 @@ public final class HeliographServer implements AutoCloseable {
             status,
             alerting.documents(),
             secrets,
-            new LoggedChanges(backend.ingestLog(), storage, CLOCK),
+            new LoggedChanges(backend.ingestLog(), storage, backend.clock()),
             alerting.trials(),
             alerting.answers(),
             ingest.ledger(),
@@ -194,7 +208,7 @@ public final class HeliographServer implements AutoCloseable {
         open.add(QueryService.open(StoreConfigs.query(settings), stores, view, System::nanoTime));
     QueryMetrics.register(backend.meter(), queries::load);
     SeriesMetrics.register(backend.meter(), storage.metrics());
-    Gateway gateway = new Gateway(queries.channel(), CLOCK);
+    Gateway gateway = new Gateway(queries.channel(), backend.clock());
     List<BindableService> otherServices = new ArrayList<>(gateway.grpcServices());
     otherServices.addAll(OtlpReceiver.mountedServices());
     QueryPort port =
@@ -233,7 +247,7 @@ public final class HeliographServer implements AutoCloseable {
         backend::areDocumentsReady,
         secrets,
         backend.running().lease(),
-        CLOCK);
+        backend.clock());
   }
 
   private static DashboardFiles dashboardFiles(Settings settings, Backend backend) {

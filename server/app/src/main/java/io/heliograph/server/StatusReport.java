@@ -21,6 +21,7 @@ import io.heliograph.server.http.Readiness;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.StoreConfigs;
+import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.view.Holdings;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -40,6 +41,8 @@ final class StatusReport implements ServerStatus, Readiness {
   private final Optional<ArchiveReport> archive;
   private final ConsumerAgents agents;
   private final OtlpReceiver receiver;
+  private final DiskSpace disk;
+  private final boolean isShared;
 
   /** Known when the query port is open, which needs this report. */
   private volatile int queryPort;
@@ -53,6 +56,8 @@ final class StatusReport implements ServerStatus, Readiness {
     this.archive = backend.archive();
     this.agents = mode.agents();
     this.receiver = receiver;
+    this.disk = backend.storage().guard().disk();
+    this.isShared = backend.isShared();
   }
 
   void queryPort(int port) {
@@ -65,6 +70,9 @@ final class StatusReport implements ServerStatus, Readiness {
     mode.logTrouble()
         .or(() -> trouble(ingestLog.statistics()))
         .ifPresent(trouble -> troubles.put("ingest log", trouble));
+    if (isShared && disk.isExhausted()) {
+      troubles.put("disk", diskFull());
+    }
     return forAnybody(troubles);
   }
 
@@ -83,6 +91,10 @@ final class StatusReport implements ServerStatus, Readiness {
   public Map<String, String> queryTroubles() {
     Map<String, String> troubles = new LinkedHashMap<>(agents.behind());
     troubles.putAll(agents.troubles());
+    if (!isShared && disk.isExhausted()) {
+      // No other server can answer instead, and responses are marked if they are incomplete.
+      troubles.keySet().retainAll(agents.failed());
+    }
     mode.lagTrouble().ifPresent(trouble -> troubles.put("server", trouble));
     return forAnybody(troubles);
   }
@@ -95,7 +107,10 @@ final class StatusReport implements ServerStatus, Readiness {
     return troubles;
   }
 
-  private static Optional<String> trouble(LogStatistics log) {
+  private Optional<String> trouble(LogStatistics log) {
+    if (log.isDiskFull()) {
+      return Optional.of(diskFull());
+    }
     if (log.isFailing()) {
       return Optional.of("cannot be written");
     }
@@ -104,15 +119,13 @@ final class StatusReport implements ServerStatus, Readiness {
           "disk budget used up: %d bytes (expected: < %s, %d)"
               .formatted(log.bytes(), ConfigKey.INGEST_LOG_MAX_SIZE.key(), log.budgetBytes()));
     }
-    if (log.isDiskFull()) {
-      return Optional.of(
-          "disk is full: %d bytes free (expected: > %s, %d)"
-              .formatted(
-                  log.freeBytes(),
-                  ConfigKey.INGEST_LOG_MIN_FREE_SPACE.key(),
-                  log.freeBytesReserve()));
-    }
     return Optional.empty();
+  }
+
+  private String diskFull() {
+    return "disk is full: %d bytes free (expected: > %s, %d); free space, or lower a store's max-size or retention"
+        .formatted(
+            disk.freeBytes(), ConfigKey.INGEST_LOG_MIN_FREE_SPACE.key(), disk.minFreeBytes());
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.UUID;
@@ -47,6 +48,16 @@ record ArchiveSetup(
 
   long nowNanos() {
     return nanoTime.getAsLong();
+  }
+
+  /** The time at which objects expire and units are evicted. */
+  Instant trustedTime() {
+    return server.trustedTime(clock);
+  }
+
+  /** Whether a snapshot was named by a clock that was ahead. */
+  boolean isFromTheFuture(ArchiveKeys.Snapshot snapshot) {
+    return snapshot.epochSecond() > clock.instant().plus(config.patience()).getEpochSecond();
   }
 
   boolean hasPassed(Duration time, long sinceNanos) {

@@ -2,6 +2,8 @@ package io.heliograph.archive;
 
 import io.heliograph.cluster.snapshot.Snapshots;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 
 /** The server whose data is archived. Thread-safe. */
@@ -26,4 +28,9 @@ public interface ArchivedServer {
 
   /** Whether its stores are about as far as the log. One that is not may have deleted rows. */
   boolean isCurrent();
+
+  /** The time at which ages are measured: the clock's, unless that may be ahead. */
+  default Instant trustedTime(InstantSource clock) {
+    return clock.instant();
+  }
 }

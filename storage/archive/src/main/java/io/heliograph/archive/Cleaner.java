@@ -87,15 +87,22 @@ final class Cleaner {
   private List<String> unneeded(List<StoredObject> listed, Set<String> own) throws IOException {
     Set<String> needed = new HashSet<>(own);
     Map<Integer, Long> neededOffsets = new HashMap<>();
+    Map<Integer, Long> endOffsets = new HashMap<>();
     for (ArchiveKeys.Snapshot snapshot : inWindow(ArchiveKeys.snapshotCommits(listed))) {
       SnapshotCommit commit =
           SnapshotCommit.read(store, snapshot.key())
               .orElseThrow(() -> new NoSuchFileException(snapshot.key()));
+      if (!setup.isFromTheFuture(snapshot)) {
+        endOffsets.merge(snapshot.timeline(), commit.endOffset(), Math::max);
+      } else if (commit.endOffset() <= endOffsets.getOrDefault(snapshot.timeline(), -1L)) {
+        // A later one has replaced it, and its name would keep it in the window.
+        continue;
+      }
       needed.addAll(commit.keys());
       neededOffsets.merge(snapshot.timeline(), commit.neededOffset(), Math::min);
     }
     List<String> unneeded = new ArrayList<>(unneededLog(neededOffsets));
-    Instant oldestHold = setup.clock().instant().minus(setup.config().holdTime());
+    Instant oldestHold = setup.trustedTime().minus(setup.config().holdTime());
     for (StoredObject object : listed) {
       Optional<Instant> written = ArchiveKeys.asHold(object.key());
       if (written.isPresent() && written.get().isBefore(oldestHold)) {
@@ -134,8 +141,7 @@ final class Cleaner {
     // A snapshot is taken up to an interval after the time in its key.
     long start =
         setup
-            .clock()
-            .instant()
+            .trustedTime()
             .minus(setup.config().restoreWindow())
             .minus(setup.config().snapshotInterval())
             .getEpochSecond();

@@ -63,7 +63,7 @@ final class Evictions {
   }
 
   private boolean isDue(LocalUnit local, Set<String> held) {
-    long ageNanos = UnixNanos.of(setup.clock().instant()) - local.unit().lastUnixNanos();
+    long ageNanos = UnixNanos.of(setup.trustedTime()) - local.unit().lastUnixNanos();
     return !local.isEvicted()
         && local.unit().isFinal()
         && Duration.ofNanos(ageNanos).compareTo(local.store().localRetention()) >= 0

@@ -5,6 +5,7 @@ import io.heliograph.archive.layout.SnapshotCommit;
 import io.heliograph.cluster.snapshot.SnapshotList;
 import io.heliograph.cluster.snapshot.Snapshots;
 import io.heliograph.objectstore.ObjectStore;
+import io.heliograph.storage.Intervals;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.RemoteObject;
@@ -31,8 +32,8 @@ final class SnapshotUploads {
   private final LongSupplier logWholeFromOffset;
   private volatile Optional<Newest> newest = Optional.empty();
 
-  /** Before this time none is taken: each has all stores checkpoint. */
-  private Instant pausedUntil = Instant.MIN;
+  /** The last attempt. A pause follows it: each has all stores checkpoint. */
+  private Instant attempted = Instant.EPOCH;
 
   /** The newest snapshot of this timeline. */
   private record Newest(ArchiveKeys.Snapshot name, Instant taken, long neededOffset) {}
@@ -54,7 +55,7 @@ final class SnapshotUploads {
 
   /** Whether it is too soon after the last attempt for another. */
   boolean isPaused() {
-    return setup.clock().instant().isBefore(pausedUntil);
+    return !Intervals.isOver(attempted, setup.config().patience(), setup.clock().instant());
   }
 
   void uploadIfDue() throws IOException, InterruptedException {
@@ -65,7 +66,7 @@ final class SnapshotUploads {
     look();
     Optional<Instant> name = due(now);
     if (name.isPresent()) {
-      pausedUntil = now.plus(setup.config().patience());
+      attempted = now;
       upload(name.get());
       look();
     }
@@ -75,7 +76,10 @@ final class SnapshotUploads {
   void look() throws IOException {
     ObjectStore store = setup.store();
     List<ArchiveKeys.Snapshot> all =
-        ArchiveKeys.snapshotCommits(store.list(ArchiveKeys.snapshots(setup.timeline().number())));
+        ArchiveKeys.snapshotCommits(store.list(ArchiveKeys.snapshots(setup.timeline().number())))
+            .stream()
+            .filter(name -> !setup.isFromTheFuture(name))
+            .toList();
     if (all.isEmpty()) {
       newest = Optional.empty();
     } else if (!newest.map(Newest::name).equals(Optional.of(all.getLast()))) {
@@ -104,7 +108,7 @@ final class SnapshotUploads {
   /** The time that the snapshot which is due has in its key. */
   private Optional<Instant> due(Instant now) {
     Instant interval = intervalOf(now);
-    Optional<Newest> last = newest;
+    Optional<Newest> last = newest.filter(known -> !setup.isFromTheFuture(known.name()));
     if (last.isEmpty() || last.get().name().epochSecond() < interval.getEpochSecond()) {
       return Optional.of(interval).filter(_ -> !now.isBefore(interval.plus(waitForOthers())));
     }

@@ -274,6 +274,23 @@ final class ArchiverTest {
   }
 
   @Test
+  void clockAhead_cleansNothingOfTheWindow_andStallsNoSnapshotAfterwards() throws Exception {
+    passHours(2, holder);
+    List<String> before = bucket.keys("/snapshots/", ".commit");
+    holder.clockError = Duration.ofDays(60);
+    clock.jump(holder.clockError);
+    passHours(2, holder);
+    assertThat(bucket.keys("/snapshots/", ".commit")).containsAll(before);
+
+    clock.jump(holder.clockError.negated());
+    holder.clockError = Duration.ZERO;
+    holder.units.write(2, ROWS);
+    passHours(4, holder);
+
+    assertThat(TextServer.restored(bucket, directory, Long.MAX_VALUE).orElseThrow()).hasSize(2);
+  }
+
+  @Test
   void damagedSnapshot_isPassedOver_stopsTheCleaning_andIsFollowedByAnother() throws Exception {
     passHours(1, holder);
     holder.units.write(2, ROWS);

@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,9 @@ final class TextServer implements ArchivedServer, AutoCloseable {
   boolean isCurrent = true;
   long logWholeFromOffset;
   Duration localRetention = Duration.ZERO;
+
+  /** By how much the trusted time is behind the clock. */
+  Duration clockError = Duration.ZERO;
 
   private final Path root;
   private final ObjectStore store;
@@ -122,6 +127,11 @@ final class TextServer implements ArchivedServer, AutoCloseable {
   @Override
   public boolean holdsLease() {
     return holdsLease;
+  }
+
+  @Override
+  public Instant trustedTime(InstantSource wall) {
+    return wall.instant().minus(clockError);
   }
 
   @Override

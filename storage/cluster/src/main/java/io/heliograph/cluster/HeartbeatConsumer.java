@@ -9,6 +9,7 @@ import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.CheckedFile;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,6 +131,21 @@ final class HeartbeatConsumer implements LogConsumer {
     return history.servers().values().stream()
         .map(heard -> new Member(heard.beat().report(), heard.unixNanos(), stateOf(heard.beat())))
         .toList();
+  }
+
+  /** The wall clocks of the servers that are heard, by name: their last heartbeat plus its age. */
+  Map<String, Long> clocks() {
+    Map<String, Long> clocks = new HashMap<>();
+    long now = nanoTime.getAsLong();
+    history
+        .servers()
+        .forEach((name, last) -> {
+          Long heard = heardNanos.get(name);
+          if (heard != null && !last.beat().isLast() && now - heard <= SILENT_NANOS) {
+            clocks.put(name, last.unixNanos() + now - heard);
+          }
+        });
+    return clocks;
   }
 
   private Member.State stateOf(Heartbeat last) {

@@ -2,6 +2,7 @@ package io.heliograph.cluster;
 
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.ForwardingLog;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 

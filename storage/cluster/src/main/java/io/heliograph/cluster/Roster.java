@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import io.heliograph.ingestlog.AgentState;
 import io.heliograph.ingestlog.Checkpoints;
 import io.heliograph.ingestlog.ConsumerAgent;
+import io.heliograph.ingestlog.ForwardingLog;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogReader;
@@ -12,6 +13,7 @@ import io.heliograph.storage.file.StorageUnavailableException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -73,6 +75,13 @@ public final class Roster implements AutoCloseable {
   /** By name. */
   List<Member> members() {
     return consumer.members();
+  }
+
+  /** The wall clocks of the other running servers, in nanoseconds since the epoch. */
+  public List<Long> clocksExcept(String name) {
+    Map<String, Long> clocks = consumer.clocks();
+    clocks.remove(name);
+    return List.copyOf(clocks.values());
   }
 
   public LeaseState lease() {

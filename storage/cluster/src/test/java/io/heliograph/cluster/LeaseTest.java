@@ -137,6 +137,20 @@ class LeaseTest {
   }
 
   @Test
+  void lease_ignoresTheWallClock_andHeartbeatsReportIt() throws Exception {
+    rounds(2, first, second);
+    clock.jump(Duration.ofDays(60));
+    rounds(2, first, second);
+    clock.advance(Duration.ofSeconds(1));
+    assertThat(first.membership.epoch()).isEqualTo(1);
+    assertThat(first.roster.clocksExcept("first")).containsExactly(clock.unixNanos());
+
+    rounds(6, first);
+
+    assertThat(first.roster.clocksExcept("first")).isEmpty();
+  }
+
+  @Test
   void lease_ofAHolderThatStops_isTakenAtOnce() throws Exception {
     rounds(2, first, second);
     first.membership.close();

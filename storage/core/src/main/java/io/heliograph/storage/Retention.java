@@ -42,6 +42,11 @@ public record Retention(
     return tenantAges.getOrDefault(tenant, age);
   }
 
+  /** Bytes that the data of all tenants may take; the greatest long if that is not bounded. */
+  public long sizeBytesOfAll() {
+    return sizeBytes == 0 ? Long.MAX_VALUE : sizeBytes;
+  }
+
   /** Bytes that a tenant's data may take; the greatest long if only the sum is bounded. */
   public long sizeBytesOf(String tenant) {
     long own = TenantValues.of(tenantSizesBytes, tenant).orElse(0L);

@@ -5,6 +5,7 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Outcomes;
+import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StoreSnapshot;
@@ -32,6 +33,7 @@ final class DocumentConsumer implements LogConsumer {
 
   private final Path directory;
   private final LongSupplier nanoTime;
+  private final DiskSpace disk;
   private final DocumentFeed feed;
   private final Outcomes<Verdict> outcomes = new Outcomes<>();
   private final AtomicLong malformed = new AtomicLong();
@@ -47,7 +49,8 @@ final class DocumentConsumer implements LogConsumer {
   /** Frames since the last commit that only told the time. */
   private long timeFrames;
 
-  DocumentConsumer(Path directory, LongSupplier nanoTime, DocumentFeed feed) {
+  DocumentConsumer(Path directory, LongSupplier nanoTime, DocumentFeed feed, DiskSpace disk) {
+    this.disk = disk;
     this.directory = directory;
     this.nanoTime = nanoTime;
     this.feed = feed;
@@ -144,7 +147,9 @@ final class DocumentConsumer implements LogConsumer {
   @Override
   public void tick(int partition, long appliedOffset) {
     documents.log().advance(partition, appliedOffset);
-    if (nanoTime.getAsLong() - committedNanos >= COMMIT_INTERVAL_NANOS && hasNews()) {
+    if (nanoTime.getAsLong() - committedNanos >= COMMIT_INTERVAL_NANOS
+        && hasNews()
+        && !disk.isExhausted()) {
       commit();
     }
   }
@@ -206,7 +211,10 @@ final class DocumentConsumer implements LogConsumer {
   /** Commits, and tells waiting callers that no answer will come. */
   void close() {
     try {
-      commit();
+      // On a full disk the log keeps the changes for the next start.
+      if (!disk.isExhausted()) {
+        commit();
+      }
     } finally {
       outcomes.cancel();
     }

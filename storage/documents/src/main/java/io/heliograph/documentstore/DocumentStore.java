@@ -2,6 +2,7 @@ package io.heliograph.documentstore;
 
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.Outcomes;
+import io.heliograph.storage.DiskSpace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +19,8 @@ public final class DocumentStore implements AutoCloseable {
   private final DocumentFeed feed = new DocumentFeed();
   private final DocumentConsumer consumer;
 
-  private DocumentStore(Path directory, LongSupplier nanoTime) {
-    this.consumer = new DocumentConsumer(directory, nanoTime, feed);
+  private DocumentStore(Path directory, LongSupplier nanoTime, DiskSpace disk) {
+    this.consumer = new DocumentConsumer(directory, nanoTime, feed, disk);
   }
 
   /**
@@ -29,7 +30,12 @@ public final class DocumentStore implements AutoCloseable {
    * @throws io.heliograph.storage.file.StorageException if the directory can't be used
    */
   public static DocumentStore open(Path directory, LongSupplier nanoTime) {
-    return new DocumentStore(directory, nanoTime);
+    return open(directory, nanoTime, DiskSpace.UNLIMITED);
+  }
+
+  /** The same for a store that postpones its commits while the disk is exhausted. */
+  public static DocumentStore open(Path directory, LongSupplier nanoTime, DiskSpace disk) {
+    return new DocumentStore(directory, nanoTime, disk);
   }
 
   /** The log consumer that feeds it. */

@@ -35,6 +35,9 @@ public record Alert(
   /** A resolved alert is told again for a while, in case that nobody heard it. */
   static final Duration RESOLVED_RETENTION = Duration.ofMinutes(15);
 
+  /** The clocks of the servers that share an alert may differ by this much. */
+  private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+
   public Alert {
     annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
   }
@@ -104,6 +107,12 @@ public record Alert(
    * @param keptSince as in {@link Phase.Firing}
    */
   Alert held(OptionalLong keptSince, long now, Duration holdDuration) {
+    if (activeAt - now > CLOCK_SKEW.toMillis()) {
+      // The clock was set back: a firing alert keeps firing, and a pending one starts again.
+      long since = isFiring() ? now - holdDuration.toMillis() : now;
+      Phase next = isFiring() ? phase : new Phase.Pending(now);
+      return new Alert(labels, annotations, value, since, next).held(keptSince, now, holdDuration);
+    }
     boolean isLongEnough = now - activeAt >= holdDuration.toMillis();
     if (phase instanceof Phase.Firing firing) {
       return in(
@@ -131,7 +140,7 @@ public record Alert(
     return switch (phase) {
       case Phase.Pending ignored -> Optional.empty();
       case Phase.Firing(long firedAt, OptionalLong keptSince) -> {
-        long since = keptSince.orElse(now);
+        long since = Math.min(keptSince.orElse(now), now);
         yield Optional.of(
             now - since < keepFiringFor.toMillis()
                 ? held(OptionalLong.of(since), now, holdDuration)

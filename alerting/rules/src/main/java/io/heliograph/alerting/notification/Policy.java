@@ -45,7 +45,8 @@ record Policy(
     if (!isWelcome && isHeld(alert, route, now)) {
       return Urgency.HELD;
     }
-    long age = now - Math.max(alert.startsAt(), alert.resolvedAt());
+    // An alert may have started by a clock that was ahead.
+    long age = Math.abs(now - Math.max(alert.startsAt(), alert.resolvedAt()));
     return route.groupWait().isZero() || age >= route.groupWait().toMillis()
         ? Urgency.DUE
         : Urgency.EARLY;

@@ -56,6 +56,15 @@ class GroupEvaluationTest {
   }
 
   @Test
+  void alert_thatBeganWhileTheClockWasAhead_firesAfterItsDuration() {
+    GroupEvaluation group = group("rules:\n- {alert: A, expr: vector(1), for: 2m}\n");
+    assertThat(phases(group, 1_000, 1_000)).containsExactly("pending");
+
+    assertThat(phases(group, 500, 502)).containsExactly("pending", "pending", "firing");
+    assertThat(phases(group, 1, 2)).containsExactly("firing", "firing");
+  }
+
+  @Test
   void rule_seesWhatEarlierRulesGaveAtTheSameTime() {
     memory.put("up 3 4 stale");
     GroupEvaluation group =

@@ -7,6 +7,7 @@ import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.document.MessageDocuments;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.UnixNanos;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The incidents of all tenants with their history: documents of the kind {@code incident}. Closed
@@ -25,6 +28,8 @@ public final class Incidents {
 
   /** The documents' kind. */
   public static final String KIND = "incident";
+
+  private static final Logger LOG = LoggerFactory.getLogger(Incidents.class);
 
   private static final Duration KEPT = Duration.ofDays(90);
 
@@ -38,15 +43,24 @@ public final class Incidents {
 
   private final MessageDocuments<GetIncidentResponse> documents;
   private final int most;
+  private final RetentionGuard guard;
 
   public Incidents(DocumentStore store, DocumentChanges changes) {
-    this(store, changes, INCIDENTS_MAX);
+    this(store, changes, RetentionGuard.none());
+  }
+
+  /**
+   * @param guard keeps a clock that is ahead from deleting incidents
+   */
+  public Incidents(DocumentStore store, DocumentChanges changes, RetentionGuard guard) {
+    this(store, changes, guard, INCIDENTS_MAX);
   }
 
   /**
    * @param most incidents of a tenant
    */
-  Incidents(DocumentStore store, DocumentChanges changes, int most) {
+  Incidents(DocumentStore store, DocumentChanges changes, RetentionGuard guard, int most) {
+    this.guard = guard;
     this.documents =
         new MessageDocuments<>(KIND, GetIncidentResponse.getDefaultInstance(), store, changes);
     this.most = most;
@@ -108,7 +122,7 @@ public final class Incidents {
   /** Deletes old incidents of all tenants. */
   void prune(Instant now) throws InterruptedException {
     for (String tenant : documents.tenants()) {
-      prune(tenant, UnixNanos.of(now.minus(KEPT)));
+      prune(tenant, guard.limit(UnixNanos.of(now)) - KEPT.toNanos());
     }
   }
 
@@ -125,6 +139,7 @@ public final class Incidents {
     for (int i = 0; i < closed.size(); i++) {
       if (i < tooMany || closed.get(i).getClosedUnixNano() < closedBefore) {
         documents.delete(tenant, closed.get(i).getId());
+        LOG.info("retention dropped an incident: tenant={} id={}", tenant, closed.get(i).getId());
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.heliograph.alertingruntime.incident;
 
 import io.grpc.StatusRuntimeException;
+import io.heliograph.storage.Intervals;
 import java.time.Duration;
 import java.time.Instant;
 import org.slf4j.Logger;
@@ -28,11 +29,11 @@ final class Upkeep {
 
   /** Does what it is time for. */
   void look(Instant now) throws InterruptedException {
-    if (!now.isBefore(labelled.plus(LABELLING))) {
+    if (Intervals.isOver(labelled, LABELLING, now)) {
       labelled = now;
       label(now);
     }
-    if (!now.isBefore(pruned.plus(PRUNING))) {
+    if (Intervals.isOver(pruned, PRUNING, now)) {
       pruned = now;
       prune(now);
     }

@@ -12,6 +12,7 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.documentstore.Verdict;
 import io.heliograph.query.document.DocumentChanges;
+import io.heliograph.storage.Intervals;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -133,7 +134,7 @@ public final class ReceiptDocuments implements AutoCloseable {
         waiting.remove(each.getKey(), each.getValue());
       }
       Instant now = clock.instant();
-      if (lease.isHeld() && !isClosing && !now.isBefore(pruned.plus(PRUNING))) {
+      if (lease.isHeld() && !isClosing && Intervals.isOver(pruned, PRUNING, now)) {
         pruned = now;
         for (String tenant : documents.tenants()) {
           prune(tenant, now.minus(KEPT));

@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerDetectionTest {
 
@@ -76,6 +78,30 @@ class ServerDetectionTest {
       server.score();
       assertThat(server.incidents.find(TENANT, id).orElseThrow().getIncident().getClosedUnixNano())
           .isPositive();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void failure_isFound_afterAClockWasAhead(boolean wereSendersAheadToo) throws Exception {
+    try (DetectionFixture server = new DetectionFixture(directory)) {
+      receive(server, START, end(2), 0);
+      server.score();
+      if (wereSendersAheadToo) {
+        receive(server, end(2) + 600, end(2) + 620, 0);
+      } else {
+        server.receive(new SpanSeries(), end(2) + 620);
+      }
+      server.score();
+
+      receive(server, end(2), end(2) + 30, 0);
+      server.score();
+      receive(server, end(2) + 30, end(2) + 120, 0.3);
+      server.score();
+
+      assertThat(server.told)
+          .extracting(Incident::getSummary)
+          .anyMatch(summary -> summary.startsWith("ledger: errors of Post "));
     }
   }
 

@@ -12,7 +12,9 @@ import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.Verdict;
+import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.testkit.VirtualClock;
 import java.nio.file.Path;
@@ -42,7 +44,7 @@ class RuleIncidentsTest {
   @BeforeEach
   void open() {
     documents = DocumentStore.open(directory, () -> 0);
-    incidents = new Incidents(documents, this::change, 3);
+    incidents = new Incidents(documents, this::change, RetentionGuard.none(), 3);
     rules = new RuleIncidents(incidents, () -> true, clock);
   }
 
@@ -159,6 +161,12 @@ class RuleIncidentsTest {
         .extracting(GetIncidentResponse::getIncident)
         .extracting(incident -> incident.getRule().getLabelsOrDefault("service", ""))
         .containsExactlyInAnyOrder("open", "s2", "s3");
+
+    int kept = incidents.all(TENANT).size();
+    RetentionGuard clockIsAhead =
+        new RetentionGuard(() -> UnixNanos.of(START), DiskSpace.UNLIMITED);
+    new Incidents(documents, this::change, clockIsAhead).prune(START.plus(Duration.ofDays(91)));
+    assertThat(incidents.all(TENANT)).hasSize(kept);
 
     incidents.prune(START.plus(Duration.ofDays(91)));
     assertThat(incidents.all(TENANT))

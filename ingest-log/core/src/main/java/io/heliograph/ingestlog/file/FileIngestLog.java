@@ -108,7 +108,9 @@ public final class FileIngestLog implements IngestLog {
     try {
       return new FileIngestLog(setup, recovered, quarantine, staging);
     } catch (IOException e) {
-      recovered.writer().close();
+      if (recovered.writer() != null) {
+        recovered.writer().close();
+      }
       throw e;
     }
   }

@@ -1,5 +1,6 @@
 package io.heliograph.ingestlog.file;
 
+import io.heliograph.storage.DiskSpace;
 import java.util.function.LongSupplier;
 
 /**
@@ -24,6 +25,14 @@ final class FreeSpace {
     this.usableBytes = usableBytes;
     this.reserveBytes = reserveBytes;
     this.nanoTime = nanoTime;
+  }
+
+  /**
+   * The part of the reserve that frames other than export requests may use: time must pass, and
+   * users must be able to log in, silence alerts and delete data on a full disk.
+   */
+  long controlBytes() {
+    return Math.max(0, reserveBytes - new DiskSpace(usableBytes, reserveBytes).exhaustedBytes());
   }
 
   /** Negative if the reserve is not there. */

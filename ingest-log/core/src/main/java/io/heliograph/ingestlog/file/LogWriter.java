@@ -8,6 +8,7 @@ import io.heliograph.ingestlog.file.chain.Segment;
 import io.heliograph.ingestlog.file.chain.SegmentChain;
 import io.heliograph.ingestlog.file.segment.SegmentHeader;
 import io.heliograph.ingestlog.file.segment.SegmentLayout;
+import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.LogPosition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,6 +49,9 @@ final class LogWriter implements Runnable {
 
   private static final long IDLE_WAIT_NANOS = 60_000_000_000L;
 
+  /** A smaller segment is not worth ending early on a full disk. */
+  private static final long RELEASED_BYTES_MIN = 1 << 20;
+
   private final LogSetup setup;
   private final SegmentChain chain;
   private final AppendQueue queue;
@@ -63,12 +67,12 @@ final class LogWriter implements Runnable {
   private long lastSequence;
   private int failuresInRow;
   private long nextAttemptNanos;
-  private boolean full;
+  private @Nullable Reason lastRefusal;
 
   private volatile boolean failing;
 
   /**
-   * @param writer of the chain's last segment; owned from here on
+   * @param writer of the chain's last segment; owned from here on. Null if that one is sealed
    * @param staging what the bytes of segments pass through
    * @param store where the segments are
    */
@@ -76,7 +80,7 @@ final class LogWriter implements Runnable {
       LogSetup setup,
       SegmentChain chain,
       AppendQueue queue,
-      SegmentWriter writer,
+      @Nullable SegmentWriter writer,
       ByteBuffer staging,
       FileStore store) {
     this.setup = setup;
@@ -87,7 +91,9 @@ final class LogWriter implements Runnable {
     this.store = store;
     this.freeSpace =
         new FreeSpace(
-            () -> usableBytes(store), setup.config().freeBytesReserve(), setup.nanoTime());
+            () -> DiskSpace.usableBytes(store),
+            setup.config().freeBytesReserve(),
+            setup.nanoTime());
     this.segment = chain.last();
     this.lastSequence = segment.sequence();
   }
@@ -162,55 +168,84 @@ final class LogWriter implements Runnable {
 
   /** Refuses what the budget or the disk has no room for. */
   private List<PendingAppend> admit(List<PendingAppend> group) {
-    long room = room();
-    if (room < bytesOf(group) && chain.spares().count() > 0) {
+    long budgetRoom = budgetRoom();
+    long diskRoom = diskRoom();
+    if (Math.min(budgetRoom, diskRoom) < bytesOf(group) && chain.spares().count() > 0) {
       chain.spares().deleteAll();
-      room = room();
+      budgetRoom = budgetRoom();
+      diskRoom = diskRoom();
     }
     List<PendingAppend> admitted = new ArrayList<>(group.size());
-    List<PendingAppend> refused = new ArrayList<>();
     for (PendingAppend append : group) {
-      if (append.frameBytes() <= room) {
-        room -= append.frameBytes();
+      boolean isExport = append.kind().isExport();
+      Reason refusal = null;
+      if (append.frameBytes() - (isExport ? 0 : freeSpace.controlBytes()) > diskRoom) {
+        refusal = Reason.DISK_FULL;
+      } else if (append.frameBytes() > budgetRoom) {
+        refusal = Reason.NO_SPACE;
+      }
+      if (isExport) {
+        report(refusal);
+      }
+      if (refusal == null) {
+        budgetRoom -= append.frameBytes();
+        diskRoom -= append.frameBytes();
         admitted.add(append);
       } else {
-        refused.add(append);
+        refuse(List.of(append), refusal);
       }
     }
-    reportFull(!refused.isEmpty());
-    refuse(refused, Reason.NO_SPACE);
+    if (lastRefusal == Reason.DISK_FULL) {
+      releaseSegment(diskRoom);
+    }
     return admitted;
   }
 
-  /** Bytes that frames may take now, the header of a new segment set aside. */
-  private long room() {
+  /** Bytes that the budget has left for frames, less the header of a new segment. */
+  private long budgetRoom() {
     long spareBytes = chain.spares().count() * setup.config().segmentBytes();
-    long budget = setup.config().budgetBytes() - chain.bytes() - spareBytes;
-    return Math.min(budget, freeSpace.roomBytes()) - SegmentLayout.FRAMES_START;
+    return setup.config().budgetBytes() - chain.bytes() - spareBytes - SegmentLayout.FRAMES_START;
+  }
+
+  /** The same for the disk. */
+  private long diskRoom() {
+    return freeSpace.roomBytes() - SegmentLayout.FRAMES_START;
+  }
+
+  /** Ends a large segment early: the newest one is never deleted, even when it is checkpointed. */
+  private void releaseSegment(long diskRoom) {
+    if (!failing
+        && segment.durablePosition() >= RELEASED_BYTES_MIN
+        && diskRoom > -freeSpace.controlBytes()) {
+      segment.seal();
+      closeWriter();
+      beginSegment();
+    }
   }
 
   /** The disk's free space; {@link Long#MAX_VALUE} if it does not say. Read by any thread. */
   long usableBytes() {
-    return usableBytes(store);
+    return DiskSpace.usableBytes(store);
   }
 
-  private static long usableBytes(FileStore store) {
-    try {
-      return store.getUsableSpace();
-    } catch (IOException e) {
-      // A write will tell.
-      return Long.MAX_VALUE;
+  /** Logs when the outcome of export requests changes. */
+  private void report(@Nullable Reason refusal) {
+    if (refusal == lastRefusal) {
+      return;
     }
-  }
-
-  private void reportFull(boolean isFull) {
-    if (isFull != full) {
-      full = isFull;
-      if (full) {
-        LOG.warn("log is full: {} bytes of {}", chain.bytes(), setup.config().budgetBytes());
-      } else {
-        LOG.info("log has room again: {} bytes", chain.bytes());
-      }
+    lastRefusal = refusal;
+    if (refusal == null) {
+      LOG.info("log has room again: {} bytes", chain.bytes());
+    } else if (refusal == Reason.DISK_FULL) {
+      LOG.warn(
+          "disk is full, export requests are rejected: {} bytes free, ingest-log.min-free-space is {}",
+          usableBytes(),
+          setup.config().freeBytesReserve());
+    } else {
+      LOG.warn(
+          "log is full, export requests are rejected: {} bytes, ingest-log.max-size is {}",
+          chain.bytes(),
+          setup.config().budgetBytes());
     }
   }
 

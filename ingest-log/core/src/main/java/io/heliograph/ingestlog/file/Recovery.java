@@ -6,13 +6,16 @@ import io.heliograph.ingestlog.file.segment.SegmentBytes;
 import io.heliograph.ingestlog.file.segment.SegmentHeader;
 import io.heliograph.ingestlog.file.segment.SegmentHeader.Predecessor;
 import io.heliograph.ingestlog.file.segment.SegmentLayout;
+import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,6 +47,9 @@ final class Recovery {
 
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
 
+  /** Covers the header of a segment, in blocks of any file system. */
+  private static final long NEW_SEGMENT_BYTES = 128 << 10;
+
   private final Path directory;
   private final RandomGenerator random;
   private final ByteBuffer staging;
@@ -58,10 +64,10 @@ final class Recovery {
    * The log as it was found.
    *
    * @param segments oldest first; the last one is new and being written
-   * @param writer of the last segment
+   * @param writer of the last segment; null if the disk had no space for a new one
    * @param tornBytes bytes of unacknowledged frames that were discarded
    */
-  record Recovered(List<Segment> segments, SegmentWriter writer, long tornBytes) {}
+  record Recovered(List<Segment> segments, @Nullable SegmentWriter writer, long tornBytes) {}
 
   /**
    * @param staging what the bytes of the new segment pass through
@@ -160,11 +166,37 @@ final class Recovery {
     while (!files.isEmpty()) {
       link(files.removeLast(), chain, leftOut);
     }
-    Recovered recovered = begin(last, chain, scan, leftOut);
+    Recovered recovered;
+    try {
+      recovered = begin(last, chain, scan, leftOut);
+    } catch (IOException e) {
+      long neededBytes = scan.endPosition() - scan.cutPosition() + NEW_SEGMENT_BYTES;
+      if (DiskSpace.usableBytes(Files.getFileStore(directory)) >= neededBytes
+          || Files.exists(directory.resolve(SegmentLayout.fileName(last.sequence() + 1)))) {
+        throw e;
+      }
+      recovered = keep(newest, chain, scan);
+    }
     for (Path path : leftOut) {
       Files.delete(path);
     }
     return recovered;
+  }
+
+  /**
+   * Opens the log on a full disk. The frames above the watermark cannot be copied, so they are
+   * fsynced where they are. The writer starts a new segment when there is space.
+   */
+  private Recovered keep(SegmentFile newest, Deque<Segment> chain, TailScan scan)
+      throws IOException {
+    LOG.warn("disk is full, the log is opened without a new segment: {}", directory);
+    try (FileChannel channel = FileChannel.open(newest.path(), StandardOpenOption.WRITE)) {
+      channel.force(false);
+    }
+    DurableFiles.forceDirectory(directory);
+    chain.removeLast();
+    chain.add(sealed(newest, scan.endPosition(), Math.max(scan.endOffset(), nextOffsetMin)));
+    return new Recovered(List.copyOf(chain), null, tornBytes);
   }
 
   private TailScan scan(SegmentFile file) {

@@ -154,6 +154,11 @@ final class TailScan {
     return Math.max(watermark, lastOffset + 1);
   }
 
+  /** The byte position after the last intact frame, be it below the watermark or above. */
+  long endPosition() {
+    return above.isEmpty() ? cutPosition() : above.getLast().end();
+  }
+
   long sizeBytes() {
     return sizeBytes;
   }

@@ -26,6 +26,7 @@ import io.heliograph.storage.file.StoreSnapshot;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.search.TimeRange;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -279,9 +280,16 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
   public void tick(int partition, long appliedOffset) {
     change(() -> {
       show(partition, appliedOffset);
-      intake.tick(store);
+      if (store.canWrite()) {
+        intake.tick(store);
+      }
       store.work();
     });
+    if (store.isSealingToBeRetried()) {
+      throw new RollBackException(
+          "store of " + name() + " reopens to seal partitions",
+          new IOException("the disk was full"));
+    }
   }
 
   @Override
@@ -338,7 +346,7 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
     }
     isClosed = true;
     try {
-      if (failure == null) {
+      if (failure == null && store.canWrite()) {
         store.checkpoint();
       }
     } finally {

@@ -8,6 +8,7 @@ import io.heliograph.ingestlog.AppendResult.Reason;
 import io.heliograph.ingestlog.AppendResult.Refused;
 import io.heliograph.ingestlog.LogContents;
 import io.heliograph.ingestlog.TestFrames;
+import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.testkit.Seeds;
@@ -17,6 +18,7 @@ import io.heliograph.testkit.fs.Operation;
 import io.heliograph.testkit.fs.Operation.Kind;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -221,8 +223,49 @@ class FileIngestLogFaultTest {
       while (append(log, id) instanceof Appended) {
         id++;
       }
-      assertThat(TestLogs.isRefused(append(log, 4), Reason.NO_SPACE)).isTrue();
+      assertThat(TestLogs.isRefused(append(log, 4), Reason.DISK_FULL)).isTrue();
       assertThat(150_000 - fs.usedBytes()).isGreaterThanOrEqualTo(100_000);
+    }
+  }
+
+  @Test
+  void fullDisk_takesTimeFrames_fromTheReserve() {
+    FileIngestLogConfig small = TestLogs.SMALL_SEGMENTS;
+    FileIngestLogConfig config =
+        new FileIngestLogConfig(
+            small.segmentBytes(),
+            small.budgetBytes(),
+            2 << 20,
+            small.groupBytesMax(),
+            small.compression(),
+            small.retryAfter(),
+            small.retryIntervalMax());
+    fs.limitCapacity(3 << 19);
+    try (FileIngestLog log = TestLogs.open(config, directory, 1)) {
+      assertThat(TestLogs.isRefused(append(log, 0), Reason.DISK_FULL)).isTrue();
+      assertThat(log.append(TimeFrames.frame(Instant.EPOCH)).join()).isInstanceOf(Appended.class);
+    }
+  }
+
+  @Test
+  void log_opensWithoutAFreeByte_afterACrash_andContinuesWhenThereIsSpace() {
+    FaultFileSystem crashed;
+    try (FileIngestLog log = TestLogs.open(directory)) {
+      for (long id = 0; id < FRAMES; id++) {
+        append(log, id);
+      }
+      crashed = fs.powerLoss(1);
+    }
+    crashed.limitCapacity(crashed.usedBytes());
+    try (FileIngestLog log = TestLogs.open(crashed.path("/log"), 2)) {
+      assertThat(LogContents.read(log, 0).ids()).isEqualTo(acknowledged);
+      assertThat(TestLogs.isRefused(append(log, FRAMES), Reason.DISK_FULL)).isTrue();
+
+      crashed.limitCapacity(1 << 30);
+
+      assertThat(append(log, FRAMES)).isInstanceOf(Appended.class);
+      assertThat(LogContents.read(log, 0).ids()).isEqualTo(acknowledged);
+      checkAfterPowerLoss(crashed, 3);
     }
   }
 

@@ -15,6 +15,7 @@ import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.RemoteObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,11 @@ public final class Archiving {
     }
 
     @Override
+    public Instant trustedTime(InstantSource clock) {
+      return storage.guard().limited(clock).instant();
+    }
+
+    @Override
     public boolean holdsLease() {
       return running.lease().isHeld();
     }
@@ -85,7 +91,10 @@ public final class Archiving {
               : Optional.of(
                   ObjectStoreSettings.AT_START.run(() ->
                       Archive.open(
-                          source.store(), config(settings), storage.root(), storage.ingestLog())));
+                          source.store(),
+                          config(settings),
+                          storage.root(),
+                          storage.underlyingLog())));
       return new Archiving(settings, source, mode, archive);
     } catch (IOException | IllegalArgumentException | CorruptFileException e) {
       throw ObjectStoreSettings.refusal(e);

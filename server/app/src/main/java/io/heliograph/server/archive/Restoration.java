@@ -25,6 +25,8 @@ import io.heliograph.server.storage.DataSnapshots;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StorageThreads;
 import io.heliograph.server.storage.StoreConfigs;
+import io.heliograph.storage.DiskSpace;
+import io.heliograph.storage.GuardedClock;
 import io.heliograph.storage.UnixNanos;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -111,8 +113,11 @@ public final class Restoration {
         throw new ConfigException("data-dir: '" + root + "' has data (expected: an empty one)");
       }
       ArchiveSource source = open.add(ArchiveSource.open(settings, root).orElseThrow());
+      InstantSource clock = InstantSource.system();
+      GuardedClock guarded =
+          new GuardedClock(clock, System::nanoTime, settings.duration(ConfigKey.RETENTION_DELAY));
       Storage.Environment environment =
-          StorageThreads.environment(InstantSource.system(), source.cache(), open);
+          StorageThreads.environment(clock, guarded, DiskSpace.UNLIMITED, source.cache(), open);
       long untilUnixNanos = until.map(UnixNanos::of).orElse(Long.MAX_VALUE);
       return new Restoration(settings, source, environment, untilUnixNanos)
           .into(new Staging(root))

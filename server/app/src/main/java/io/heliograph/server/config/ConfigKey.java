@@ -137,6 +137,11 @@ public enum ConfigKey {
       "false",
       "whether the server only reads from it, as a restored copy beside the original must"),
 
+  RETENTION_DELAY(
+      "retention-delay",
+      Kind.DURATION,
+      "1h",
+      "how long retention waits after downtime or a clock jump before it trusts the clock"),
   TRACES_RETENTION("traces.retention", Kind.DURATION, "7d", "how long traces are kept"),
   TRACES_MAX_SIZE(
       "traces.max-size", Kind.SIZE, "100GiB", "disk of traces; the oldest go when it is passed"),

@@ -43,7 +43,7 @@ final class ClusterMode implements Mode {
     this.directory = directory;
     this.environment = environment;
     this.storage = storage;
-    this.log = (KafkaIngestLog) storage.ingestLog();
+    this.log = (KafkaIngestLog) storage.underlyingLog();
   }
 
   /**
@@ -74,7 +74,7 @@ final class ClusterMode implements Mode {
   @Override
   public Running follow(List<LogConsumer> consumers, Closeables open) {
     LongSupplier nanoTime = environment.nanoTime();
-    Roster roster = open.add(Roster.follow(log, directory.roster(), nanoTime));
+    Roster roster = open.add(Roster.follow(storage.ingestLog(), directory.roster(), nanoTime));
     ConsumerAgents agents =
         open.add(
             ConsumerAgents.startWithoutGivingBack(
@@ -158,6 +158,11 @@ final class ClusterMode implements Mode {
     @Override
     public void announce(int queryPort) {
       membership.start(settings.name(queryPort), settings.address(queryPort).toString());
+    }
+
+    @Override
+    public List<Long> peerClocks() {
+      return roster.clocksExcept(membership.name());
     }
 
     @Override

@@ -99,5 +99,10 @@ public sealed interface Mode permits SingleMode, ClusterMode {
     default Optional<ClusterStatus> cluster() {
       return Optional.empty();
     }
+
+    /** The wall clocks of the other running servers, in nanoseconds since the epoch. */
+    default List<Long> peerClocks() {
+      return List.of();
+    }
   }
 }

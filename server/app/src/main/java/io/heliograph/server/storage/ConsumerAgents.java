@@ -21,8 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -271,6 +273,14 @@ public final class ConsumerAgents implements Watermark, AutoCloseable {
       }
     }
     return troubles;
+  }
+
+  /** The stores whose agents have stopped for good. */
+  public Set<String> failed() {
+    return agents.stream()
+        .filter(agent -> agent.state() instanceof AgentState.Failed)
+        .map(ConsumerAgent::name)
+        .collect(Collectors.toSet());
   }
 
   /** The frames that stores could not take, by store: a line for people each. */

@@ -3,6 +3,7 @@ package io.heliograph.server.storage;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
+import io.heliograph.ingestlog.ReceivedTimeLog;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
 import io.heliograph.logindex.LogIndex;
@@ -10,6 +11,7 @@ import io.heliograph.logindex.LogIndexConfig;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.MetricStoreConfig;
 import io.heliograph.query.QueryService;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.engine.shard.PageStoreEnvironment;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 
@@ -41,6 +44,8 @@ public final class Storage implements AutoCloseable {
   private final MetricStore metrics;
   private final DocumentStore documents;
   private final IngestLog ingestLog;
+  private final IngestLog underlyingLog;
+  private final RetentionGuard guard;
 
   /**
    * How its parts behave.
@@ -64,6 +69,8 @@ public final class Storage implements AutoCloseable {
    * @param compaction writes metric blocks and merges them, at the same time if it has two threads
    * @param pagesAtOnce most pages that a search evaluates at once
    * @param remote has what was evicted from the local disk
+   * @param guard the trusted time and the free disk space
+   * @param receivedTime corrects the received times of frames that are appended
    */
   public record Environment(
       InstantSource clock,
@@ -72,7 +79,31 @@ public final class Storage implements AutoCloseable {
       LaneThreads lanes,
       Executor compaction,
       int pagesAtOnce,
-      RemoteObjects remote) {}
+      RemoteObjects remote,
+      RetentionGuard guard,
+      LongUnaryOperator receivedTime) {
+
+    /** One that trusts every time, on a disk that never fills. */
+    public Environment(
+        InstantSource clock,
+        LongSupplier nanoTime,
+        RandomGenerator random,
+        LaneThreads lanes,
+        Executor compaction,
+        int pagesAtOnce,
+        RemoteObjects remote) {
+      this(
+          clock,
+          nanoTime,
+          random,
+          lanes,
+          compaction,
+          pagesAtOnce,
+          remote,
+          RetentionGuard.none(),
+          LongUnaryOperator.identity());
+    }
+  }
 
   private Storage(
       Closeables open,
@@ -81,14 +112,17 @@ public final class Storage implements AutoCloseable {
       LogIndex logs,
       MetricStore metrics,
       DocumentStore documents,
-      IngestLog ingestLog) {
+      IngestLog log,
+      Environment environment) {
     this.open = open;
     this.root = root;
     this.traces = traces;
     this.logs = logs;
     this.metrics = metrics;
     this.documents = documents;
-    this.ingestLog = ingestLog;
+    this.underlyingLog = log;
+    this.ingestLog = new ReceivedTimeLog(log, environment.receivedTime());
+    this.guard = environment.guard();
   }
 
   /** Opens the log for stores that are open. */
@@ -145,7 +179,8 @@ public final class Storage implements AutoCloseable {
             new MemoryBudget(config.liveRowsBytes()),
             environment.lanes(),
             environment.pagesAtOnce(),
-            environment.remote());
+            environment.remote(),
+            environment.guard());
     TraceStore traces = open.add(TraceStore.open(config.traces(), directory.traces(), pages));
     LogIndex logs = open.add(LogIndex.open(config.logs(), directory.logs(), pages));
     MetricStore metrics =
@@ -155,10 +190,13 @@ public final class Storage implements AutoCloseable {
                 directory.metrics(),
                 clock,
                 environment.compaction(),
-                environment.remote()));
-    DocumentStore documents = open.add(DocumentStore.open(directory.documents(), nanoTime));
+                environment.remote(),
+                environment.guard()));
+    DocumentStore documents =
+        open.add(DocumentStore.open(directory.documents(), nanoTime, environment.guard().disk()));
     IngestLog ingestLog = open.add(log.open(consumers(traces, logs, metrics, documents)));
-    return new Storage(open, directory.root(), traces, logs, metrics, documents, ingestLog);
+    return new Storage(
+        open, directory.root(), traces, logs, metrics, documents, ingestLog, environment);
   }
 
   public Path root() {
@@ -167,6 +205,15 @@ public final class Storage implements AutoCloseable {
 
   public IngestLog ingestLog() {
     return ingestLog;
+  }
+
+  /** The log in files or in Kafka itself. Frames are appended to {@link #ingestLog} instead. */
+  public IngestLog underlyingLog() {
+    return underlyingLog;
+  }
+
+  public RetentionGuard guard() {
+    return guard;
   }
 
   public TraceStore traces() {

@@ -1,6 +1,9 @@
 package io.heliograph.server.storage;
 
 import io.heliograph.metricstore.MetricStore;
+import io.heliograph.storage.DiskSpace;
+import io.heliograph.storage.GuardedClock;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.security.SecureRandom;
@@ -19,7 +22,11 @@ public final class StorageThreads {
    * @param open ends the threads; the storage is added after them
    */
   public static Storage.Environment environment(
-      InstantSource clock, RemoteObjects remote, Closeables open) {
+      InstantSource clock,
+      GuardedClock guarded,
+      DiskSpace disk,
+      RemoteObjects remote,
+      Closeables open) {
     int cores = Runtime.getRuntime().availableProcessors();
     ExecutorService lanes = pool("lane-", cores);
     open.add(lanes::shutdown);
@@ -33,7 +40,9 @@ public final class StorageThreads {
         LaneThreads.ofPools(lanes, maintenance),
         compaction,
         cores,
-        remote);
+        remote,
+        new RetentionGuard(() -> guarded.read().earliest(), disk),
+        guarded::receivedTime);
   }
 
   private static ExecutorService pool(String prefix, int threads) {

@@ -80,11 +80,17 @@ final class LaneShards<R extends ShardRows> implements Shard.Owner {
     }
   }
 
-  /** Checkpoints where that is due, and takes over what was sealed. */
-  void work(Instant now) {
+  /**
+   * Checkpoints where that is due, and takes over what was sealed.
+   *
+   * @param canWrite false postpones the checkpoints
+   */
+  void work(Instant now, boolean canWrite) {
     cutIfMemoryRanOut();
     for (Shard<R> shard : shards) {
-      shard.checkpointIfDue(now);
+      if (canWrite) {
+        shard.checkpointIfDue(now);
+      }
       shard.collectSealed();
     }
   }

@@ -2,6 +2,7 @@ package io.heliograph.storage.engine;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.LogTime;
@@ -21,6 +22,7 @@ import io.heliograph.storage.engine.shard.Shard;
 import io.heliograph.storage.engine.shard.ShardKey;
 import io.heliograph.storage.engine.shard.ShardRows;
 import io.heliograph.storage.engine.shard.StoreSetup;
+import io.heliograph.storage.engine.shard.UnsealedPartitions;
 import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StorageUnavailableException;
@@ -67,6 +69,9 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
   /** While lanes are busy, how often they are waited for to decide what concerns them all. */
   private static final long DECISION_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
+  /** Free space that the store's manifest needs. Writing it lets the log delete segments. */
+  private static final long MANIFEST_BYTES = 64 << 10;
+
   private final StoreSetup setup;
   private final PageStoreConfig config;
   private final PageStoreEnvironment environment;
@@ -83,6 +88,8 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
   private OptionalLong logUnixNanos = OptionalLong.empty();
 
   private long decidedNanos;
+  private boolean wasDiskFull;
+  private boolean isSealingToBeRetried;
 
   /** Shards that readers are shown until a roll-back has put others in their place. */
   private final Set<Shard<R>> abandoned = new LinkedHashSet<>();
@@ -148,6 +155,7 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
     before.forEach(shards::remove);
     abandoned.forEach(Shard::endViews);
     abandoned.clear();
+    isSealingToBeRetried = false;
   }
 
   private void adopt(ShardKey key, StoreDirectory.FoundShard found) {
@@ -326,7 +334,8 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
   public void work() {
     checkState(!views.isClosed(), "store is closed");
     Instant now = environment.clock().instant();
-    lanes.each(lane -> lane.work(now));
+    boolean canWrite = canWrite();
+    lanes.each(lane -> lane.work(now, canWrite));
     long nowNanos = environment.nanoTime().getAsLong();
     if (deletions.hasWork(nowNanos)
         || lanes.handOver()
@@ -343,7 +352,8 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
     evictions.step();
     deletions.step(decidedNanos);
     dropExpired();
-    if (position.isDue(now)) {
+    watchSealing();
+    if (position.isDue(now) && disk().freeBytes() >= MANIFEST_BYTES) {
       commitPosition();
     }
   }
@@ -370,19 +380,43 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
     return deletion.outcome().thenApply(rows -> new DeletedRows(rows, views.missing(tenant)));
   }
 
+  /** Sizes are enforced even before the first frame; ages need a time. */
   private void dropExpired() {
-    if (logUnixNanos.isPresent()) {
-      dropExpired(logUnixNanos.getAsLong());
+    long now = environment.guard().retentionTime(logUnixNanos.orElse(0));
+    boolean isChanged = ExpiredPartitions.drop(shards.values(), config.retention(), now);
+    if (!deletions.isWorking()) {
+      isChanged |= UnsealedPartitions.enforce(shards.values(), config.retention(), now, disk());
+    }
+    if (isChanged) {
+      notes.forget(
+          shards.values().stream().mapToLong(Shard::earliestUnixNanos).reduce(now, Math::min));
     }
   }
 
-  private void dropExpired(long now) {
-    List<ExpiredPartitions.Candidate> expired =
-        ExpiredPartitions.of(shards.values(), config.retention(), now);
-    if (!expired.isEmpty()) {
-      expired.forEach(candidate -> candidate.shard().drop(candidate.partition()));
-      notes.forget(
-          shards.values().stream().mapToLong(Shard::earliestUnixNanos).reduce(now, Math::min));
+  private DiskSpace disk() {
+    return environment.guard().disk();
+  }
+
+  /** Whether the disk has space for pages; until then rows stay in memory and in the log. */
+  public boolean canWrite() {
+    return !disk().isExhausted();
+  }
+
+  /**
+   * Whether a partition could not be sealed on a disk that was full and no longer is. A {@link
+   * #rollBack} then seals it. Consumer thread.
+   */
+  public boolean isSealingToBeRetried() {
+    return isSealingToBeRetried;
+  }
+
+  private void watchSealing() {
+    if (disk().isFull()) {
+      wasDiskFull = true;
+    } else if (wasDiskFull) {
+      wasDiskFull = false;
+      isSealingToBeRetried =
+          shards.values().stream().anyMatch(shard -> shard.sealingFailure().isPresent());
     }
   }
 

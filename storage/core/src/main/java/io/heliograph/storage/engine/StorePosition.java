@@ -1,5 +1,6 @@
 package io.heliograph.storage.engine;
 
+import io.heliograph.storage.Intervals;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.engine.directory.StoreManifest;
@@ -107,7 +108,7 @@ final class StorePosition {
   boolean isDue(Instant now) {
     boolean isFar = applied().frames() - committed.frames() >= UNTOLD_FRAMES;
     Duration interval = isFar ? setup.config().checkpointInterval() : UNTOLD_TIME;
-    return isStale || !now.isBefore(written.plus(interval));
+    return isStale || Intervals.isOver(written, interval, now);
   }
 
   /**

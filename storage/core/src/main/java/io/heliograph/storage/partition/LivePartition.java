@@ -218,6 +218,16 @@ public final class LivePartition implements Closeable {
     state =
         guarded(() -> {
           appendPages(edited, edited.pages());
+          return state;
+        });
+    remove(old);
+  }
+
+  /** Removes pages with the next commit. Their bytes stay until the partition is sealed. */
+  public void remove(List<PageAddress> old) {
+    checkUsable();
+    state =
+        guarded(() -> {
           index.remove(old.stream().map(PageAddress::offset).toList());
           for (PageAddress page : old) {
             state = state.without(page.summary());

@@ -2,6 +2,7 @@ package io.heliograph.storage.engine;
 
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
@@ -85,6 +86,16 @@ final class TextStore implements AutoCloseable {
       InstantSource clock,
       @Nullable LaneThreads threads,
       RemoteObjects remote) {
+    this(directory, config, clock, threads, remote, RetentionGuard.none());
+  }
+
+  TextStore(
+      Path directory,
+      PageStoreConfig config,
+      InstantSource clock,
+      @Nullable LaneThreads threads,
+      RemoteObjects remote,
+      RetentionGuard guard) {
     PageStoreEnvironment environment =
         new PageStoreEnvironment(
             clock,
@@ -92,7 +103,8 @@ final class TextStore implements AutoCloseable {
             memory,
             threads == null ? LaneThreads.ofConsumer(maintenance::add) : threads,
             4,
-            remote);
+            remote,
+            guard);
     this.store =
         PageStore.open(
             "texts", directory, config, environment, lane -> new TextRows(), LogNotes.NONE);

@@ -139,6 +139,10 @@ public final class TenantDetection {
     lock.lockInterruptibly();
     try {
       long end = spans.endUnixNanos(tenant) / NANOS;
+      if (end > 0
+          && scoredUnixSeconds > Math.max(end, clock.instant().getEpochSecond() + Step.SECONDS)) {
+        setBack(end);
+      }
       if (end <= scoredUnixSeconds) {
         if (sharing.isShared() && sharing.isHolder() && end > 0) {
           // The lease may have come since the last step.
@@ -163,6 +167,22 @@ public final class TenantDetection {
       return isBehind;
     } finally {
       lock.unlock();
+    }
+  }
+
+  /** Continues after a clock that was ahead has been corrected. */
+  private void setBack(long endUnixSeconds) {
+    boolean hasLearnedFuture = detectors.present().unixSeconds() >= endUnixSeconds;
+    log.warn(
+        "detection of tenant {} was {} s ahead of the clock; it {}",
+        tenant,
+        scoredUnixSeconds - endUnixSeconds,
+        hasLearnedFuture ? "retrains from history" : "continues at the current time");
+    scoredUnixSeconds = hasLearnedFuture ? 0 : endUnixSeconds;
+    if (hasLearnedFuture) {
+      detectors = Detectors.create();
+      entries = new EntryOperations();
+      reconciledEpoch = 0;
     }
   }
 
@@ -219,7 +239,7 @@ public final class TenantDetection {
   }
 
   private boolean isSavingDue() {
-    return clock.millis() - savedAtMillis >= SAVING.toMillis();
+    return Math.abs(clock.millis() - savedAtMillis) >= SAVING.toMillis();
   }
 
   /** Writes the state, if it is another one than was written last. */

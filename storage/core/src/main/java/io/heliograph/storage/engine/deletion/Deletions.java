@@ -37,6 +37,11 @@ public final class Deletions {
     working.add(deletion);
   }
 
+  /** Whether a deletion may be reading or editing a partition now. */
+  public boolean isWorking() {
+    return !working.isEmpty();
+  }
+
   /** Whether there is a step to be made now. */
   public boolean hasWork(long nowNanos) {
     while (!paused.isEmpty() && nowNanos - paused.element().sinceNanos() >= RETRY_PAUSE.toNanos()) {

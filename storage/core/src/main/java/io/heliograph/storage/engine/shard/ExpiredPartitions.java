@@ -2,6 +2,7 @@ package io.heliograph.storage.engine.shard;
 
 import com.google.common.math.LongMath;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.SealedPartition;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,18 +10,16 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.Set;
 
-/** Says which sealed partitions are to be dropped. Confined to one thread. */
+/** Drops the sealed partitions that retention does not keep. Confined to one thread. */
 public final class ExpiredPartitions {
 
   /** A sealed partition and where it belongs. */
-  public record Candidate(Shard<?> shard, SealedPartition partition) {
+  private record Candidate(Shard<?> shard, SealedPartition partition) {
 
     private String tenant() {
       return shard.tenant();
@@ -43,7 +42,7 @@ public final class ExpiredPartitions {
   private final Map<String, Long> leftOfTenant = new HashMap<>();
   private final List<Candidate> oldestFirst = new ArrayList<>();
   private final Map<Shard<?>, Queue<Candidate>> byMiddle = new LinkedHashMap<>();
-  private final Set<Candidate> found = new LinkedHashSet<>();
+  private final Map<Candidate, DropReason> found = new LinkedHashMap<>();
   private long left;
 
   private ExpiredPartitions(Retention retention) {
@@ -51,14 +50,17 @@ public final class ExpiredPartitions {
   }
 
   /**
-   * The partitions that are too old at a time, which is the log's, and the oldest ones as long as
-   * their tenant's, or all, are too large. A partition that is dropped for size takes along the
-   * other lanes' partitions of the same time, so that no time is left with a part of its rows.
+   * Drops the partitions that are too old at a time, and the oldest ones as long as their tenant's,
+   * or all, are too large. A partition that is dropped for size takes along the other lanes'
+   * partitions of the same time, so that no time is left with a part of its rows. Open partitions
+   * count towards the sizes.
+   *
+   * @return whether any was dropped
    */
-  public static List<Candidate> of(
+  public static boolean drop(
       Collection<? extends Shard<?>> shards, Retention retention, long nowUnixNanos) {
     if (isAllKept(shards, retention, nowUnixNanos)) {
-      return List.of();
+      return false;
     }
     ExpiredPartitions expired = new ExpiredPartitions(retention);
     for (Shard<?> shard : shards) {
@@ -66,8 +68,15 @@ public final class ExpiredPartitions {
           .history()
           .partitions()
           .forEach(partition -> expired.oldestFirst.add(new Candidate(shard, partition)));
+      expired.add(shard.tenant(), shard.unsealedBytes());
     }
-    return expired.at(nowUnixNanos);
+    expired.find(nowUnixNanos);
+    expired.found.forEach((candidate, reason) -> {
+      PartitionReader reader = candidate.partition().reader();
+      candidate.shard().drop(candidate.partition());
+      reason.log(candidate.shard(), reader, reader.state().rows(), candidate.sizeBytes());
+    });
+    return !expired.found.isEmpty();
   }
 
   /** Asked after each batch, so it looks at no partition. */
@@ -78,19 +87,18 @@ public final class ExpiredPartitions {
     for (Shard<?> shard : shards) {
       ShardHistory history = shard.history();
       String tenant = shard.tenant();
-      ofAll += history.sizeBytes();
-      if (!history.partitions().isEmpty()
-          && (isTooOld(retention.ageOf(tenant), history.oldestUnixNanos(), nowUnixNanos)
-              || ofTenant.merge(tenant, history.sizeBytes(), Long::sum)
-                  > retention.sizeBytesOf(tenant))) {
+      long sizeBytes = history.sizeBytes() + shard.unsealedBytes();
+      ofAll += sizeBytes;
+      if (isTooOld(retention.ageOf(tenant), history.oldestUnixNanos(), nowUnixNanos)
+          || ofTenant.merge(tenant, sizeBytes, Long::sum) > retention.sizeBytesOf(tenant)) {
         return false;
       }
     }
-    return retention.sizeBytes() == 0 || ofAll <= retention.sizeBytes();
+    return ofAll <= retention.sizeBytesOfAll();
   }
 
-  private List<Candidate> at(long nowUnixNanos) {
-    oldestFirst.forEach(candidate -> add(candidate, candidate.sizeBytes()));
+  private void find(long nowUnixNanos) {
+    oldestFirst.forEach(candidate -> add(candidate.tenant(), candidate.sizeBytes()));
     oldestFirst.sort(Comparator.comparingLong(Candidate::lastReceived));
     for (Candidate candidate : oldestFirst) {
       byMiddle
@@ -102,24 +110,23 @@ public final class ExpiredPartitions {
     // Each tenant's own limits come first: the partitions that they drop spare other tenants'.
     for (Candidate candidate : oldestFirst) {
       if (isTooOld(retention.ageOf(candidate.tenant()), candidate.lastReceived(), nowUnixNanos)) {
-        drop(candidate);
+        drop(candidate, DropReason.AGE);
       } else if (isTenantTooLarge(candidate.tenant())) {
-        dropInAllLanes(candidate);
+        dropInAllLanes(candidate, DropReason.TENANT_SIZE);
       }
     }
     for (Candidate candidate : oldestFirst) {
-      if (retention.sizeBytes() > 0 && left > retention.sizeBytes()) {
-        dropInAllLanes(candidate);
+      if (left > retention.sizeBytesOfAll()) {
+        dropInAllLanes(candidate, DropReason.SIZE);
       }
     }
-    return List.copyOf(found);
   }
 
-  private void dropInAllLanes(Candidate candidate) {
-    if (drop(candidate)) {
+  private void dropInAllLanes(Candidate candidate, DropReason reason) {
+    if (drop(candidate, reason)) {
       byMiddle.forEach((shard, partitions) -> {
         if (isBeside(shard, candidate.shard())) {
-          dropUpTo(partitions, candidate.lastReceived());
+          dropUpTo(partitions, candidate.lastReceived(), reason);
         }
       });
     }
@@ -133,27 +140,27 @@ public final class ExpiredPartitions {
   }
 
   /** Drops the partitions whose frames are mostly no later than a time. */
-  private void dropUpTo(Queue<Candidate> partitions, long unixNanos) {
+  private void dropUpTo(Queue<Candidate> partitions, long unixNanos, DropReason reason) {
     while (!partitions.isEmpty() && partitions.element().middleReceived() <= unixNanos) {
-      drop(partitions.remove());
+      drop(partitions.remove(), reason);
     }
   }
 
   /** False if it was dropped before. */
-  private boolean drop(Candidate candidate) {
-    boolean isNew = found.add(candidate);
+  private boolean drop(Candidate candidate, DropReason reason) {
+    boolean isNew = found.putIfAbsent(candidate, reason) == null;
     if (isNew) {
-      add(candidate, -candidate.sizeBytes());
+      add(candidate.tenant(), -candidate.sizeBytes());
     }
     return isNew;
   }
 
-  private void add(Candidate candidate, long sizeBytes) {
+  private void add(String tenant, long sizeBytes) {
     left += sizeBytes;
-    leftOfTenant.merge(candidate.tenant(), sizeBytes, Long::sum);
+    leftOfTenant.merge(tenant, sizeBytes, Long::sum);
   }
 
-  private static boolean isTooOld(Duration age, long lastReceivedUnixNanos, long nowUnixNanos) {
+  static boolean isTooOld(Duration age, long lastReceivedUnixNanos, long nowUnixNanos) {
     return age.isPositive() && nowUnixNanos - lastReceivedUnixNanos > age.toNanos();
   }
 

@@ -1,5 +1,6 @@
 package io.heliograph.storage.engine.shard;
 
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.remote.RemoteObjects;
@@ -17,6 +18,7 @@ import java.util.function.LongSupplier;
  * @param pagesAtOnce most pages that a search evaluates at once; with 1 it reads them in the same
  *     order each time
  * @param remote reads the data of evicted partitions
+ * @param guard the trusted time and the free disk space
  */
 public record PageStoreEnvironment(
     InstantSource clock,
@@ -24,7 +26,19 @@ public record PageStoreEnvironment(
     MemoryBudget memory,
     LaneThreads threads,
     int pagesAtOnce,
-    RemoteObjects remote) {
+    RemoteObjects remote,
+    RetentionGuard guard) {
+
+  /** One that trusts the log's time, on a disk that never fills. */
+  public PageStoreEnvironment(
+      InstantSource clock,
+      LongSupplier nanoTime,
+      MemoryBudget memory,
+      LaneThreads threads,
+      int pagesAtOnce,
+      RemoteObjects remote) {
+    this(clock, nanoTime, memory, threads, pagesAtOnce, remote, RetentionGuard.none());
+  }
 
   /**
    * One without an object store, in which lanes take turns on the consumer thread.
@@ -44,6 +58,6 @@ public record PageStoreEnvironment(
 
   /** The same with another way to evicted partitions. */
   public PageStoreEnvironment reading(RemoteObjects objects) {
-    return new PageStoreEnvironment(clock, nanoTime, memory, threads, pagesAtOnce, objects);
+    return new PageStoreEnvironment(clock, nanoTime, memory, threads, pagesAtOnce, objects, guard);
   }
 }

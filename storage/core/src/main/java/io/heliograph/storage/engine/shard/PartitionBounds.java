@@ -1,7 +1,9 @@
 package io.heliograph.storage.engine.shard;
 
 import com.google.common.math.LongMath;
+import io.heliograph.storage.Retention;
 import io.heliograph.storage.partition.format.PartitionFrames;
+import java.time.Duration;
 
 /**
  * Where the partition that takes a shard's rows begins, and before which frame it ends. That
@@ -10,14 +12,29 @@ import io.heliograph.storage.partition.format.PartitionFrames;
  */
 final class PartitionBounds {
 
+  private static final int PARTITIONS_IN_LIMIT = 4;
+  private static final long PAYLOAD_BYTES_MIN = 1 << 20;
+
+  /** Longer than the clocks of servers differ, which would end a partition with each frame. */
+  private static final long AGE_NANOS_MIN = Duration.ofMinutes(1).toNanos();
+
   private final long ageNanos;
   private final long payloadBytesMax;
   private long startOffset;
   private PartitionFrames frames = PartitionFrames.NONE;
 
-  PartitionBounds(PageStoreConfig config) {
-    this.ageNanos = config.partitionAge().toNanos();
-    this.payloadBytesMax = config.partitionBytes();
+  /** Retention drops whole partitions, so small limits make them smaller. */
+  PartitionBounds(PageStoreConfig config, String tenant) {
+    Retention retention = config.retention();
+    long sizeBytes = Math.min(retention.sizeBytesOfAll(), retention.sizeBytesOf(tenant));
+    long retentionNanos = retention.ageOf(tenant).toNanos();
+    this.ageNanos =
+        Math.min(
+            config.partitionAge().toNanos(),
+            retentionNanos == 0 ? Long.MAX_VALUE : Math.max(retentionNanos, AGE_NANOS_MIN));
+    this.payloadBytesMax =
+        Math.min(
+            config.partitionBytes(), Math.max(sizeBytes / PARTITIONS_IN_LIMIT, PAYLOAD_BYTES_MIN));
   }
 
   /** Goes on with a partition that was found at the start. */

@@ -1,7 +1,9 @@
 package io.heliograph.storage.engine.shard;
 
+import io.heliograph.storage.Intervals;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.engine.lane.Lane;
+import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.PageTerms;
@@ -9,6 +11,7 @@ import io.heliograph.storage.index.Tally;
 import io.heliograph.storage.index.UncommittedPage;
 import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.PageSink;
+import io.heliograph.storage.partition.PartitionFiles;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.format.PartitionId;
@@ -118,7 +121,7 @@ public final class Shard<R extends ShardRows> {
     this.directory = lane.directory(TenantDirectory.of(setup.directory(), tenant));
     this.rows = rows;
     this.owner = owner;
-    this.bounds = new PartitionBounds(config);
+    this.bounds = new PartitionBounds(config, tenant);
     this.applied = applied;
     this.committed = applied;
     this.view =
@@ -127,6 +130,10 @@ public final class Shard<R extends ShardRows> {
 
   public String tenant() {
     return tenant;
+  }
+
+  String signal() {
+    return setup.signal();
   }
 
   public int logPartition() {
@@ -270,7 +277,7 @@ public final class Shard<R extends ShardRows> {
   }
 
   public void checkpointIfDue(Instant now) {
-    if (isDirty && !now.isBefore(dirtySince.plus(config.checkpointInterval()))) {
+    if (isDirty && Intervals.isOver(dirtySince, config.checkpointInterval(), now)) {
       checkpoint();
     }
   }
@@ -425,14 +432,100 @@ public final class Shard<R extends ShardRows> {
 
   /** Gives a sealed partition up; it is deleted when nobody reads it any more. */
   public void drop(SealedPartition partition) {
-    long end = partition.manifest().state().endOffset();
-    if (committed <= end) {
-      ShardFloor.write(directory, logPartition, end);
-    }
+    raiseFloor(partition.manifest().state().endOffset());
     sealed.remove(partition);
     sealedChanged();
     publish();
     partition.drop(maintenance());
+  }
+
+  /** Keeps a replay from bringing back the frames below an offset, if no partition does. */
+  private void raiseFloor(long end) {
+    try {
+      if (committed <= end) {
+        ShardFloor.write(directory, logPartition, end);
+      }
+    } catch (StorageUnavailableException e) {
+      // Freeing space matters more: rows that a replay brings back are dropped again.
+      if (!environment.guard().disk().isExhausted()) {
+        throw e;
+      }
+    }
+  }
+
+  /** The partitions that are neither sealed nor being sealed, oldest first, as last committed. */
+  List<PartitionReader> unsealed() {
+    List<PartitionReader> readers = new ArrayList<>();
+    sealing.stream()
+        .filter(task -> task.failure().isPresent())
+        .forEach(task -> readers.add(task.reader()));
+    if (live != null) {
+      readers.add(live.reader());
+    }
+    return readers;
+  }
+
+  long unsealedBytes() {
+    return unsealed().stream().mapToLong(PartitionReader::sizeBytes).sum();
+  }
+
+  /** When the last frame of one of the {@link #unsealed} partitions was received. */
+  long lastReceivedUnixNanos(PartitionReader partition) {
+    return (isLive(partition) ? bounds.frames() : partition.state().frames()).maxUnixNanos();
+  }
+
+  boolean isLive(PartitionReader partition) {
+    return live != null && live.id().equals(partition.id());
+  }
+
+  /** Ends the live partition without some of its pages; sealing then frees their space. */
+  void endPartitionWithout(List<PageAddress> pages) {
+    liveOrNew().remove(pages);
+    endPartition(applied);
+  }
+
+  /** Deletes one of the {@link #unsealed} partitions. Needs no free space. */
+  void dropUnsealed(PartitionReader partition) {
+    try {
+      if (isLive(partition)) {
+        closeLive();
+      } else {
+        Sealing task =
+            sealing.stream()
+                .filter(each -> each.reader().equals(partition))
+                .findAny()
+                .orElseThrow();
+        raiseFloor(partition.state().endOffset());
+        sealing.remove(task);
+        publish();
+        task.close();
+      }
+      PartitionFiles.drop(partition.directory());
+    } catch (IOException e) {
+      throw new StorageUnavailableException("cannot drop: " + partition.directory(), e);
+    }
+  }
+
+  /** Discards the live partition and the rows that would go into it. */
+  private void closeLive() throws IOException {
+    raiseFloor(applied);
+    LivePartition partition = liveOrNew();
+    if (!rows.isEmpty()) {
+      rows.cut((page, terms, summary, tally) -> {});
+    }
+    live = null;
+    uncommitted.clear();
+    publish(List.of());
+    rows.clear();
+    environment.memory().release(setup.memoryTag(), reservedBytes);
+    reservedBytes = 0;
+    uncommittedBytes = 0;
+    bounds.clear();
+    committed = applied;
+    firstUncommitted = NONE;
+    isDirty = false;
+    owner.committed();
+    partition.close();
   }
 
   /**

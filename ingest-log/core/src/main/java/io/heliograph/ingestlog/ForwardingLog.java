@@ -1,22 +1,16 @@
-package io.heliograph.cluster;
+package io.heliograph.ingestlog;
 
-import io.heliograph.ingestlog.AppendListener;
-import io.heliograph.ingestlog.FrameKind;
-import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.ingestlog.IngestLog;
-import io.heliograph.ingestlog.LogReader;
-import io.heliograph.ingestlog.LogStatistics;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 
 /** A view of a log that changes a part of it. Closing it does nothing. Thread-safe. */
-abstract class ForwardingLog implements IngestLog {
+public abstract class ForwardingLog implements IngestLog {
 
   private final IngestLog log;
 
-  ForwardingLog(IngestLog log) {
+  protected ForwardingLog(IngestLog log) {
     this.log = log;
   }
 

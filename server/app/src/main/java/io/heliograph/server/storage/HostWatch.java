@@ -1,0 +1,74 @@
+package io.heliograph.server.storage;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.server.config.ConfigKey;
+import io.heliograph.server.config.Settings;
+import io.heliograph.storage.DiskSpace;
+import io.heliograph.storage.GuardedClock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Checks the machine's clock and free disk space once a second. Thread-safe. */
+public final class HostWatch implements AutoCloseable {
+
+  private final GuardedClock clock;
+  private final DiskSpace disk;
+  private final ClockWatch clockWatch;
+  private final ReserveFile reserve;
+  private final CountDownLatch closing = new CountDownLatch(1);
+  private final Thread thread = Thread.ofVirtual().name("host-watch").unstarted(this::run);
+  private volatile Supplier<List<Long>> peerClocks = List::of;
+
+  /** Reads the last known time, and frees the reserve if the disk is full. */
+  public HostWatch(Settings settings, Path root, InstantSource wallClock) throws IOException {
+    Duration delay = settings.duration(ConfigKey.RETENTION_DELAY);
+    clock = new GuardedClock(wallClock, System::nanoTime, delay);
+    disk = DiskSpace.of(root, settings.sizeBytes(ConfigKey.INGEST_LOG_MIN_FREE_SPACE));
+    clockWatch = new ClockWatch(clock, root.resolve("clock"), delay);
+    reserve = new ReserveFile(root.resolve("reserve"), disk);
+    if (disk.isExhausted()) {
+      reserve.step();
+    }
+  }
+
+  public GuardedClock clock() {
+    return clock;
+  }
+
+  public DiskSpace disk() {
+    return disk;
+  }
+
+  /** Starts the thread. To be called before the stores are given frames. */
+  public void start(Storage storage) {
+    clockWatch.resumeIfUnknown(storage.metrics().checkpointedUnixNanos());
+    clockWatch.step();
+    thread.start();
+  }
+
+  /** Lets the clocks of the cluster's other servers vote. */
+  public void follow(Supplier<List<Long>> clocks) {
+    peerClocks = clocks;
+  }
+
+  private void run() {
+    do {
+      clock.peers(peerClocks.get());
+      clockWatch.step();
+      reserve.step();
+    } while (!Uninterruptibles.awaitUninterruptibly(closing, 1, TimeUnit.SECONDS));
+    clockWatch.save();
+  }
+
+  @Override
+  public void close() {
+    closing.countDown();
+    Uninterruptibles.joinUninterruptibly(thread);
+  }
+}

@@ -1,0 +1,59 @@
+package io.heliograph.server.storage;
+
+import io.heliograph.server.config.ConfigKey;
+import io.heliograph.server.config.Settings;
+import io.heliograph.storage.DiskSpace;
+import io.heliograph.storage.GuardedClock;
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.metrics.LongGaugeBuilder;
+import io.opentelemetry.api.metrics.Meter;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The gauges of free disk space, store sizes and the clock. */
+public final class StorageMetrics {
+
+  private static final AttributeKey<String> STORE = AttributeKey.stringKey("store");
+
+  private StorageMetrics() {}
+
+  public static void register(Meter meter, Settings settings, Storage storage, HostWatch host) {
+    DiskSpace disk = host.disk();
+    bytes(meter, "heliograph.disk.free", "Free space of the data directory's file system")
+        .buildWithCallback(measurement -> measurement.record(disk.freeBytes()));
+    bytes(meter, "heliograph.disk.min_free", "Free space below which export requests are rejected")
+        .buildWithCallback(measurement -> measurement.record(disk.minFreeBytes()));
+    byStore(
+        bytes(meter, "heliograph.store.size", "Size of the store, for all tenants"),
+        storage::sizesBytes);
+    Map<String, Long> limits =
+        Map.of(
+            storage.traces().consumer().name(), settings.sizeBytes(ConfigKey.TRACES_MAX_SIZE),
+            storage.logs().consumer().name(), settings.sizeBytes(ConfigKey.LOGS_MAX_SIZE),
+            storage.metrics().consumer().name(), settings.sizeBytes(ConfigKey.METRICS_MAX_SIZE));
+    byStore(
+        bytes(
+            meter, "heliograph.store.max_size", "Size above which the store drops its oldest data"),
+        () -> limits);
+    meter
+        .gaugeBuilder("heliograph.clock.offset")
+        .setDescription("Wall clock minus the time that the server trusts; 0 while they agree")
+        .setUnit("s")
+        .buildWithCallback(measurement -> {
+          GuardedClock.Reading now = host.clock().read();
+          measurement.record((double) (now.own() - now.reference()) / 1e9);
+        });
+  }
+
+  private static LongGaugeBuilder bytes(Meter meter, String name, String description) {
+    return meter.gaugeBuilder(name).ofLongs().setDescription(description).setUnit("By");
+  }
+
+  private static void byStore(LongGaugeBuilder gauge, Supplier<Map<String, Long>> values) {
+    gauge.buildWithCallback(measurement ->
+        values
+            .get()
+            .forEach((store, value) -> measurement.record(value, Attributes.of(STORE, store))));
+  }
+}

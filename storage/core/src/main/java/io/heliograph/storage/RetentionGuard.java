@@ -1,0 +1,67 @@
+package io.heliograph.storage;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.function.LongSupplier;
+
+/**
+ * The state of the machine as retention needs it: the time up to which data may expire, and the
+ * free disk space. See docs/adr/0020-wrong-clocks.md. Thread-safe.
+ */
+public final class RetentionGuard {
+
+  /** The clocks of the servers on one log may differ by this much without holding retention. */
+  private static final long SKEW_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private final LongSupplier trustedUnixNanos;
+  private final DiskSpace disk;
+  private volatile boolean isLogRejecting;
+
+  /**
+   * @param trustedUnixNanos a time that has passed even if the wall clock is wrong
+   */
+  public RetentionGuard(LongSupplier trustedUnixNanos, DiskSpace disk) {
+    this.trustedUnixNanos = trustedUnixNanos;
+    this.disk = disk;
+  }
+
+  /** Trusts every time in the log, on a disk that never fills. */
+  public static RetentionGuard none() {
+    return new RetentionGuard(() -> Long.MAX_VALUE, DiskSpace.UNLIMITED);
+  }
+
+  public DiskSpace disk() {
+    return disk;
+  }
+
+  /** Records whether the log rejected the last time frame. */
+  public void logRejects(boolean isRejecting) {
+    isLogRejecting = isRejecting;
+  }
+
+  /** Whether the log's time may stand still, so that retention must not wait for frames. */
+  public boolean areWritesRejected() {
+    return isLogRejecting || disk.isFull();
+  }
+
+  /** The given time, or the trusted time if the given one is in the future. */
+  public long limit(long unixNanos) {
+    long trusted = trustedUnixNanos.getAsLong();
+    return unixNanos - SKEW_NANOS <= trusted ? unixNanos : trusted;
+  }
+
+  /** The same for each reading of a clock. */
+  public InstantSource limited(InstantSource clock) {
+    return () -> Instant.EPOCH.plusNanos(limit(UnixNanos.of(clock.instant())));
+  }
+
+  /**
+   * The time at which the age of data is measured: the log's time, so that replicas drop the same
+   * data, but never a time in the future. While writes are rejected it is the trusted time.
+   */
+  public long retentionTime(long logUnixNanos) {
+    long trusted = trustedUnixNanos.getAsLong();
+    return trusted != Long.MAX_VALUE && areWritesRejected() ? trusted : limit(logUnixNanos);
+  }
+}

@@ -1,0 +1,37 @@
+package io.heliograph.storage.engine.shard;
+
+import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.partition.format.PartitionFrames;
+import java.time.Instant;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The limit for which retention drops data. */
+enum DropReason {
+  AGE("retention"),
+  TENANT_SIZE("tenant-max-size"),
+  SIZE("max-size");
+
+  private static final Logger LOG = LoggerFactory.getLogger(DropReason.class);
+
+  private final String setting;
+
+  DropReason(String setting) {
+    this.setting = setting;
+  }
+
+  /** Logs that rows of a partition were dropped for this reason. */
+  void log(Shard<?> shard, PartitionReader partition, long rows, long bytes) {
+    PartitionFrames frames = partition.state().frames();
+    LOG.atInfo()
+        .addKeyValue("store", shard.signal())
+        .addKeyValue("tenant", shard.tenant())
+        .addKeyValue("limit", setting)
+        .addKeyValue("partition", partition.id().directoryName())
+        .addKeyValue("received_from", Instant.EPOCH.plusNanos(frames.minUnixNanos()))
+        .addKeyValue("received_to", Instant.EPOCH.plusNanos(frames.maxUnixNanos()))
+        .addKeyValue("rows", rows)
+        .addKeyValue("bytes", bytes)
+        .log("retention dropped data");
+  }
+}
