@@ -1,0 +1,62 @@
+# Prometheus alerting rules on the metrics that Heliograph serves at /metrics.
+groups:
+  - name: heliograph
+    rules:
+      - alert: HeliographDiskFull
+        expr: heliograph_disk_free_bytes < heliograph_disk_min_free_bytes + 1024 * 1024
+        keep_firing_for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: The disk of {{ $labels.instance }} is full, and export requests are rejected.
+          description: Free disk space, or lower a store's max-size or retention and restart.
+
+      - alert: HeliographDiskFillingUp
+        expr: |
+          heliograph_disk_free_bytes < 2 * heliograph_disk_min_free_bytes
+          or
+          predict_linear(heliograph_disk_free_bytes[6h], 24 * 3600) < heliograph_disk_min_free_bytes
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: The disk of {{ $labels.instance }} is nearly full, or will be within 24 hours.
+          description: Grow the volume, or keep the sum of the max-size settings below its size.
+
+      - alert: HeliographStoreNearSizeLimit
+        expr: heliograph_store_size_bytes / heliograph_store_max_size_bytes > 0.9
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: The {{ $labels.store }} store of {{ $labels.instance }} is above 90% of its max-size.
+          description: At the limit the oldest data is dropped before its retention period ends.
+
+      - alert: HeliographSeriesNearLimit
+        expr: heliograph_metric_series / heliograph_metric_series_limit > 0.8
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} has more than 80% of its series limit.'
+          description: Find the metrics with high cardinality in /prometheus/api/v1/status/tsdb.
+
+      # A counter appears with its first dropped point, which increase() does not see.
+      - alert: HeliographPointsDropped
+        expr: |
+          increase(heliograph_metric_points_dropped_total[10m]) > 0
+          or
+          (heliograph_metric_points_dropped_total > 0 unless heliograph_metric_points_dropped_total offset 10m)
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }} drops data points of tenant {{ $labels.tenant }} ({{ $labels.reason }}).'
+          description: These points were acknowledged and are not stored. See the server log.
+
+      - alert: HeliographClockNotTrusted
+        expr: abs(heliograph_clock_offset_seconds) > 30
+        labels:
+          severity: critical
+        annotations:
+          summary: The clock of {{ $labels.instance }} jumped, differs from its cluster, or the server was down.
+          description: If the clock is wrong, correct it before retention-delay has passed.
