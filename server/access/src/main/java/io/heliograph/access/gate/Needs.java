@@ -128,6 +128,9 @@ public final class Needs {
           "/zipkin/api/v1/spans",
           "/zipkin/api/v2/spans");
 
+  /** Authorized before its parameters are parsed, like the call that it makes. */
+  private static final String LOKI_DELETE = "/loki/loki/api/v1/delete";
+
   /** By how their patterns begin. Each route of the own API is one call, which has its own need. */
   private static final Map<String, Need> OTHER_ROUTES =
       Map.of(
@@ -174,6 +177,9 @@ public final class Needs {
   private static Optional<Need> findRoute(HttpMethod method, String pattern) {
     if (method == HttpMethod.POST && PUSHES.contains(pattern)) {
       return Optional.of(Need.INGEST);
+    }
+    if ((method == HttpMethod.POST || method == HttpMethod.PUT) && pattern.equals(LOKI_DELETE)) {
+      return Optional.of(Need.ADMINISTER);
     }
     return Optional.ofNullable(ROUTES.get(pattern))
         .or(() -> byPrefix(OTHER_ROUTES, pattern))
