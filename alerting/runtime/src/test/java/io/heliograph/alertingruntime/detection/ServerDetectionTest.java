@@ -71,8 +71,11 @@ class ServerDetectionTest {
       receive(server, end(1) + 1_800, end(1) + 1_860, 0.3);
       server.score();
       assertThat(server.incidents.all(TENANT)).hasSize(1);
-      assertThat(server.incidents.find(TENANT, id).orElseThrow().getIncident().getClosedUnixNano())
-          .isZero();
+      Incident open = server.incidents.find(TENANT, id).orElseThrow().getIncident();
+      assertThat(open.getClosedUnixNano()).isZero();
+      assertThat(open.getFindingsList())
+          .as("lost spans are not reported as fewer calls")
+          .allMatch(finding -> finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_ERRORS);
 
       receive(server, end(1) + 1_860, end(1) + 9_000, 0);
       server.score();
