@@ -22,11 +22,18 @@ function shortName(name: string, file: string): string {
 }
 
 export default defineConfig(({ command }) => ({
+  // Scripts and styles find each other below any path.
+  base: command === "build" ? "./" : "/",
+  experimental: {
+    // The page is served at paths of any depth, so its own links start at the root. The server adds the path of `external-url` to them.
+    renderBuiltUrl: (file: string, { hostType }: { readonly hostType: string }) => (hostType === "html" ? file.replace(/^\/?/, "/") : undefined),
+  },
   plugins: [react()],
   css: { modules: command === "build" ? { generateScopedName: shortName } : {} },
   server: {
     port: 5173,
-    proxy: { "/api": server, "/v1": server, "/prometheus": server, "/auth": server },
+    // X-Forwarded-Host lets the server recognize the page's origin where the browser sends no Sec-Fetch-Site.
+    proxy: { "^/(api|v1|prometheus|auth)": { target: server, changeOrigin: true, xfwd: true } },
   },
   build: {
     outDir: "dist",

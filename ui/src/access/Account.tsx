@@ -2,6 +2,7 @@ import { Link, useSearch } from "@tanstack/react-router";
 import { LogOut, User } from "lucide-react";
 import { Popover } from "radix-ui";
 import { useEffect, useState } from "react";
+import { BASE_PATH } from "../api/base";
 import type { Identity } from "../api/identity";
 import { endSession } from "../api/login";
 import { tellOfSession } from "../api/sessionNews";
@@ -60,7 +61,7 @@ async function logOut(): Promise<void> {
   visit.leave();
   tellOfSession();
   // The address has a query too.
-  location.replace("/");
+  location.replace(`${BASE_PATH}/`);
 }
 
 function LogOutButton() {

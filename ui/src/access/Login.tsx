@@ -1,5 +1,6 @@
 import { useLocation, useRouter } from "@tanstack/react-router";
 import { useEffect, useRef, useState, type FormEvent } from "react";
+import { BASE_PATH } from "../api/base";
 import { ApiError } from "../api/http";
 import { knownIdentity, refreshIdentity, useIdentity } from "../api/identity";
 import { beginSession, LOGIN_ERROR, providerLink, withoutLoginError } from "../api/login";
@@ -37,7 +38,7 @@ function LoginForm({ hasEnded }: { readonly hasEnded: boolean }) {
     const token = field.current?.value.trim() ?? "";
     event.currentTarget.reset();
     if (withoutLoginError(href) !== href) {
-      history.replace(withoutLoginError(href));
+      history.replace(BASE_PATH + withoutLoginError(href));
     }
     setFailure(undefined);
     setAsking(true);

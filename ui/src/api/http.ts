@@ -1,3 +1,4 @@
+import { BASE_PATH } from "./base";
 import { tellOfSession } from "./sessionNews";
 
 /** Names the tenant in every request; without it the default tenant answers. */
@@ -113,7 +114,7 @@ export class HttpClient {
     if (this.principal !== "") {
       headers.set(PRINCIPAL_HEADER, headerText(this.principal));
     }
-    const response = await fetch(path, { ...init, headers }).catch((cause: unknown) => {
+    const response = await fetch(BASE_PATH + path, { ...init, headers }).catch((cause: unknown) => {
       if (cause instanceof DOMException && cause.name === "AbortError") {
         throw cause;
       }

@@ -1,8 +1,9 @@
+import { BASE_PATH } from "./base";
 import { HttpClient } from "./http";
 
-/** Trades a token for a session, whose cookie no script can read. */
+/** Trades a token for a session, whose cookie no script can read. The Authorization header stays free for a proxy's password. */
 export async function beginSession(token: string): Promise<void> {
-  await new HttpClient("").postEmpty("/auth/token", { authorization: `Bearer ${token}` });
+  await new HttpClient("").postEmpty("/auth/token", { "x-heliograph-token": token });
 }
 
 export async function endSession(): Promise<void> {
@@ -24,5 +25,5 @@ export function withoutLoginError(address: string): string {
 
 /** Leads to the OpenID provider, and from there back to an address of this server. */
 export function providerLink(address: string): string {
-  return `/auth/login?next=${encodeURIComponent(withoutLoginError(address))}`;
+  return `${BASE_PATH}/auth/login?next=${encodeURIComponent(withoutLoginError(address))}`;
 }

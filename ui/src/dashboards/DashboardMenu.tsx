@@ -2,6 +2,7 @@ import { useNavigate } from "@tanstack/react-router";
 import { Ellipsis } from "lucide-react";
 import { Popover } from "radix-ui";
 import { useState } from "react";
+import { BASE_PATH } from "../api/base";
 import { useRefusal } from "../app/rights";
 import { copyText } from "../controls/CopyButton";
 import controls from "../controls/controls.module.css";
@@ -30,7 +31,7 @@ export function DashboardMenu({ name, dashboard }: DashboardMenuProps) {
     keepDraft(http.tenant, NEW, { base: 0, dashboard: { ...dashboard, title: `${dashboard.title} (copy)` } });
     void navigate({ params: { id: NEW }, search: (before) => ({ ...before, panel: undefined, pane: undefined }) });
   };
-  const copyLink = async () => copyText(`${location.origin}/dashboards/${isNew ? "dashboard" : name}${location.search}#${await hashOf(dashboard)}`);
+  const copyLink = async () => copyText(`${location.origin}${BASE_PATH}/dashboards/${isNew ? "dashboard" : name}${location.search}#${await hashOf(dashboard)}`);
   const entries: readonly (readonly [string, () => void])[] = [
     ...(isNew ? [] : [["History", () => go({ pane: "history", panel: undefined })]] as const),
     ...(isNew || refusal ? [] : [["Duplicate", duplicate]] as const),

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { BASE_PATH } from "../api/base";
 import { useIdentity } from "../api/identity";
 import { CopyButton } from "../controls/CopyButton";
 import controls from "../controls/controls.module.css";
@@ -23,7 +24,7 @@ export function SendDataPage() {
   const endpoints: Endpoints = {
     grpc: endpointUrl(status?.otlpGrpcAddress ?? "", location.hostname, 4317, tlsPorts.includes("otlp-grpc")),
     http: endpointUrl(status?.otlpHttpAddress ?? "", location.hostname, 4318, tlsPorts.includes("otlp-http")),
-    query: location.origin,
+    query: location.origin + BASE_PATH,
   };
   const first = status === undefined || status.stores.traces.itemCount === 0;
   return (

@@ -2,6 +2,7 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { Link, useLocation, useRouter } from "@tanstack/react-router";
 import { Trash2 } from "lucide-react";
 import { useState } from "react";
+import { BASE_PATH } from "../api/base";
 import { deleteDocument, type DocumentVersion } from "../api/documents";
 import { useIdentity } from "../api/identity";
 import { useRefusal } from "../app/rights";
@@ -30,7 +31,7 @@ export default function SearchList({ page, close }: SearchListProps) {
   const found = useQuery({ queryKey: key, queryFn: ({ signal }) => listSearches(http, page, signal), staleTime: 0 });
   const changing = useMutation({ mutationFn: (change: () => Promise<unknown>) => change(), onSettled: () => queries.invalidateQueries({ queryKey: key }) });
   const open = (one: DocumentVersion) => changing.mutate(async () => {
-    router.history.push(await addressOf(http, page, one));
+    router.history.push(BASE_PATH + await addressOf(http, page, one));
     close();
   });
   const groups = [["Everybody's", ""], ...(http.principal === "" ? [] : [["Yours", http.principal]])];

@@ -1,4 +1,5 @@
 import { Link } from "@tanstack/react-router";
+import { BASE_PATH } from "../api/base";
 import { CopyButton } from "../controls/CopyButton";
 import { Failure, LoadingBar } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
@@ -40,7 +41,7 @@ export function AboutSection() {
         <table className={css.table}>
           <tbody>
             {CLIENTS.map((one) => (
-              <tr key={one.name}><th>{one.name}</th><td className={css.address}><code>{location.origin}{one.path}</code></td><td className="text3">{one.note}</td><td><CopyButton text={`${location.origin}${one.path}`} what={`address for ${one.name}`} /></td></tr>
+              <tr key={one.name}><th>{one.name}</th><td className={css.address}><code>{location.origin}{BASE_PATH}{one.path}</code></td><td className="text3">{one.note}</td><td><CopyButton text={`${location.origin}${BASE_PATH}${one.path}`} what={`address for ${one.name}`} /></td></tr>
             ))}
           </tbody>
         </table>

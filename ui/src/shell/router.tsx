@@ -1,4 +1,5 @@
 import { createRootRoute, createRoute, createRouter, lazyRouteComponent, redirect } from "@tanstack/react-router";
+import { BASE_PATH } from "../api/base";
 import { identify } from "../app/pasted";
 import { NotFound } from "./NotFound";
 import { readAlertsSearch, readComparedSearch, readCompareSearch, readDashboardSearch, readDashboardsSearch, readFileSearch, readIncidentSearch, readLogsSearch, readMetricsSearch, readServiceSearch, readServicesSearch, readShared, readTraceSearch, readTracesSearch } from "../app/search";
@@ -103,8 +104,14 @@ const go = createRoute({
   },
 });
 
+// A visit that bypasses the proxy may lack the base path.
+if (!`${location.pathname}/`.startsWith(`${BASE_PATH}/`)) {
+  history.replaceState(null, "", BASE_PATH + location.pathname + location.search + location.hash);
+}
+
 /** The URL is the view: every value in it is plain text. */
 export const router = createRouter({
+  basepath: BASE_PATH || "/",
   routeTree: root.addChildren([home, send, services, traces, trace, compare, file, logs, go, service, map, metrics, dashboards, dashboard, readyMade, alerts, incident, detection, tokens, usage, settings, settingsSection]),
   parseSearch: (text) => Object.fromEntries(new URLSearchParams(text)),
   stringifySearch: (search) => {

@@ -1,3 +1,4 @@
+import { BASE_PATH } from "../api/base";
 import { firstTenant, knownIdentity } from "../api/identity";
 import { formatIso } from "../time/format";
 import type { ResolvedRange } from "../time/range";
@@ -14,7 +15,7 @@ export function shareLink(address: string, { start, end }: ResolvedRange, tenant
   if (tenant !== "" && !url.searchParams.has("tenant")) {
     url.searchParams.set("tenant", tenant);
   }
-  if (!TIMELESS.test(url.pathname)) {
+  if (!TIMELESS.test(url.pathname.slice(BASE_PATH.length))) {
     url.searchParams.set("from", formatIso(start));
     url.searchParams.set("to", formatIso(end));
   }

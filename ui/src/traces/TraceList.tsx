@@ -1,6 +1,7 @@
 import { useNavigate, useRouter } from "@tanstack/react-router";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { useRef } from "react";
+import { BASE_PATH } from "../api/base";
 import type { TraceSummary } from "../api/traces";
 import { useKeys } from "../app/keys";
 import type { SharedSearch } from "../app/search";
@@ -51,7 +52,7 @@ export function TraceList({ traces, shared, stale, loadOlder, loadingOlder, narr
   const filter = (negated: boolean) => traces[active] && narrow(conditionText("name", traces[active].rootOperation, negated));
   // The last two count.
   const toggle = (traceId: string) => setMarked(marked.includes(traceId) ? marked.filter((one) => one !== traceId) : [...marked, traceId].slice(-2));
-  const compare = () => marked.length === 2 && history.push(`/compare/${marked[0]}?${new URLSearchParams({ with: marked[1], ...(shared.tenant && { tenant: shared.tenant }) })}`);
+  const compare = () => marked.length === 2 && history.push(`${BASE_PATH}/compare/${marked[0]}?${new URLSearchParams({ with: marked[1], ...(shared.tenant && { tenant: shared.tenant }) })}`);
   useKeys({
     x: () => traces[active] && toggle(traces[active].traceId), c: compare,
     j: () => move(1), ArrowDown: () => move(1), k: () => move(-1), ArrowUp: () => move(-1), Enter: open,
