@@ -14,7 +14,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file heliograph/v1/alert.proto.
  */
 export const file_heliograph_v1_alert: GenFile = /*@__PURE__*/
-  fileDesc("ChloZWxpb2dyYXBoL3YxL2FsZXJ0LnByb3RvEg1oZWxpb2dyYXBoLnYxIsQDCglBbGVydFJ1bGUSDQoFdGl0bGUYASABKAkSEAoIbGFuZ3VhZ2UYAiABKAkSEgoKZXhwcmVzc2lvbhgDIAEoCRIwCgl0aHJlc2hvbGQYBCABKAsyHS5oZWxpb2dyYXBoLnYxLkFsZXJ0VGhyZXNob2xkEhEKCWZvcl9uYW5vcxgFIAEoBhIWCg5pbnRlcnZhbF9uYW5vcxgGIAEoBhI0CgZsYWJlbHMYByADKAsyJC5oZWxpb2dyYXBoLnYxLkFsZXJ0UnVsZS5MYWJlbHNFbnRyeRI+Cgthbm5vdGF0aW9ucxgIIAMoCzIpLmhlbGlvZ3JhcGgudjEuQWxlcnRSdWxlLkFubm90YXRpb25zRW50cnkSDgoGcGF1c2VkGAkgASgIEg4KBmZvbGRlchgKIAEoCRIsCgd1bnVzdWFsGAsgASgLMhsuaGVsaW9ncmFwaC52MS5BbGVydFVudXN1YWwaLQoLTGFiZWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ARoyChBBbm5vdGF0aW9uc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEifAoMQWxlcnRVbnVzdWFsEi4KBHNpZGUYASABKA4yIC5oZWxpb2dyYXBoLnYxLkFsZXJ0VW51c3VhbC5TaWRlIjwKBFNpZGUSFAoQU0lERV9VTlNQRUNJRklFRBAAEg4KClNJREVfQUJPVkUQARIOCgpTSURFX0JFTE9XEAIijwEKDkFsZXJ0VGhyZXNob2xkEjAKBHNpZGUYASABKA4yIi5oZWxpb2dyYXBoLnYxLkFsZXJ0VGhyZXNob2xkLlNpZGUSDQoFdmFsdWUYAiABKAEiPAoEU2lkZRIUChBTSURFX1VOU1BFQ0lGSUVEEAASDgoKU0lERV9BQk9WRRABEg4KClNJREVfQkVMT1cQAiL0AgoNQWxlcnRSZWNlaXZlchINCgV0aXRsZRgBIAEoCRIvCgR0eXBlGAIgASgOMiEuaGVsaW9ncmFwaC52MS5BbGVydFJlY2VpdmVyLlR5cGUSCwoDdXJsGAMgASgJEg4KBnBhdXNlZBgEIAEoCBITCgtyb3V0aW5nX2tleRgFIAEoCRIoCgVlbWFpbBgGIAEoCzIZLmhlbGlvZ3JhcGgudjEuQWxlcnRFbWFpbBIpCgZyb3V0ZXMYByADKAsyGS5oZWxpb2dyYXBoLnYxLkFsZXJ0Um91dGUSEAoIZmFsbGJhY2sYCCABKAgiiQEKBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEhAKDFRZUEVfV0VCSE9PSxABEhUKEVRZUEVfQUxFUlRNQU5BR0VSEAISDgoKVFlQRV9TTEFDSxADEg4KClRZUEVfVEVBTVMQBBISCg5UWVBFX1BBR0VSRFVUWRAFEg4KClRZUEVfRU1BSUwQBiJGCgpBbGVydEVtYWlsEgwKBGZyb20YASABKAkSCgoCdG8YAiADKAkSDAoEdXNlchgDIAEoCRIQCghwYXNzd29yZBgEIAEoCSKyAQoKQWxlcnRSb3V0ZRItCghtYXRjaGVycxgBIAMoCzIbLmhlbGlvZ3JhcGgudjEuTGFiZWxNYXRjaGVyEhAKCGdyb3VwX2J5GAIgAygJEhgKEGdyb3VwX3dhaXRfbmFub3MYAyABKAYSFAoMcmVwZWF0X25hbm9zGAQgASgGEjMKC3F1aWV0X2hvdXJzGAUgAygLMh4uaGVsaW9ncmFwaC52MS5BbGVydFF1aWV0SG91cnMiTgoPQWxlcnRRdWlldEhvdXJzEhEKCXRpbWVfem9uZRgBIAEoCRIMCgRkYXlzGAIgAygJEg0KBXN0YXJ0GAMgASgJEgsKA2VuZBgEIAEoCSJ8CgxBbGVydFNpbGVuY2USDQoFdGl0bGUYASABKAkSLQoIbWF0Y2hlcnMYAiADKAsyGy5oZWxpb2dyYXBoLnYxLkxhYmVsTWF0Y2hlchIXCg9zdGFydF91bml4X25hbm8YAyABKAYSFQoNZW5kX3VuaXhfbmFubxgEIAEoBiJaCgxMYWJlbE1hdGNoZXISDAoEbmFtZRgBIAEoCRItCgpjb21wYXJpc29uGAIgASgOMhkuaGVsaW9ncmFwaC52MS5Db21wYXJpc29uEg0KBXZhbHVlGAMgASgJImUKElByZXZpZXdSdWxlUmVxdWVzdBImCgRydWxlGAEgASgLMhguaGVsaW9ncmFwaC52MS5BbGVydFJ1bGUSJwoFcmFuZ2UYAiABKAsyGC5oZWxpb2dyYXBoLnYxLlRpbWVSYW5nZSKkAQoTUHJldmlld1J1bGVSZXNwb25zZRIuCgZzZXJpZXMYASADKAsyHi5oZWxpb2dyYXBoLnYxLlByZXZpZXdlZFNlcmllcxIUCgxzZXJpZXNfdG90YWwYAiABKA0SEwoLYWxlcnRfY291bnQYAyABKA0SMgoKc3RhdGlzdGljcxgEIAEoCzIeLmhlbGlvZ3JhcGgudjEuUXVlcnlTdGF0aXN0aWNzIqYBCg9QcmV2aWV3ZWRTZXJpZXMSOgoGbGFiZWxzGAEgAygLMiouaGVsaW9ncmFwaC52MS5QcmV2aWV3ZWRTZXJpZXMuTGFiZWxzRW50cnkSKAoGZmlyaW5nGAIgAygLMhguaGVsaW9ncmFwaC52MS5UaW1lUmFuZ2UaLQoLTGFiZWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASJ/ChNUZXN0UmVjZWl2ZXJSZXF1ZXN0Ei8KB3Vuc2F2ZWQYASABKAsyHC5oZWxpb2dyYXBoLnYxLkFsZXJ0UmVjZWl2ZXJIABIrCgVzYXZlZBgCIAEoCzIaLmhlbGlvZ3JhcGgudjEuRG9jdW1lbnRLZXlIAEIKCghyZWNlaXZlciJQChRUZXN0UmVjZWl2ZXJSZXNwb25zZRIRCglkZWxpdmVyZWQYASABKAgSDgoGYW5zd2VyGAIgASgJEhUKDWVsYXBzZWRfbmFub3MYAyABKAYyvQEKDEFsZXJ0U2VydmljZRJUCgtQcmV2aWV3UnVsZRIhLmhlbGlvZ3JhcGgudjEuUHJldmlld1J1bGVSZXF1ZXN0GiIuaGVsaW9ncmFwaC52MS5QcmV2aWV3UnVsZVJlc3BvbnNlElcKDFRlc3RSZWNlaXZlchIiLmhlbGlvZ3JhcGgudjEuVGVzdFJlY2VpdmVyUmVxdWVzdBojLmhlbGlvZ3JhcGgudjEuVGVzdFJlY2VpdmVyUmVzcG9uc2VCOwoUaW8uaGVsaW9ncmFwaC5hcGkudjFQAVohaGVsaW9ncmFwaC5pby9hcGkvdjE7aGVsaW9ncmFwaHYxYgZwcm90bzM", [file_heliograph_v1_common, file_heliograph_v1_document]);
+  fileDesc("ChloZWxpb2dyYXBoL3YxL2FsZXJ0LnByb3RvEg1oZWxpb2dyYXBoLnYxIsQDCglBbGVydFJ1bGUSDQoFdGl0bGUYASABKAkSEAoIbGFuZ3VhZ2UYAiABKAkSEgoKZXhwcmVzc2lvbhgDIAEoCRIwCgl0aHJlc2hvbGQYBCABKAsyHS5oZWxpb2dyYXBoLnYxLkFsZXJ0VGhyZXNob2xkEhEKCWZvcl9uYW5vcxgFIAEoBhIWCg5pbnRlcnZhbF9uYW5vcxgGIAEoBhI0CgZsYWJlbHMYByADKAsyJC5oZWxpb2dyYXBoLnYxLkFsZXJ0UnVsZS5MYWJlbHNFbnRyeRI+Cgthbm5vdGF0aW9ucxgIIAMoCzIpLmhlbGlvZ3JhcGgudjEuQWxlcnRSdWxlLkFubm90YXRpb25zRW50cnkSDgoGcGF1c2VkGAkgASgIEg4KBmZvbGRlchgKIAEoCRIsCgd1bnVzdWFsGAsgASgLMhsuaGVsaW9ncmFwaC52MS5BbGVydFVudXN1YWwaLQoLTGFiZWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ARoyChBBbm5vdGF0aW9uc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEifAoMQWxlcnRVbnVzdWFsEi4KBHNpZGUYASABKA4yIC5oZWxpb2dyYXBoLnYxLkFsZXJ0VW51c3VhbC5TaWRlIjwKBFNpZGUSFAoQU0lERV9VTlNQRUNJRklFRBAAEg4KClNJREVfQUJPVkUQARIOCgpTSURFX0JFTE9XEAIijwEKDkFsZXJ0VGhyZXNob2xkEjAKBHNpZGUYASABKA4yIi5oZWxpb2dyYXBoLnYxLkFsZXJ0VGhyZXNob2xkLlNpZGUSDQoFdmFsdWUYAiABKAEiPAoEU2lkZRIUChBTSURFX1VOU1BFQ0lGSUVEEAASDgoKU0lERV9BQk9WRRABEg4KClNJREVfQkVMT1cQAiL0AgoNQWxlcnRSZWNlaXZlchINCgV0aXRsZRgBIAEoCRIvCgR0eXBlGAIgASgOMiEuaGVsaW9ncmFwaC52MS5BbGVydFJlY2VpdmVyLlR5cGUSCwoDdXJsGAMgASgJEg4KBnBhdXNlZBgEIAEoCBITCgtyb3V0aW5nX2tleRgFIAEoCRIoCgVlbWFpbBgGIAEoCzIZLmhlbGlvZ3JhcGgudjEuQWxlcnRFbWFpbBIpCgZyb3V0ZXMYByADKAsyGS5oZWxpb2dyYXBoLnYxLkFsZXJ0Um91dGUSEAoIZmFsbGJhY2sYCCABKAgiiQEKBFR5cGUSFAoQVFlQRV9VTlNQRUNJRklFRBAAEhAKDFRZUEVfV0VCSE9PSxABEhUKEVRZUEVfQUxFUlRNQU5BR0VSEAISDgoKVFlQRV9TTEFDSxADEg4KClRZUEVfVEVBTVMQBBISCg5UWVBFX1BBR0VSRFVUWRAFEg4KClRZUEVfRU1BSUwQBiJyCgpBbGVydEVtYWlsEgwKBGZyb20YASABKAkSCgoCdG8YAiADKAkSDAoEdXNlchgDIAEoCRIQCghwYXNzd29yZBgEIAEoCRIqCgZvYXV0aDIYBSABKAsyGi5oZWxpb2dyYXBoLnYxLkFsZXJ0T0F1dGgyIlkKC0FsZXJ0T0F1dGgyEhEKCXRva2VuX3VybBgBIAEoCRIRCgljbGllbnRfaWQYAiABKAkSFQoNY2xpZW50X3NlY3JldBgDIAEoCRINCgVzY29wZRgEIAEoCSKyAQoKQWxlcnRSb3V0ZRItCghtYXRjaGVycxgBIAMoCzIbLmhlbGlvZ3JhcGgudjEuTGFiZWxNYXRjaGVyEhAKCGdyb3VwX2J5GAIgAygJEhgKEGdyb3VwX3dhaXRfbmFub3MYAyABKAYSFAoMcmVwZWF0X25hbm9zGAQgASgGEjMKC3F1aWV0X2hvdXJzGAUgAygLMh4uaGVsaW9ncmFwaC52MS5BbGVydFF1aWV0SG91cnMiTgoPQWxlcnRRdWlldEhvdXJzEhEKCXRpbWVfem9uZRgBIAEoCRIMCgRkYXlzGAIgAygJEg0KBXN0YXJ0GAMgASgJEgsKA2VuZBgEIAEoCSJ8CgxBbGVydFNpbGVuY2USDQoFdGl0bGUYASABKAkSLQoIbWF0Y2hlcnMYAiADKAsyGy5oZWxpb2dyYXBoLnYxLkxhYmVsTWF0Y2hlchIXCg9zdGFydF91bml4X25hbm8YAyABKAYSFQoNZW5kX3VuaXhfbmFubxgEIAEoBiJaCgxMYWJlbE1hdGNoZXISDAoEbmFtZRgBIAEoCRItCgpjb21wYXJpc29uGAIgASgOMhkuaGVsaW9ncmFwaC52MS5Db21wYXJpc29uEg0KBXZhbHVlGAMgASgJImUKElByZXZpZXdSdWxlUmVxdWVzdBImCgRydWxlGAEgASgLMhguaGVsaW9ncmFwaC52MS5BbGVydFJ1bGUSJwoFcmFuZ2UYAiABKAsyGC5oZWxpb2dyYXBoLnYxLlRpbWVSYW5nZSKkAQoTUHJldmlld1J1bGVSZXNwb25zZRIuCgZzZXJpZXMYASADKAsyHi5oZWxpb2dyYXBoLnYxLlByZXZpZXdlZFNlcmllcxIUCgxzZXJpZXNfdG90YWwYAiABKA0SEwoLYWxlcnRfY291bnQYAyABKA0SMgoKc3RhdGlzdGljcxgEIAEoCzIeLmhlbGlvZ3JhcGgudjEuUXVlcnlTdGF0aXN0aWNzIqYBCg9QcmV2aWV3ZWRTZXJpZXMSOgoGbGFiZWxzGAEgAygLMiouaGVsaW9ncmFwaC52MS5QcmV2aWV3ZWRTZXJpZXMuTGFiZWxzRW50cnkSKAoGZmlyaW5nGAIgAygLMhguaGVsaW9ncmFwaC52MS5UaW1lUmFuZ2UaLQoLTGFiZWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASJ/ChNUZXN0UmVjZWl2ZXJSZXF1ZXN0Ei8KB3Vuc2F2ZWQYASABKAsyHC5oZWxpb2dyYXBoLnYxLkFsZXJ0UmVjZWl2ZXJIABIrCgVzYXZlZBgCIAEoCzIaLmhlbGlvZ3JhcGgudjEuRG9jdW1lbnRLZXlIAEIKCghyZWNlaXZlciJQChRUZXN0UmVjZWl2ZXJSZXNwb25zZRIRCglkZWxpdmVyZWQYASABKAgSDgoGYW5zd2VyGAIgASgJEhUKDWVsYXBzZWRfbmFub3MYAyABKAYyvQEKDEFsZXJ0U2VydmljZRJUCgtQcmV2aWV3UnVsZRIhLmhlbGlvZ3JhcGgudjEuUHJldmlld1J1bGVSZXF1ZXN0GiIuaGVsaW9ncmFwaC52MS5QcmV2aWV3UnVsZVJlc3BvbnNlElcKDFRlc3RSZWNlaXZlchIiLmhlbGlvZ3JhcGgudjEuVGVzdFJlY2VpdmVyUmVxdWVzdBojLmhlbGlvZ3JhcGgudjEuVGVzdFJlY2VpdmVyUmVzcG9uc2VCOwoUaW8uaGVsaW9ncmFwaC5hcGkudjFQAVohaGVsaW9ncmFwaC5pby9hcGkvdjE7aGVsaW9ncmFwaHYxYgZwcm90bzM", [file_heliograph_v1_common, file_heliograph_v1_document]);
 
 /**
  * The JSON of a document of the kind alert-rule.
@@ -522,6 +522,13 @@ export type AlertEmail = Message<"heliograph.v1.AlertEmail"> & {
    * @generated from field: string password = 4;
    */
   password: string;
+
+  /**
+   * Logs in as user with XOAUTH2 instead of a password, as Microsoft 365 requires.
+   *
+   * @generated from field: heliograph.v1.AlertOAuth2 oauth2 = 5;
+   */
+  oauth2?: AlertOAuth2 | undefined;
 };
 
 /**
@@ -555,6 +562,13 @@ export type AlertEmailJson = {
    * @generated from field: string password = 4;
    */
   password?: string;
+
+  /**
+   * Logs in as user with XOAUTH2 instead of a password, as Microsoft 365 requires.
+   *
+   * @generated from field: heliograph.v1.AlertOAuth2 oauth2 = 5;
+   */
+  oauth2?: AlertOAuth2Json;
 };
 
 /**
@@ -563,6 +577,79 @@ export type AlertEmailJson = {
  */
 export const AlertEmailSchema: GenMessage<AlertEmail, {jsonType: AlertEmailJson}> = /*@__PURE__*/
   messageDesc(file_heliograph_v1_alert, 4);
+
+/**
+ * The OAuth 2.0 client credentials grant.
+ *
+ * @generated from message heliograph.v1.AlertOAuth2
+ */
+export type AlertOAuth2 = Message<"heliograph.v1.AlertOAuth2"> & {
+  /**
+   * Such as https://login.microsoftonline.com/TENANT/oauth2/v2.0/token.
+   *
+   * @generated from field: string token_url = 1;
+   */
+  tokenUrl: string;
+
+  /**
+   * @generated from field: string client_id = 2;
+   */
+  clientId: string;
+
+  /**
+   * When it is saved, ${secret:NAME}.
+   *
+   * @generated from field: string client_secret = 3;
+   */
+  clientSecret: string;
+
+  /**
+   * Empty: https://outlook.office365.com/.default.
+   *
+   * @generated from field: string scope = 4;
+   */
+  scope: string;
+};
+
+/**
+ * The OAuth 2.0 client credentials grant.
+ *
+ * @generated from message heliograph.v1.AlertOAuth2
+ */
+export type AlertOAuth2Json = {
+  /**
+   * Such as https://login.microsoftonline.com/TENANT/oauth2/v2.0/token.
+   *
+   * @generated from field: string token_url = 1;
+   */
+  tokenUrl?: string;
+
+  /**
+   * @generated from field: string client_id = 2;
+   */
+  clientId?: string;
+
+  /**
+   * When it is saved, ${secret:NAME}.
+   *
+   * @generated from field: string client_secret = 3;
+   */
+  clientSecret?: string;
+
+  /**
+   * Empty: https://outlook.office365.com/.default.
+   *
+   * @generated from field: string scope = 4;
+   */
+  scope?: string;
+};
+
+/**
+ * Describes the message heliograph.v1.AlertOAuth2.
+ * Use `create(AlertOAuth2Schema)` to create a new message.
+ */
+export const AlertOAuth2Schema: GenMessage<AlertOAuth2, {jsonType: AlertOAuth2Json}> = /*@__PURE__*/
+  messageDesc(file_heliograph_v1_alert, 5);
 
 /**
  * Which alerts a receiver is told of, in which messages, and when.
@@ -655,7 +742,7 @@ export type AlertRouteJson = {
  * Use `create(AlertRouteSchema)` to create a new message.
  */
 export const AlertRouteSchema: GenMessage<AlertRoute, {jsonType: AlertRouteJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_alert, 5);
+  messageDesc(file_heliograph_v1_alert, 6);
 
 /**
  * @generated from message heliograph.v1.AlertQuietHours
@@ -728,7 +815,7 @@ export type AlertQuietHoursJson = {
  * Use `create(AlertQuietHoursSchema)` to create a new message.
  */
 export const AlertQuietHoursSchema: GenMessage<AlertQuietHours, {jsonType: AlertQuietHoursJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_alert, 6);
+  messageDesc(file_heliograph_v1_alert, 7);
 
 /**
  * The JSON of a document of the kind alert-silence: alerts and incidents that match are not told.
@@ -797,7 +884,7 @@ export type AlertSilenceJson = {
  * Use `create(AlertSilenceSchema)` to create a new message.
  */
 export const AlertSilenceSchema: GenMessage<AlertSilence, {jsonType: AlertSilenceJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_alert, 7);
+  messageDesc(file_heliograph_v1_alert, 8);
 
 /**
  * @generated from message heliograph.v1.LabelMatcher
@@ -848,7 +935,7 @@ export type LabelMatcherJson = {
  * Use `create(LabelMatcherSchema)` to create a new message.
  */
 export const LabelMatcherSchema: GenMessage<LabelMatcher, {jsonType: LabelMatcherJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_alert, 8);
+  messageDesc(file_heliograph_v1_alert, 9);
 
 /**
  * @generated from message heliograph.v1.PreviewRuleRequest
@@ -889,7 +976,7 @@ export type PreviewRuleRequestJson = {
  * Use `create(PreviewRuleRequestSchema)` to create a new message.
  */
 export const PreviewRuleRequestSchema: GenMessage<PreviewRuleRequest, {jsonType: PreviewRuleRequestJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_alert, 9);
+  messageDesc(file_heliograph_v1_alert, 10);
 
 /**
  * @generated from message heliograph.v1.PreviewRuleResponse
@@ -958,7 +1045,7 @@ export type PreviewRuleResponseJson = {
  * Use `create(PreviewRuleResponseSchema)` to create a new message.
  */
 export const PreviewRuleResponseSchema: GenMessage<PreviewRuleResponse, {jsonType: PreviewRuleResponseJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_alert, 10);
+  messageDesc(file_heliograph_v1_alert, 11);
 
 /**
  * @generated from message heliograph.v1.PreviewedSeries
@@ -999,7 +1086,7 @@ export type PreviewedSeriesJson = {
  * Use `create(PreviewedSeriesSchema)` to create a new message.
  */
 export const PreviewedSeriesSchema: GenMessage<PreviewedSeries, {jsonType: PreviewedSeriesJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_alert, 11);
+  messageDesc(file_heliograph_v1_alert, 12);
 
 /**
  * @generated from message heliograph.v1.TestReceiverRequest
@@ -1047,7 +1134,7 @@ export type TestReceiverRequestJson = {
  * Use `create(TestReceiverRequestSchema)` to create a new message.
  */
 export const TestReceiverRequestSchema: GenMessage<TestReceiverRequest, {jsonType: TestReceiverRequestJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_alert, 12);
+  messageDesc(file_heliograph_v1_alert, 13);
 
 /**
  * @generated from message heliograph.v1.TestReceiverResponse
@@ -1059,7 +1146,7 @@ export type TestReceiverResponse = Message<"heliograph.v1.TestReceiverResponse">
   delivered: boolean;
 
   /**
-   * What it answered, or why there is no answer.
+   * Its status code, or why there is no response. Never the response body.
    *
    * @generated from field: string answer = 2;
    */
@@ -1081,7 +1168,7 @@ export type TestReceiverResponseJson = {
   delivered?: boolean;
 
   /**
-   * What it answered, or why there is no answer.
+   * Its status code, or why there is no response. Never the response body.
    *
    * @generated from field: string answer = 2;
    */
@@ -1098,7 +1185,7 @@ export type TestReceiverResponseJson = {
  * Use `create(TestReceiverResponseSchema)` to create a new message.
  */
 export const TestReceiverResponseSchema: GenMessage<TestReceiverResponse, {jsonType: TestReceiverResponseJson}> = /*@__PURE__*/
-  messageDesc(file_heliograph_v1_alert, 13);
+  messageDesc(file_heliograph_v1_alert, 14);
 
 /**
  * Rules, receivers and silences that people make here are documents of the kinds alert-rule, alert-receiver and
@@ -1120,7 +1207,8 @@ export const AlertService: GenService<{
     output: typeof PreviewRuleResponseSchema;
   },
   /**
-   * Sends a test message to a receiver and says what it answered, after 10 s at most.
+   * Sends a test message to a receiver and returns its status code, after 10 s at most. A stored secret is sent only to the
+   * addresses that it is bound to.
    *
    * @generated from rpc heliograph.v1.AlertService.TestReceiver
    */
