@@ -7,6 +7,7 @@ import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.LogState;
 import io.heliograph.metricstore.manifest.Manifest;
 import io.heliograph.metricstore.manifest.ManifestFile;
+import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.metricstore.manifest.TenantDay;
 import io.heliograph.storage.TenantDirectory;
@@ -97,6 +98,7 @@ public final class BlockCatalog implements AutoCloseable {
       DurableFiles.createDirectories(directory);
       ManifestFile manifestFile = new ManifestFile(directory);
       Manifest manifest = read(directory, manifestFile);
+      warnOfSmallerHeap(manifest.log().series(), capacity);
       BlockCatalog catalog = new BlockCatalog(directory, manifestFile, manifest, objects, capacity);
       catalog.tenants.putAll(BlockLoader.load(directory, manifest, objects));
       try {
@@ -108,6 +110,16 @@ public final class BlockCatalog implements AutoCloseable {
       }
     } catch (IOException e) {
       throw new StorageUnavailableException("cannot open: " + directory, e);
+    }
+  }
+
+  /** Committed series must be loaded whatever the limit is, and an OOM exit would not say why. */
+  private static void warnOfSmallerHeap(SeriesBudget budget, SeriesCapacity own) {
+    if (!budget.servers().isEmpty() && budget.announced().ofHeap() > 2L * own.ofHeap()) {
+      LOG.warn(
+          "the metric store last ran with a much larger heap. If this start runs out of memory,"
+              + " run with the previous heap and metrics.max-total-series={} for two hours first",
+          own.ofHeap());
     }
   }
 
