@@ -194,12 +194,12 @@ collector_on() (
 collector_follows_the_machine() {
   [ "$(collector_on 0-1 64 0::/)" = Serial ] &&
     [ "$(collector_on 0-15 4 0::/)" = Serial ] &&
-    [ "$(collector_on 0,2,4-5 16 0::/)" = G1 ] &&
-    [ "$(collector_on 0-15 64 0::/ memory.max max cpu.max 'max 100000')" = G1 ] &&
+    [ "$(collector_on 0,2,4-5 16 0::/)" = Parallel ] &&
+    [ "$(collector_on 0-15 64 0::/ memory.max max cpu.max 'max 100000')" = Parallel ] &&
     [ "$(collector_on 0-15 64 0::/ cpu.max '200000 100000')" = Serial ] &&
     [ "$(collector_on 0-15 64 0::/a.slice/b.service a.slice/memory.max 2147483648)" = Serial ] &&
     [ "$(collector_on 0-15 64 4:memory:/docker/1 memory/memory.limit_in_bytes 2147483648)" = Serial ] &&
-    [ "$(collector_on 0-15 64 3:cpu,cpuacct:/ cpu/cpu.cfs_quota_us -1 cpu/cpu.cfs_period_us 100000)" = G1 ] &&
+    [ "$(collector_on 0-15 64 3:cpu,cpuacct:/ cpu/cpu.cfs_quota_us -1 cpu/cpu.cfs_period_us 100000)" = Parallel ] &&
     [ "$(collector_on 0-15 64 3:cpu,cpuacct:/ cpu/cpu.cfs_quota_us 50000 cpu/cpu.cfs_period_us 100000)" = Serial ]
 }
 test_that "the collector follows the CPUs and memory of the machine or its cgroup" collector_follows_the_machine

@@ -6,8 +6,8 @@ system=
 
 # Prints the options that select the collector; none if the user has selected one.
 #
-# The serial collector takes the least CPU and memory, but its pauses grow with the heap. G1 needs spare
-# CPUs; its periodic collection returns unused heap to the operating system.
+# The serial collector takes the least CPU and memory, but its pauses grow with the heap. The parallel
+# one divides them among the CPUs. G1 would take an idle server above 300 MB.
 collector_options() {
   for word in ${HELIOGRAPH_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}; do
     case $word in
@@ -16,7 +16,7 @@ collector_options() {
   done
   read_machine
   if [ "$cpus" -ge 4 ] && [ "$memory_mib" -ge 7168 ]; then
-    echo -XX:+UseG1GC -XX:G1PeriodicGCInterval=60000
+    echo -XX:+UseParallelGC
   else
     echo -XX:+UseSerialGC
   fi
