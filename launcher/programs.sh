@@ -55,7 +55,7 @@ terminal_columns() {
 # Becomes the program: signals reach the JVM itself.
 #
 # The server's heap may grow to half of the memory of the machine or its cgroup, which the JVM reads
-# itself; -Xmx overrides that. The cap of 30 GiB keeps compressed pointers, which the AOT cache needs.
+# itself; -Xmx overrides that. The cap of 28 GiB keeps compressed pointers, which the AOT cache needs.
 # Netty's search for leaked buffers takes stack traces of those it watches; tests leave it on. Words of
 # HELIOGRAPH_JAVA_OPTS come last, so that they win. With print_only it prints the words of the
 # command, one a line, and becomes nothing.
@@ -70,7 +70,7 @@ exec_program() {
   case $module in
     server)
       # shellcheck disable=SC2046,SC2086 # options are separated by spaces
-      set -- $(collector_options) -Xms64m -XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=30g \
+      set -- $(collector_options) -Xms64m -XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=28g \
         -XX:+ExitOnOutOfMemoryError \
         -Dio.netty.leakDetection.level=disabled -Dhttp.maxConnections=64 \
         "-Dheliograph.ui=$(ui_directory)" \
