@@ -87,7 +87,7 @@ final class HeartbeatConsumer implements LogConsumer {
   }
 
   private void take(Heartbeat beat, long offset, long unixNanos) {
-    HeartbeatHistory next = history.after(beat, offset, unixNanos);
+    HeartbeatHistory next = history.after(beat, offset, unixNanos, this::isHeard);
     if (offset >= liveOffset) {
       heardNanos.put(beat.report().identity().name(), nanoTime.getAsLong());
       heardNanos.keySet().retainAll(next.servers().keySet());
@@ -148,12 +148,16 @@ final class HeartbeatConsumer implements LogConsumer {
     return clocks;
   }
 
+  private boolean isHeard(String name) {
+    Long heard = heardNanos.get(name);
+    return heard != null && nanoTime.getAsLong() - heard <= SILENT_NANOS;
+  }
+
   private Member.State stateOf(Heartbeat last) {
-    Long heard = heardNanos.get(last.report().identity().name());
     if (last.isLast()) {
       return Member.State.STOPPED;
     }
-    if (heard == null || nanoTime.getAsLong() - heard > SILENT_NANOS) {
+    if (!isHeard(last.report().identity().name())) {
       return Member.State.SILENT;
     }
     return last.report().isReady() ? Member.State.READY : Member.State.BEHIND;

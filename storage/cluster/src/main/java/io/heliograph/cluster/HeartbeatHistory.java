@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,11 +34,18 @@ record HeartbeatHistory(LeaseState lease, List<Long> epochs, Map<String, Heard> 
 
   record Heard(Heartbeat beat, long unixNanos) {}
 
-  HeartbeatHistory after(Heartbeat beat, long offset, long unixNanos) {
+  /**
+   * @param isHeard whether a server is known to be running. It stays, whatever the clocks say
+   */
+  HeartbeatHistory after(Heartbeat beat, long offset, long unixNanos, Predicate<String> isHeard) {
     LeaseState next = lease.after(beat, offset, unixNanos);
     Map<String, Heard> heard = new TreeMap<>(servers);
     heard.put(beat.report().identity().name(), new Heard(beat, unixNanos));
-    heard.values().removeIf(last -> last.unixNanos() < unixNanos - FORGOTTEN_NANOS);
+    heard
+        .entrySet()
+        .removeIf(last ->
+            last.getValue().unixNanos() < unixNanos - FORGOTTEN_NANOS
+                && !isHeard.test(last.getKey()));
     return new HeartbeatHistory(
         next, next.epoch() == lease.epoch() ? epochs : with(next.epoch()), heard);
   }

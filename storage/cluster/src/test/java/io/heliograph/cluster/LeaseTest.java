@@ -140,6 +140,8 @@ class LeaseTest {
   void lease_ignoresTheWallClock_andHeartbeatsReportIt() throws Exception {
     rounds(2, first, second);
     clock.jump(Duration.ofDays(60));
+    rounds(1, first);
+    assertThat(first.roster.clocksExcept("first")).as("a server that is heard stays").hasSize(1);
     rounds(2, first, second);
     clock.advance(Duration.ofSeconds(1));
     assertThat(first.membership.epoch()).isEqualTo(1);

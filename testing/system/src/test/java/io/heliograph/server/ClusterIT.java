@@ -14,6 +14,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.heliograph.api.v1.ClusterServer;
 import io.heliograph.api.v1.ClusterStatus;
 import io.heliograph.api.v1.Filter;
+import io.heliograph.api.v1.FlushRequest;
 import io.heliograph.api.v1.GetSeriesRequest;
 import io.heliograph.api.v1.KafkaReplica;
 import io.heliograph.api.v1.SearchLogsRequest;
@@ -23,12 +24,18 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -154,6 +161,44 @@ class ClusterIT {
         client.searchTraces(Filter.getDefaultInstance()),
         client.searchLogs(SearchLogsRequest.newBuilder().setLimit(5_000).build()),
         client.series(GetSeriesRequest.newBuilder().setMetric(NumberedRequests.METRIC).build()));
+  }
+
+  @Test
+  void member_with_a_wrong_clock_writes_the_time_of_the_others() {
+    AtomicReference<Duration> error = new AtomicReference<>(Duration.ZERO);
+    try (HeliographServer a = cluster.start("a", Map.of());
+        HeliographServer b =
+            HeliographServer.start(
+                RunningServer.settings(directory.resolve("b"), cluster.settings("b", Map.of())),
+                UnaryOperator.identity(),
+                () -> Instant.now().plus(error.get()));
+        ServerClient first = ServerClient.of(a);
+        ServerClient second = ServerClient.of(b)) {
+      // A server reads the others' clocks once a second: it has them after a few heartbeats.
+      var _ =
+          awaitStatus(
+              second,
+              status -> ClusterFixture.states(status).get("a") == ClusterServer.State.STATE_READY);
+      Set<Long> heartbeats = new HashSet<>();
+      var _ =
+          awaitStatus(
+              second,
+              status ->
+                  heartbeats.add(status.getServers(0).getHeardUnixNano()) && heartbeats.size() > 2);
+
+      for (int days : new int[] {60, -60, 0}) {
+        error.set(Duration.ofDays(days));
+        send(items, first, NumberedRequests.ROUND);
+        send(items, second, NumberedRequests.ROUND);
+      }
+
+      items.check(first);
+      items.check(second);
+      var _ = first.admin().flush(FlushRequest.getDefaultInstance());
+      assertThat(first.status().getStores(0).getPartitionCount())
+          .as("a jump of the log's time ends a partition")
+          .isEqualTo(1);
+    }
   }
 
   @Test
