@@ -15,6 +15,7 @@
   <modules>
     <module>proto</module>
     <module>testing/testkit</module>
+    <module>storage/regex</module>
     <module>storage/core</module>
     <module>ingest-log/core</module>
     <module>testing/kafka-brokers</module>

@@ -1,7 +1,7 @@
 package io.heliograph.logindex.searchbox;
 
+import io.heliograph.regex.Regex;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.regex.Regex;
 
 /**
  * Bounds the memory of all regular expressions and wildcards in one query. Confined to one thread.

@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.index;
 
+import io.heliograph.regex.Regex;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.filter.Field;
@@ -9,7 +10,6 @@ import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.filter.ValuePredicate;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.regex.Regex;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -74,11 +74,13 @@ final class FilterCompiler {
     // A dot is any character in PromQL, line feeds included.
     Filter.Regex anyDot = new Filter.Regex(filter.field(), "(?s)" + filter.pattern());
     Regex regex = Regex.compile(anyDot.pattern());
-    Optional<List<Bytes>> texts = regex.texts(TEXTS_MAX);
+    Optional<List<String>> texts = regex.texts(TEXTS_MAX);
     if (texts.isPresent()) {
-      return equal(filter.field(), texts.get().stream().<Value>map(Value.Text::new).toList());
+      return equal(
+          filter.field(),
+          texts.get().stream().map(Bytes::utf8).<Value>map(Value.Text::new).toList());
     }
-    byte[] begin = Term.value(ValueType.STRING, regex.prefix().toArray());
+    byte[] begin = Term.value(ValueType.STRING, Bytes.utf8(regex.prefix()).toArray());
     return scan(filter.field(), begin, anyDot);
   }
 

@@ -1,8 +1,8 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.storage.page.Bytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -48,9 +48,14 @@ public final class ByteSearch {
   /**
    * @param ignoreCase whether ASCII letters match in either case
    */
-  public static ByteSearch of(Bytes text, boolean ignoreCase) {
-    checkArgument(text.length() > 0, "text to search: empty (expected: a byte)");
-    byte[] wanted = text.toArray();
+  public static ByteSearch of(String text, boolean ignoreCase) {
+    return of(text.getBytes(UTF_8), ignoreCase);
+  }
+
+  /** The same for bytes, which need not be UTF-8. */
+  public static ByteSearch of(byte[] text, boolean ignoreCase) {
+    checkArgument(text.length > 0, "text to search: empty (expected: a byte)");
+    byte[] wanted = text.clone();
     byte[] ignored = new byte[wanted.length];
     for (int i = 0; i < wanted.length; i++) {
       int lower = wanted[i] | CASE_BIT;

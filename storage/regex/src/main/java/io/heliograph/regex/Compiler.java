@@ -1,8 +1,8 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.heliograph.storage.regex.Program.Kind;
+import io.heliograph.regex.Program.Kind;
 import java.util.Arrays;
 import java.util.List;
 

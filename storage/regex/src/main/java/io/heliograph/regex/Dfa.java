@@ -1,6 +1,5 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
-import io.heliograph.storage.budget.SearchBudget;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -69,7 +68,7 @@ final class Dfa {
 
   private int stoppedAt;
   private int unclocked;
-  private @Nullable SearchBudget budget;
+  private @Nullable MatchBudget budget;
 
   /** The most that states have taken. */
   private long reservedBytes;
@@ -85,8 +84,8 @@ final class Dfa {
   }
 
   /** From now on {@code search} pays, with time and memory. */
-  void begin(SearchBudget search) {
-    if (search != budget) {
+  void begin(MatchBudget search) {
+    if (!search.equals(budget)) {
       search.reserve(programBytes + reservedBytes);
       budget = search;
     }

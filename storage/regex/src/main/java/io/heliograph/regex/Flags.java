@@ -1,4 +1,4 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
 /**
  * The flags that are in force at some place of an expression. Immutable.

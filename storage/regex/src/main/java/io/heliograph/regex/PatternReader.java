@@ -1,4 +1,4 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
 /** Reads a pattern code point by code point. Confined to one thread. */
 final class PatternReader {

@@ -1,9 +1,8 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.storage.page.Bytes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +90,7 @@ public final class Regex {
     return requirement instanceof Requirement.Text text
         && parts.getFirst().equals(Node.ANYTHING)
         && parts.subList(1, parts.size()).stream().allMatch(Node.OneOf.class::isInstance)
-        && text.utf8().utf8().codePoints().count() == parts.size() - 1;
+        && text.text().codePoints().count() == parts.size() - 1;
   }
 
   /** Memory of the compiled expression. */
@@ -116,7 +115,7 @@ public final class Regex {
       case Requirement.All all ->
           all.parts().stream()
               .flatMap(part -> longestText(part).stream())
-              .max(Comparator.comparingInt(text -> text.utf8().length()));
+              .max(Comparator.comparingInt(text -> text.text().getBytes(UTF_8).length));
     };
   }
 
@@ -124,14 +123,13 @@ public final class Regex {
    * All texts that match, as an alternation of words has them; empty if they are more than {@code
    * most}, or not known.
    */
-  public Optional<List<Bytes>> texts(int most) {
-    return Optional.ofNullable(new TextFinder(most).texts(expression))
-        .map(texts -> texts.stream().map(Bytes::utf8).toList());
+  public Optional<List<String>> texts(int most) {
+    return Optional.ofNullable(new TextFinder(most).texts(expression)).map(List::copyOf);
   }
 
   /** The prefix of every matching text; perhaps empty. */
-  public Bytes prefix() {
-    return Bytes.utf8(TextFinder.prefix(expression));
+  public String prefix() {
+    return TextFinder.prefix(expression);
   }
 
   /** Whether a text matches as soon as {@link #requiredText} occurs in it. */

@@ -1,8 +1,7 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.storage.budget.SearchBudget;
 import java.util.Arrays;
 
 /**
@@ -18,15 +17,14 @@ public final class RegexMatcher {
   }
 
   /** From now on {@code budget} is asked for time and memory; without it, nothing is. */
-  public void begin(SearchBudget budget) {
+  public void begin(MatchBudget budget) {
     dfa.begin(budget);
   }
 
   /**
    * Whether the UTF-8 text {@code data[offset, offset + length)} matches as a whole.
    *
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time is used up
-   * @throws io.heliograph.storage.file.CapacityExceededException if there is not enough memory
+   * <p>Exceptions of the {@linkplain #begin budget} propagate.
    */
   public boolean matches(byte[] data, int offset, int length) {
     int end = offset + length;

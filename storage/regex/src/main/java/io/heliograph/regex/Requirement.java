@@ -1,6 +1,5 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
-import io.heliograph.storage.page.Bytes;
 import java.util.List;
 
 /** The strings that a text must contain to match an expression. Immutable. */
@@ -11,7 +10,13 @@ public sealed interface Requirement {
    *
    * @param ignoreCase whether its ASCII letters, which are lower case then, may be in either case
    */
-  record Text(Bytes utf8, boolean ignoreCase) implements Requirement {}
+  record Text(String text, boolean ignoreCase) implements Requirement {
+
+    /** Prepares the search for this text. */
+    public ByteSearch search() {
+      return ByteSearch.of(text, ignoreCase);
+    }
+  }
 
   /** All of the parts, in any order; without a part, nothing is known. */
   record All(List<Requirement> parts) implements Requirement {}

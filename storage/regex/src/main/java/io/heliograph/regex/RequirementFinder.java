@@ -1,6 +1,5 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
-import io.heliograph.storage.page.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -87,7 +86,7 @@ final class RequirementFinder {
 
   private void endText() {
     if (!text.isEmpty()) {
-      found.add(new Requirement.Text(Bytes.utf8(text.toString()), hasFoldedLetter));
+      found.add(new Requirement.Text(text.toString(), hasFoldedLetter));
     }
     text.setLength(0);
     hasExactLetter = false;

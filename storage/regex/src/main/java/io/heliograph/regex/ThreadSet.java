@@ -1,4 +1,4 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
 /**
  * The threads of a program at one place of a text, at most one in each step. All of them have taken

@@ -1,9 +1,8 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.page.Bytes;
 import io.heliograph.testkit.Seeds;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -39,7 +38,7 @@ class ByteSearchTest {
       int to = random.nextInt(from, text.length() + 1);
       int expected =
           fold(text.substring(0, to), ignoreCase).indexOf(fold(wanted, ignoreCase), from);
-      ByteSearch search = ByteSearch.of(Bytes.copyOf(wanted.getBytes(ISO_8859_1)), ignoreCase);
+      ByteSearch search = ByteSearch.of(wanted.getBytes(ISO_8859_1), ignoreCase);
       assertThat(search.find(text.getBytes(ISO_8859_1), from, to))
           .as("'%s' in '%s' from %s to %s, %s", wanted, text, from, to, ignoreCase)
           .isEqualTo(expected);

@@ -1,4 +1,4 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,15 +1,10 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
+import static com.google.common.base.Preconditions.checkState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.storage.budget.MemoryBudget;
-import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.file.CapacityExceededException;
-import io.heliograph.storage.page.Bytes;
 import io.heliograph.testkit.Seeds;
-import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,7 +19,28 @@ class RegexMatcherTest {
   /** Has a state for each set of places where an a was in the last nineteen letters. */
   private static final String MANY_STATES = "(?s:.*)a[ab]{18}c(?s:.*)";
 
-  private long nanos;
+  /** Allows a number of time checks and of reserved bytes. */
+  private static final class Budget implements MatchBudget {
+
+    private int checksLeft;
+    private long bytesLeft;
+
+    Budget(int checks, long bytes) {
+      checksLeft = checks;
+      bytesLeft = bytes;
+    }
+
+    @Override
+    public void checkTime() {
+      checkState(--checksLeft > 0, "out of time");
+    }
+
+    @Override
+    public void reserve(long bytes) {
+      bytesLeft -= bytes;
+      checkState(bytesLeft >= 0, "out of memory");
+    }
+  }
 
   @ParameterizedTest
   @ValueSource(
@@ -105,30 +121,20 @@ class RegexMatcherTest {
   @Test
   void matcher_asksForTheTime_whileItReads() {
     RegexMatcher matcher = Regex.compile("(?s:.*)(?:[ab]{0,90}c?){90}d(?s:.*)").matcher();
-    // Each look at the clock takes a second.
-    matcher.begin(
-        new SearchBudget(
-            new SearchBudget.Limits(Duration.ofSeconds(10), 1, 1 << 24),
-            new MemoryBudget(1 << 24),
-            () -> nanos += 1_000_000_000L));
+    matcher.begin(new Budget(10, 1 << 24));
     byte[] text = letters(new SplittableRandom(1), 10_000);
-    assertThatThrownBy(() -> matcher.matches(text, 0, text.length))
-        .isInstanceOf(SearchBudgetExceededException.class);
+    assertThatThrownBy(() -> matcher.matches(text, 0, text.length)).hasMessage("out of time");
   }
 
   @Test
   void matcher_reservesWhatItsStatesTake_upToABound() {
     byte[] text = letters(new SplittableRandom(1), 100_000);
-    MemoryBudget memory = new MemoryBudget(1 << 21);
-    try (SearchBudget budget = SearchBudget.unlimited(memory, () -> 0)) {
-      RegexMatcher matcher = Regex.compile(MANY_STATES).matcher();
-      matcher.begin(budget);
-      assertThat(matcher.matches(text, 0, text.length)).isFalse();
-    }
+    RegexMatcher bounded = Regex.compile(MANY_STATES).matcher();
+    bounded.begin(new Budget(Integer.MAX_VALUE, 1 << 21));
+    assertThat(bounded.matches(text, 0, text.length)).isFalse();
     RegexMatcher matcher = Regex.compile(MANY_STATES).matcher();
-    matcher.begin(SearchBudget.unlimited(new MemoryBudget(1 << 16), () -> 0));
-    assertThatThrownBy(() -> matcher.matches(text, 0, text.length))
-        .isInstanceOf(CapacityExceededException.class);
+    matcher.begin(new Budget(Integer.MAX_VALUE, 1 << 16));
+    assertThatThrownBy(() -> matcher.matches(text, 0, text.length)).hasMessage("out of memory");
   }
 
   /** Each part can lead to the one behind it, so thousands can be reached from the first. */
@@ -156,9 +162,9 @@ class RegexMatcherTest {
   @Test
   void requirement_isWhatEveryMatchHas() {
     assertThat(Regex.compile("(?s:.*)(?:timeout after \\d+ ms)(?s:.*)").requiredText())
-        .hasValueSatisfying(text -> assertThat(text.utf8().utf8()).isEqualTo("timeout after "));
+        .hasValueSatisfying(text -> assertThat(text.text()).isEqualTo("timeout after "));
     assertThat(Regex.compile("(?i)GET \\d+").requiredText())
-        .hasValueSatisfying(text -> assertThat(text.utf8().utf8()).isEqualTo("get "));
+        .hasValueSatisfying(text -> assertThat(text.text()).isEqualTo("get "));
     assertThat(Regex.compile("(?s).*refused.*").isContainment()).isTrue();
     assertThat(Regex.compile(".*refused.*").isContainment()).isFalse();
     assertThat(Regex.compile("(?s).*(?:ab){2}.*").isContainment()).isFalse();
@@ -179,13 +185,13 @@ class RegexMatcherTest {
   }
 
   private static List<String> texts(String pattern) {
-    return Regex.compile(pattern).texts(100).orElseThrow().stream().map(Bytes::utf8).toList();
+    return Regex.compile(pattern).texts(100).orElseThrow();
   }
 
   @Test
   void prefix_isWhatEveryMatchBeginsWith() {
-    assertThat(Regex.compile("^api-.*-v\\d").prefix()).isEqualTo(Bytes.utf8("api-"));
-    assertThat(Regex.compile("api|app").prefix()).isEqualTo(Bytes.EMPTY);
-    assertThat(Regex.compile("ab*").prefix()).isEqualTo(Bytes.utf8("a"));
+    assertThat(Regex.compile("^api-.*-v\\d").prefix()).isEqualTo("api-");
+    assertThat(Regex.compile("api|app").prefix()).isEmpty();
+    assertThat(Regex.compile("ab*").prefix()).isEqualTo("a");
   }
 }

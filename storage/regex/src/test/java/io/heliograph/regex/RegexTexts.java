@@ -1,9 +1,8 @@
-package io.heliograph.storage.regex;
+package io.heliograph.regex;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.page.Bytes;
 import java.util.Arrays;
 
 /** What must hold of an expression and a text, whatever they are. */
@@ -23,23 +22,24 @@ final class RegexTexts {
           .as(() -> shown(text) + " has " + regex.requirement())
           .isEqualTo(matches);
     }
-    checkTexts(regex, Bytes.copyOf(text), matches);
+    checkTexts(regex, text, matches);
     return matches;
   }
 
   /** What the expression says of the texts that match must hold of this one. */
-  private static void checkTexts(Regex regex, Bytes text, boolean matches) {
-    int prefixLength = regex.prefix().length();
+  private static void checkTexts(Regex regex, byte[] text, boolean matches) {
+    byte[] prefix = regex.prefix().getBytes(UTF_8);
     assertThat(
             !matches
-                || (text.length() >= prefixLength
-                    && regex.prefix().contentEquals(text.toArray(), 0, prefixLength)))
-        .as(() -> text + " begins with " + regex.prefix())
+                || Arrays.equals(Arrays.copyOf(text, Math.min(text.length, prefix.length)), prefix))
+        .as(() -> shown(text) + " begins with " + regex.prefix())
         .isTrue();
     regex
         .texts(TEXTS_MAX)
         .ifPresent(texts ->
-            assertThat(texts.contains(text)).as(() -> text + " in " + texts).isEqualTo(matches));
+            assertThat(texts.stream().anyMatch(one -> Arrays.equals(one.getBytes(UTF_8), text)))
+                .as(() -> shown(text) + " in " + texts)
+                .isEqualTo(matches));
   }
 
   private static String shown(byte[] text) {
@@ -48,8 +48,7 @@ final class RegexTexts {
 
   private static boolean isIn(byte[] text, Requirement requirement) {
     return switch (requirement) {
-      case Requirement.Text wanted ->
-          ByteSearch.of(wanted.utf8(), wanted.ignoreCase()).find(text, 0, text.length) >= 0;
+      case Requirement.Text wanted -> wanted.search().find(text, 0, text.length) >= 0;
       case Requirement.All all -> all.parts().stream().allMatch(part -> isIn(text, part));
       case Requirement.Any any -> any.parts().stream().anyMatch(part -> isIn(text, part));
     };

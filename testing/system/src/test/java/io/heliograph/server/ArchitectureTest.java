@@ -41,6 +41,7 @@ class ArchitectureTest {
   private static final String ALERTING = "io.heliograph.alerting..";
   private static final String RUNTIME = "io.heliograph.alertingruntime..";
   private static final String STORAGE = "io.heliograph.storage..";
+  private static final String REGEX = "io.heliograph.regex..";
   private static final String WIRE = "io.heliograph.wire..";
   private static final String TESTKIT = "io.heliograph.testkit..";
 
@@ -66,6 +67,7 @@ class ArchitectureTest {
         new String[] {
           "api.v1",
           "wire",
+          "regex",
           "storage",
           "ingestlog",
           "kafkalog",
@@ -252,9 +254,23 @@ class ArchitectureTest {
   }
 
   @Test
+  void regex_engine_is_a_leaf() {
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(REGEX)
+            .should()
+            .dependOnClassesThat(
+                JavaClass.Predicates.resideInAPackage(ROOT)
+                    .and(JavaClass.Predicates.resideOutsideOfPackage(REGEX))));
+  }
+
+  @Test
   void promql_knows_no_store() {
     forbid(
         noClasses().that().resideInAPackage(PROMQL),
+        STORAGE,
+        "org.apache.lucene..",
         TRACES,
         LOGS,
         METRICS,

@@ -1,7 +1,7 @@
 package io.heliograph.logql.literal;
 
+import io.heliograph.regex.ByteSearch;
 import io.heliograph.storage.page.Bytes;
-import io.heliograph.storage.regex.ByteSearch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -90,9 +90,7 @@ public final class LinePattern implements TextPredicate {
     List<Capture> captures = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
       String until = between.get(i + 1);
-      captures.add(
-          new Capture(
-              names.get(i), until.isEmpty() ? null : ByteSearch.of(Bytes.utf8(until), false)));
+      captures.add(new Capture(names.get(i), until.isEmpty() ? null : ByteSearch.of(until, false)));
     }
     return new LinePattern(Bytes.utf8(between.getFirst()), captures);
   }

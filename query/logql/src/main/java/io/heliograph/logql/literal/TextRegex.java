@@ -2,10 +2,11 @@ package io.heliograph.logql.literal;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.heliograph.regex.ByteSearch;
+import io.heliograph.regex.Regex;
+import io.heliograph.regex.RegexMatcher;
+import io.heliograph.regex.Requirement;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.regex.ByteSearch;
-import io.heliograph.storage.regex.Regex;
-import io.heliograph.storage.regex.RegexMatcher;
 import io.heliograph.syntax.RegexBudget;
 import io.heliograph.syntax.RegexSize;
 import java.util.Arrays;
@@ -103,7 +104,7 @@ public final class TextRegex {
     TextPredicate test = (text, from, to) -> matcher.matches(text, from, to - from);
     return regex
         .requiredText()
-        .map(required -> ByteSearch.of(required.utf8(), required.ignoreCase()))
+        .map(Requirement.Text::search)
         .map(search -> behind(search, regex.isContainment(), test))
         .orElse(test);
   }

@@ -10,10 +10,9 @@ import io.heliograph.logql.syntax.Condition.Unit;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.logql.syntax.Stage.LineMatch;
 import io.heliograph.logql.template.Template;
+import io.heliograph.regex.ByteSearch;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.TerminalSequence;
-import io.heliograph.storage.page.Bytes;
-import io.heliograph.storage.regex.ByteSearch;
 import io.heliograph.templates.TemplateException;
 import java.util.Arrays;
 import java.util.List;
@@ -82,7 +81,7 @@ final class Actions {
     if (text.isEmpty()) {
       return (line, from, to) -> true;
     }
-    ByteSearch search = ByteSearch.of(Bytes.utf8(text), false);
+    ByteSearch search = ByteSearch.of(text, false);
     return (line, from, to) -> search.find(line, from, to) >= 0;
   }
 

@@ -1,6 +1,6 @@
 package io.heliograph.promql.syntax;
 
-import io.heliograph.storage.regex.Regex;
+import io.heliograph.regex.Regex;
 import io.heliograph.syntax.Literals;
 import io.heliograph.syntax.Token;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.heliograph.traceql.syntax;
 
-import io.heliograph.storage.regex.Regex;
+import io.heliograph.regex.Regex;
 import io.heliograph.syntax.Place;
 import io.heliograph.syntax.Token;
 import io.heliograph.syntax.Tokens;

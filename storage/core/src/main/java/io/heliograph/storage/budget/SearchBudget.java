@@ -2,6 +2,7 @@ package io.heliograph.storage.budget;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.heliograph.regex.MatchBudget;
 import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.page.DecodeMeter;
 import java.lang.ref.WeakReference;
@@ -16,7 +17,7 @@ import java.util.function.LongSupplier;
  * The limits of one search, and its use so far. A caller that would pass a limit gets an exception
  * that names it. Thread-safe, as a search reads pages on several threads.
  */
-public final class SearchBudget implements DecodeMeter, AutoCloseable {
+public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseable {
 
   private static final String TAG = "search";
 
@@ -182,6 +183,7 @@ public final class SearchBudget implements DecodeMeter, AutoCloseable {
    *
    * @throws SearchBudgetExceededException if the time is used up, or nobody waits any more
    */
+  @Override
   public void checkTime() {
     if (isAbandoned.getAsBoolean()) {
       throw new SearchBudgetExceededException("search: nobody waits for its answer any more");
@@ -201,6 +203,7 @@ public final class SearchBudget implements DecodeMeter, AutoCloseable {
    *
    * @throws CapacityExceededException if the search or the process has not enough left
    */
+  @Override
   public void reserve(long bytes) {
     if (!add(reservedBytes, bytes, limits.memoryBytes())) {
       throw new CapacityExceededException(note("memory of the search", limits.memoryBytes()));

@@ -2,13 +2,13 @@ package io.heliograph.storage.filter;
 
 import static java.util.stream.Collectors.toList;
 
+import io.heliograph.regex.Regex;
+import io.heliograph.regex.Requirement;
 import io.heliograph.storage.attribute.AttributeTerms;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.Bytes;
-import io.heliograph.storage.regex.Regex;
-import io.heliograph.storage.regex.Requirement;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -68,7 +68,7 @@ public final class CandidateDerivation {
   /** Pages with the words that are whole in the texts that an expression requires. */
   private Candidates required(Field field, Requirement requirement) {
     return switch (requirement) {
-      case Requirement.Text text -> words(field, WordsOfSubstring.of(text.utf8()));
+      case Requirement.Text text -> words(field, WordsOfSubstring.of(Bytes.utf8(text.text())));
       case Requirement.All all ->
           Candidates.allOf(all.parts().stream().map(part -> required(field, part)).toList());
       case Requirement.Any any ->

@@ -1,11 +1,12 @@
 package io.heliograph.storage.filter;
 
+import io.heliograph.regex.ByteSearch;
+import io.heliograph.regex.Regex;
+import io.heliograph.regex.RegexMatcher;
+import io.heliograph.regex.Requirement;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.regex.ByteSearch;
-import io.heliograph.storage.regex.Regex;
-import io.heliograph.storage.regex.RegexMatcher;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +23,7 @@ final class RegexPredicate implements ValuePredicate {
 
   private RegexPredicate(Regex regex) {
     this.matcher = regex.matcher();
-    this.required =
-        regex
-            .requiredText()
-            .map(text -> ByteSearch.of(text.utf8(), text.ignoreCase()))
-            .orElse(null);
+    this.required = regex.requiredText().map(Requirement.Text::search).orElse(null);
     this.isContainment = regex.isContainment();
   }
 

@@ -2,11 +2,11 @@ package io.heliograph.storage.filter;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.heliograph.regex.ByteSearch;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.regex.ByteSearch;
 import java.util.List;
 
 /** The conditions that look into a text. */
@@ -28,7 +28,7 @@ final class TextPredicates {
   }
 
   static ValuePredicate substring(String text, boolean ignoreCase) {
-    return new SubstringPredicate(ByteSearch.of(Bytes.utf8(text), ignoreCase));
+    return new SubstringPredicate(ByteSearch.of(text, ignoreCase));
   }
 
   private record SubstringPredicate(ByteSearch wanted) implements ValuePredicate {

@@ -1,9 +1,9 @@
 package io.heliograph.storage.filter;
 
+import io.heliograph.regex.ByteSearch;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.regex.ByteSearch;
 
 /** Walks the entries of a column, which lie one behind the other. */
 final class TextScan {

@@ -1,10 +1,10 @@
 package io.heliograph.storage.filter;
 
+import io.heliograph.regex.ByteSearch;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.regex.ByteSearch;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,14 +43,14 @@ final class WordSearch {
     }
     List<ByteSearch> forms = new ArrayList<>();
     if (longest.length() > 0) {
-      forms.add(ByteSearch.of(longest, true));
+      forms.add(ByteSearch.of(longest.toArray(), true));
       String part = longest.utf8();
       if (part.indexOf('i') >= 0) {
-        forms.add(ByteSearch.of(Bytes.utf8(CAPITAL_I_WITH_DOT), false));
-        forms.add(ByteSearch.of(Bytes.utf8(CAPITAL_I_AND_DOT), false));
+        forms.add(ByteSearch.of(CAPITAL_I_WITH_DOT, false));
+        forms.add(ByteSearch.of(CAPITAL_I_AND_DOT, false));
       }
       if (part.indexOf('k') >= 0) {
-        forms.add(ByteSearch.of(Bytes.utf8(KELVIN_SIGN), false));
+        forms.add(ByteSearch.of(KELVIN_SIGN, false));
       }
     }
     return new WordSearch(forms);
