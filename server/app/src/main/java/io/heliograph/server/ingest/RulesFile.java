@@ -1,5 +1,6 @@
 package io.heliograph.server.ingest;
 
+import com.google.common.base.Splitter;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.redaction.RedactionAction;
 import io.heliograph.receiver.redaction.RedactionRule;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * silently of no effect lets personal data through.
  */
 final class RulesFile {
+
+  private static final Splitter COMMAS = Splitter.on(',').trimResults().omitEmptyStrings();
 
   private static final List<String> RULE_FIELDS =
       List.of("name", "tenants", "signals", "keys", "pattern", "action");
@@ -123,7 +126,7 @@ final class RulesFile {
     }
     if (pattern == null) {
       if (keys != null && !keys.isList() && text(keys, "keys").contains(",")) {
-        throw bad(keys, "keys: " + keys.text(), "a list, such as [a, b]");
+        return new RedactionRule.Keys(COMMAS.splitToList(keys.text()));
       }
       return new RedactionRule.Keys(each(keys, "keys", this::key));
     }

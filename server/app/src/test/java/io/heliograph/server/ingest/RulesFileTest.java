@@ -1,5 +1,6 @@
 package io.heliograph.server.ingest;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,6 +46,12 @@ final class RulesFileTest {
     return RulesFile.read(Files.write(directory.resolve("rules.yaml"), bytes), DefaultRules.all());
   }
 
+  @Test
+  void keys_separatedByCommas_areAList() throws IOException {
+    assertThat(read(RULES.replace("[größe, 'user.*']", "größe,user.*").getBytes(UTF_8)).getFirst())
+        .isEqualTo(read(RULES.getBytes(UTF_8)).getFirst());
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void file_withByteOrderMarkAndCrlf_isRead(String charset) throws IOException {
@@ -84,7 +91,6 @@ final class RulesFileTest {
           pin=(?P<secret>\\d+) | a*     | line 9: pattern: matches the empty text
           'user.*'    | *.email        | line 5:
           'user.*'    | ‘user.*’       | line 5: typographic quotes
-          [größe, 'user.*'] | a,b      | line 5: keys: a,b (expected: a list
           action: mask| #              | line 7: no action
           rules:      | rule:          | line 1: unknown field: rule (expected: rules)
           """)
