@@ -348,6 +348,17 @@ not ok b.ts: four: too slow" ]
 }
 test_that "every failed test is named at the end" failed_tests_are_named
 
+only_listed_skips_are_allowed() {
+  . "$repository/launcher/reports.sh"
+  printf '%s\n' '# reason' '' 'BTest:' 'no helm' >"$work/allowed"
+  printf '%s\n' 'ok one' 'skipped: no helm' 'skipped: no go' >"$work/lines"
+  printf '%s\n' '<testcase name="a" classname="ATest">' '<skipped/>' '<testcase name="b" classname="BTest">' \
+    '<skipped message="m">' '<testcase name="c" classname="CTest"/>' >"$work/report.xml"
+  [ "$(unexpected_skips "$work/allowed" "$work/lines" "$work/report.xml")" = "skipped: no go
+skipped: ATest: a" ]
+}
+test_that "skips that are not on the list are named" only_listed_skips_are_allowed
+
 passed_java_tests_are_not_said_again() {
   cat >"$work/clone/mvnw" <<'END'
 #!/bin/sh

@@ -25,17 +25,21 @@ slowest_suites() {
     awk '{ printf "%7.1f  %s\n", $1, $2 }'
 }
 
+# The start of an awk program that keeps the current case of a JUnit report in the variable test.
+# shellcheck disable=SC2016 # awk's variables
+current_test='
+  function value(name) {
+    if (!match($0, " " name "=\"[^\"]*")) return ""
+    return substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3)
+  }
+  /<testcase / { test = value("classname") ": " value("name") }'
+
 # Names every test that has failed, at the end, where it is looked for: the lines of scripts in
 # the files given, and the cases of JUnit reports.
 repeat_failed_tests() {
   for report in "$@"; do
-    [ ! -e "$report" ] || awk '
-      function value(name) {
-        if (!match($0, " " name "=\"[^\"]*")) return ""
-        return substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3)
-      }
+    [ ! -e "$report" ] || awk "$current_test"'
       /^not ok / { print }
-      /<testcase / { test = value("classname") ": " value("name") }
       /<(failure|error)[ >]/ { print "not ok " test ": " substr(value("message"), 1, 200) }' "$report"
   done
 }
@@ -83,4 +87,16 @@ suites() {
   for report in "$@"; do
     [ ! -e "$report" ] || tr '\n' ' ' <"$report" | sed 's/<testsuite /\n&/g' | grep '^<testsuite '
   done | sed 's/>.*//'
+}
+
+# Names the skipped tests that no pattern in the file $1 allows. Further arguments are the outputs
+# of scripts, and JUnit reports.
+unexpected_skips() {
+  allowed=$(grep -v '^#\|^$' "$1" | paste -sd '|' -)
+  shift
+  for report in "$@"; do
+    [ ! -e "$report" ] || awk "$current_test"'
+      FILENAME !~ /\.xml$/ && /^skipped: / { print }
+      /<skipped[ >\/]/ { print "skipped: " test }' "$report"
+  done | grep -vE "${allowed:-^$}" || true
 }

@@ -3,6 +3,7 @@
 test_usage() {
   cat <<'END'
 Usage: heliograph test [--quick | MODULE...] [--third-party DIR] [--seed HEX] [--coverage]
+                       [--allowed-skips FILE]
 
 Without a module, builds and tests everything: Java, packages, clients and the UI.
 
@@ -11,6 +12,7 @@ Without a module, builds and tests everything: Java, packages, clients and the U
   --third-party DIR  other projects' conformance suites (CONTRIBUTING.md); skipped without it
   --seed HEX         another seed for randomized tests than the fixed default
   --coverage         write a report to target/site/jacoco in each Java module
+  --allowed-skips F  fail on a skipped test that matches no regular expression in this file
 END
 }
 
@@ -18,6 +20,7 @@ read_test_options() {
   selected=
   quick=
   third_party=
+  allowed_skips=
   maven_options=
   while [ $# -gt 0 ]; do
     case $1 in
@@ -26,6 +29,11 @@ read_test_options() {
       --third-party)
         [ -d "${2:-}" ] || fail "--third-party: '${2:-}' is not a directory"
         third_party=$(cd "$2" && pwd)
+        shift
+        ;;
+      --allowed-skips)
+        [ -f "${2:-}" ] || fail "--allowed-skips: '${2:-}' is not a file"
+        allowed_skips=$2
         shift
         ;;
       --seed)
@@ -76,9 +84,14 @@ run_test() {
   if [ -n "$quick$selected" ]; then test_selected; else test_everything; fi
   print_times
   repeat_java_failures
-  repeat_failed_tests "$stamps/test.txt" "$root"/*/target/*-reports/TEST-*.xml \
+  set -- "$stamps/test.txt" "$root"/*/target/*-reports/TEST-*.xml \
     "$root"/*/*/target/*-reports/TEST-*.xml \
     "$stamps/lint.txt" "$stamps/clients.txt" "$stamps/packages.txt" "$root"/ui/test-output/*.xml
+  repeat_failed_tests "$@"
+  if [ -n "$allowed_skips" ]; then
+    unexpected_skips "$allowed_skips" "$@" | sed 's/^/not ok unexpectedly /' | tee "$stamps/skips.txt"
+    count_lines "$stamps/skips.txt"
+  fi
   echo "$passed passed, $failed failed, $skipped skipped"
   [ "$failed" -eq 0 ]
 }
