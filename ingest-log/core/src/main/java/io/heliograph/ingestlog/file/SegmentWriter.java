@@ -158,9 +158,11 @@ final class SegmentWriter implements AutoCloseable {
     channel.force(false);
   }
 
-  /** Cuts off what another segment left: the next opening needn't look through it. */
+  /**
+   * Cuts off a previous segment's bytes, and the padding of the last page, which may exceed them.
+   */
   void cutRest() throws IOException {
-    if (position < usedBytes) {
+    if (position < channel.size()) {
       channel.truncate(position);
     }
   }
