@@ -175,7 +175,7 @@ class FlippedBitTest {
           storage.runTasks();
         }
       }
-      storage.storage().ingestLog().close();
+      storage.storage().underlyingLog().close();
       return disk.processKill();
     }
   }
