@@ -20,7 +20,10 @@ export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1" GOFLAGS="${GOFLAGS:-
 unpack() {
   rm -rf "$2.new"
   mkdir -p "$2.new"
-  git -C "$root" archive "$1" -- .mvn mvnw proto clients ':(glob)**/pom.xml' | tar -x -C "$2.new"
+  # The clients' tests also run the commands that the UI shows, in releases that have them.
+  shown=$(git -C "$root" ls-tree -d --name-only "$1" ui/src/home/commands)
+  git -C "$root" archive "$1" -- .mvn mvnw proto clients ${shown:+"$shown"} ':(glob)**/pom.xml' |
+    tar -x -C "$2.new"
   # Its sources have passed their checks, which take longer than all the rest.
   git -C "$root" show "$1:pom.xml" | sed '/-Xplugin:ErrorProne/d' >"$2.new/pom.xml"
   mv "$2.new" "$2"
