@@ -293,6 +293,7 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
+        <skipITs>true</skipITs>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
