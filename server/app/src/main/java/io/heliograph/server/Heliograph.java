@@ -70,6 +70,7 @@ public final class Heliograph implements Runnable {
 
   @Override
   public void run() {
+    HeapGrowth.limit();
     HeliographServer server = HeliographServer.start(options.resolve(commandLineKeys()));
     CountDownLatch stopped = new CountDownLatch(1);
     Runtime.getRuntime()
