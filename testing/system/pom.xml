@@ -16,7 +16,11 @@
 
   <build>
     <plugins>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
+        <!-- Closed servers stay reachable, so in a shared JVM a test's free heap would depend on the tests before it. -->
+        <configuration><reuseForks>false</reuseForks></configuration>
+      </plugin>
     </plugins>
   </build>
 
