@@ -1,6 +1,7 @@
 package io.heliograph.metricstore;
 
 import io.heliograph.metricstore.head.SeriesLimits;
+import io.heliograph.storage.Intervals;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -32,7 +33,7 @@ final class LimitWarnings {
   void dropped(String tenant, long points, SeriesLimits.Kind limit, int serverLimit) {
     Instant now = clock.instant();
     Instant last = lastWarnings.get(tenant);
-    if (last != null && Duration.between(last, now).abs().compareTo(INTERVAL) < 0) {
+    if (last != null && !Intervals.isOver(last, INTERVAL, now)) {
       return;
     }
     lastWarnings.put(tenant, now);
