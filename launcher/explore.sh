@@ -16,7 +16,7 @@ soak_seeds() {
 # every later test run replays it.
 soak_fuzzers() {
   [ "$1" -gt 0 ] || return 0
-  for source in $(cd "$root" && find . -name node_modules -prune -o -name '*Fuzzer.java' -print); do
+  for source in $(cd "$root" && find . \( -name node_modules -o -name target \) -prune -o -name '*Fuzzer.java' -print); do
     module=${source%%/src/*}
     fuzzer=$(basename -- "$source" .java)
     # Jazzer fuzzes one method per JVM.
