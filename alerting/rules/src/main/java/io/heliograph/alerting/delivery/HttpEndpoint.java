@@ -143,7 +143,7 @@ final class HttpEndpoint implements AutoCloseable {
     return status / 100 == 2 ? Answer.taken(text) : Answer.refused(text);
   }
 
-  /** Ends requests that are under way. */
+  /** Aborts requests in flight. */
   @Override
   public void close() {
     client.shutdownNow();

@@ -5,7 +5,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * An address that is told of alerts. It may name secrets, whose values are looked up for each
+ * The address of a notification target. It may name secrets, whose values are looked up for each
  * request, so that a new one counts at once. Immutable.
  */
 public record ReceiverAddress(
@@ -35,7 +35,7 @@ public record ReceiverAddress(
    * An address of HTTP as it is configured.
    *
    * @param secrets puts values where secrets are named; may throw an {@link IllegalStateException}
-   *     that tells people why it can't
+   *     with the reason
    * @throws IllegalArgumentException if there are no secrets in it and it is no address. The text
    *     is not repeated: it may hold a password
    */

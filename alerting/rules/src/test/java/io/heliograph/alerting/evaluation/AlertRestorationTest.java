@@ -61,7 +61,7 @@ class AlertRestorationTest {
     "15, 45, 61",
     // 5 minutes were left, which is less than the grace period of 10.
     "25, 45, 56",
-    // After more than an hour it begins anew.
+    // After more than an hour it starts again.
     "25, 90, 120"
   })
   void alert_firesWhenTheRestOfItsTimeIsOver(int downAt, int upAt, int firesAt) {

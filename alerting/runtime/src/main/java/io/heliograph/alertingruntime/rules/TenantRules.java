@@ -3,7 +3,7 @@ package io.heliograph.alertingruntime.rules;
 import io.heliograph.alerting.RuleService;
 import io.heliograph.alerting.notification.TenantNotifier;
 
-/** The rules of a tenant, and who is told of their alerts. Thread-safe. */
+/** The rules of a tenant, and the receivers of their alerts. Thread-safe. */
 record TenantRules(RuleService service, TenantNotifier notifier, TenantReceivers receivers)
     implements AutoCloseable {
 
