@@ -14,7 +14,7 @@ const FILES = readdirSync(import.meta.dirname, { recursive: true, encoding: "utf
 
 /** Types, styles and what is loaded later count too. */
 function importsOf(file: string): string[] {
-  const found = readFileSync(join(import.meta.dirname, file), "utf8").matchAll(/(?:from |import |import\(|new URL\()"(\.[^"]+)"/g);
+  const found = readFileSync(join(import.meta.dirname, file), "utf8").matchAll(/(?:from |import |import\(|new URL\()\s*"(\.[^"]+)"/g);
   return [...found].map(([, path]) => posix.join(posix.dirname(file), path)).filter((one) => !one.startsWith("../"));
 }
 
