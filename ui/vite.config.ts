@@ -17,7 +17,9 @@ function shortName(name: string, file: string): string {
     throw new Error(`mark of ${path}: ${mark} (expected: another one than that of ${known.path})`);
   }
   classes.set(mark, known);
-  const number = known.names.includes(name) ? known.names.indexOf(name) : known.names.push(name) - 1;
+  const number = known.names.includes(name)
+    ? known.names.indexOf(name)
+    : known.names.push(name) - 1;
   return `_${mark}${number.toString(36)}`;
 }
 
@@ -26,7 +28,8 @@ export default defineConfig(({ command }) => ({
   base: command === "build" ? "./" : "/",
   experimental: {
     // The page is served at paths of any depth, so its own links start at the root. The server adds the path of `external-url` to them.
-    renderBuiltUrl: (file: string, { hostType }: { readonly hostType: string }) => (hostType === "html" ? file.replace(/^\/?/, "/") : undefined),
+    renderBuiltUrl: (file: string, { hostType }: { readonly hostType: string }) =>
+      hostType === "html" ? file.replace(/^\/?/, "/") : undefined,
   },
   plugins: [react()],
   css: { modules: command === "build" ? { generateScopedName: shortName } : {} },
@@ -42,7 +45,9 @@ export default defineConfig(({ command }) => ({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     // What every page needs is one file, which compresses better than several.
-    rolldownOptions: { output: { codeSplitting: { groups: [{ name: "frame", tags: ["$initial"] }] } } },
+    rolldownOptions: {
+      output: { codeSplitting: { groups: [{ name: "frame", tags: ["$initial"] }] } },
+    },
   },
   worker: { format: "es" },
   test: {

@@ -12,11 +12,18 @@ interface Subject {
 }
 
 /** Writes the figures in the form of the server's benchmarks, with the machine they are of. */
-export function writeResults(browser: string, runs: number, loadBefore: number, subjects: readonly Subject[]): void {
+export function writeResults(
+  browser: string,
+  runs: number,
+  loadBefore: number,
+  subjects: readonly Subject[],
+): void {
   const circumstances = {
     command: "npm run bench, in ui/",
     date: `${new Date().toISOString().slice(0, 19)}Z`,
-    commit: git("rev-parse", "--short=12", "HEAD") + (git("status", "--porcelain", "--", resolve(FOLDER, "../../ui")) === "" ? "" : "-dirty"),
+    commit:
+      git("rev-parse", "--short=12", "HEAD") +
+      (git("status", "--porcelain", "--", resolve(FOLDER, "../../ui")) === "" ? "" : "-dirty"),
     CPU: cpus()[0]?.model ?? "",
     cores: String(cpus().length),
     memory: `${Math.round(totalmem() / 2 ** 20)} MiB`,
@@ -26,8 +33,13 @@ export function writeResults(browser: string, runs: number, loadBefore: number, 
     runs: `${runs}, the median counts`,
   };
   const section = "Opening and using a trace in the browser";
-  const figures = subjects.flatMap(({ spanCount, figures: list }) => list.map((one) => ({ section, subject: `${spanCount} spans`, ...one, error: 0 })));
-  writeFileSync(join(FOLDER, "waterfall.json"), `${JSON.stringify({ name: "waterfall", circumstances, figures }, null, 2)}\n`);
+  const figures = subjects.flatMap(({ spanCount, figures: list }) =>
+    list.map((one) => ({ section, subject: `${spanCount} spans`, ...one, error: 0 })),
+  );
+  writeFileSync(
+    join(FOLDER, "waterfall.json"),
+    `${JSON.stringify({ name: "waterfall", circumstances, figures }, null, 2)}\n`,
+  );
   writeFileSync(join(FOLDER, "waterfall.md"), markdownOf(section, circumstances, subjects));
 }
 
@@ -35,21 +47,36 @@ function git(...args: string[]): string {
   return execFileSync("git", args, { cwd: FOLDER }).toString().trim();
 }
 
-function markdownOf(section: string, circumstances: Readonly<Record<string, string>>, subjects: readonly Subject[]): string {
-  const heads = subjects.flatMap(({ spanCount }) => [`${spanCount.toLocaleString("en-US")} spans`, "target"]);
+function markdownOf(
+  section: string,
+  circumstances: Readonly<Record<string, string>>,
+  subjects: readonly Subject[],
+): string {
+  const heads = subjects.flatMap(({ spanCount }) => [
+    `${spanCount.toLocaleString("en-US")} spans`,
+    "target",
+  ]);
   const lines = (subjects[0]?.figures ?? []).map(({ measure, unit }, at) => {
-    const cells = subjects.flatMap(({ figures }) => [figures[at].value.toLocaleString("en-US", { maximumFractionDigits: 1 }), figures[at].target]);
+    const cells = subjects.flatMap(({ figures }) => [
+      figures[at].value.toLocaleString("en-US", { maximumFractionDigits: 1 }),
+      figures[at].target,
+    ]);
     return `| ${[measure, unit, ...cells].join(" | ")} |`;
   });
   return [
-    "# The waterfall of large traces", "",
-    ...Object.entries(circumstances).map(([key, value]) => `- ${key}: ${value}`), "",
-    `## ${section}`, "",
+    "# The waterfall of large traces",
+    "",
+    ...Object.entries(circumstances).map(([key, value]) => `- ${key}: ${value}`),
+    "",
+    `## ${section}`,
+    "",
     `| ${["measure", "unit", ...heads].join(" | ")} |`,
     `|${["---", "---", ...heads.map(() => "---:")].join("|")}|`,
-    ...lines, "",
+    ...lines,
+    "",
     "- The page already shows another trace; a server on the same machine answers at once.",
     "- For scrolling all rows are open; a frame moves them by 300 px where nothing else is said.",
-    "- Folding and finding end when the page has drawn the answer; the display shows it with its next frame.", "",
+    "- Folding and finding end when the page has drawn the answer; the display shows it with its next frame.",
+    "",
   ].join("\n");
 }

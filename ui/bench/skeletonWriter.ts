@@ -30,7 +30,11 @@ export function writeSkeleton(trace: SkeletonTrace): Uint8Array<ArrayBuffer> {
   const { rows } = trace;
   const wide = rows.some((row) => row.start > U32_MAX || row.duration > U32_MAX);
   const columns = [
-    { name: "depth", type: "u16", data: Uint16Array.from(rows, (row) => Math.min(row.depth, 65535)) },
+    {
+      name: "depth",
+      type: "u16",
+      data: Uint16Array.from(rows, (row) => Math.min(row.depth, 65535)),
+    },
     { name: "start", ...times(rows, (row) => row.start, wide) },
     { name: "duration", ...times(rows, (row) => row.duration, wide) },
     { name: "name", type: "u32", data: Uint32Array.from(rows, (row) => row.name) },
@@ -44,7 +48,9 @@ export function writeSkeleton(trace: SkeletonTrace): Uint8Array<ArrayBuffer> {
     offset += Math.ceil(data.byteLength / 8) * 8;
     return entry;
   });
-  const header = new TextEncoder().encode(JSON.stringify({ ...headerOf(trace), columns: directory }));
+  const header = new TextEncoder().encode(
+    JSON.stringify({ ...headerOf(trace), columns: directory }),
+  );
   const base = Math.ceil((12 + header.length) / 8) * 8;
   const bytes = new Uint8Array(base + offset);
   const view = new DataView(bytes.buffer);
@@ -52,12 +58,16 @@ export function writeSkeleton(trace: SkeletonTrace): Uint8Array<ArrayBuffer> {
   view.setUint16(4, 1, true);
   view.setUint32(8, header.length, true);
   bytes.set(header, 12);
-  columns.forEach(({ data }, index) => bytes.set(new Uint8Array(data.buffer), base + directory[index].offset));
+  columns.forEach(({ data }, index) =>
+    bytes.set(new Uint8Array(data.buffer), base + directory[index].offset),
+  );
   return bytes;
 }
 
 function times(rows: readonly SkeletonRow[], of: (row: SkeletonRow) => number, wide: boolean) {
-  return wide ? { type: "f64", data: Float64Array.from(rows, of) } : { type: "u32", data: Uint32Array.from(rows, of) };
+  return wide
+    ? { type: "f64", data: Float64Array.from(rows, of) }
+    : { type: "u32", data: Uint32Array.from(rows, of) };
 }
 
 function spanIds(rows: readonly SkeletonRow[]): Uint32Array<ArrayBuffer> {
@@ -69,7 +79,15 @@ function spanIds(rows: readonly SkeletonRow[]): Uint32Array<ArrayBuffer> {
   return data;
 }
 
-function headerOf({ traceId, startUnixNanos, services, names, rows, complete = true, warnings = [] }: SkeletonTrace) {
+function headerOf({
+  traceId,
+  startUnixNanos,
+  services,
+  names,
+  rows,
+  complete = true,
+  warnings = [],
+}: SkeletonTrace) {
   const counted = (flag: number) => rows.reduce((sum, row) => sum + (row.flags & flag ? 1 : 0), 0);
   return {
     traceId,

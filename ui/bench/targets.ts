@@ -1,10 +1,36 @@
 import type { WaterfallTimes } from "../test/support/measure";
 
 /** What the waterfall should reach, by the number of spans. Scrolling is frames a second, the heap megabytes, the rest milliseconds. */
-export const TARGETS: Readonly<Record<number, Readonly<Partial<Record<keyof WaterfallTimes, number>>>>> = {
-  10_000: { firstRows: 200, interactive: 250, heap: 40, scrollRate: 60, longestFrame: 33, fold: 16, find: 50 },
-  100_000: { firstRows: 400, interactive: 600, heap: 80, scrollRate: 55, longestFrame: 50, fold: 50, find: 100 },
-  1_000_000: { firstRows: 1_000, interactive: 2_500, heap: 200, scrollRate: 50, longestFrame: 100, fold: 150, find: 500 },
+export const TARGETS: Readonly<
+  Record<number, Readonly<Partial<Record<keyof WaterfallTimes, number>>>>
+> = {
+  10_000: {
+    firstRows: 200,
+    interactive: 250,
+    heap: 40,
+    scrollRate: 60,
+    longestFrame: 33,
+    fold: 16,
+    find: 50,
+  },
+  100_000: {
+    firstRows: 400,
+    interactive: 600,
+    heap: 80,
+    scrollRate: 55,
+    longestFrame: 50,
+    fold: 50,
+    find: 100,
+  },
+  1_000_000: {
+    firstRows: 1_000,
+    interactive: 2_500,
+    heap: 200,
+    scrollRate: 50,
+    longestFrame: 100,
+    fold: 150,
+    find: 500,
+  },
 };
 
 const NAMES: Readonly<Record<keyof WaterfallTimes, readonly [name: string, unit: string]>> = {
@@ -34,6 +60,11 @@ export function figuresOf(spanCount: number, times: WaterfallTimes): Figure[] {
   return (Object.keys(NAMES) as (keyof WaterfallTimes)[]).map((key) => {
     const [measure, unit] = NAMES[key];
     const target = TARGETS[spanCount]?.[key];
-    return { measure, unit, value: times[key], target: target === undefined ? "" : `${key === "scrollRate" ? ">=" : "<"} ${target}` };
+    return {
+      measure,
+      unit,
+      value: times[key],
+      target: target === undefined ? "" : `${key === "scrollRate" ? ">=" : "<"} ${target}`,
+    };
   });
 }

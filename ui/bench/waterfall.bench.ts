@@ -56,9 +56,15 @@ test.each(SIZES)("%d spans", async (size) => {
     runs.push(await measureWaterfall(page, ids.get(size) ?? ""));
   }
   const keys = Object.keys(runs[0]) as (keyof WaterfallTimes)[];
-  const median = (key: keyof WaterfallTimes) => runs.map((one) => one[key]).sort((a, b) => a - b)[Math.floor(RUNS / 2)];
-  const figures = figuresOf(size, Object.fromEntries(keys.map((key) => [key, median(key)])) as unknown as WaterfallTimes);
+  const median = (key: keyof WaterfallTimes) =>
+    runs.map((one) => one[key]).sort((a, b) => a - b)[Math.floor(RUNS / 2)];
+  const figures = figuresOf(
+    size,
+    Object.fromEntries(keys.map((key) => [key, median(key)])) as unknown as WaterfallTimes,
+  );
   results.push({ spanCount: size, figures });
-  console.log(`${size} spans, median of ${RUNS}: ${figures.map((one) => `${one.measure} ${one.value.toFixed(1)} ${one.unit} ${one.target && `(${one.target})`}`).join(", ")}`);
+  console.log(
+    `${size} spans, median of ${RUNS}: ${figures.map((one) => `${one.measure} ${one.value.toFixed(1)} ${one.unit} ${one.target && `(${one.target})`}`).join(", ")}`,
+  );
   expect(median("rows")).toBeLessThan(60);
 });

@@ -15,7 +15,8 @@ const gzipped = (names) => names.reduce((sum, name) => sum + gzipSync(read(name)
 
 /** The entry and what it imports statically, and the largest page with what it imports. */
 const entry = /assets\/([\w.-]+\.js)/.exec(readFileSync(join(dist, "index.html"), "utf8"))[1];
-const importsOf = (name) => [...read(name).matchAll(/(?:from|import)\s*"\.\/([\w.-]+\.js)"/g)].map((match) => match[1]);
+const importsOf = (name) =>
+  [...read(name).matchAll(/(?:from|import)\s*"\.\/([\w.-]+\.js)"/g)].map((match) => match[1]);
 const closure = (names, seen = new Set()) => {
   for (const name of names) {
     if (!seen.has(name)) {
@@ -30,11 +31,15 @@ const loads = pages.map((page) => ({ page, bytes: gzipped([...closure([entry, pa
 const heaviest = loads.reduce((most, one) => (one.bytes > most.bytes ? one : most));
 const styles = gzipped(files.filter((name) => name.endsWith(".css")));
 
-console.log(`first load: at most ${heaviest.bytes} bytes of script (${heaviest.page}), all styles ${styles} bytes, gzipped`);
+console.log(
+  `first load: at most ${heaviest.bytes} bytes of script (${heaviest.page}), all styles ${styles} bytes, gzipped`,
+);
 const over = [
-  heaviest.bytes > SCRIPT_BYTES_MAX && `script of the first load: ${heaviest.bytes} bytes (expected: at most ${SCRIPT_BYTES_MAX})`,
+  heaviest.bytes > SCRIPT_BYTES_MAX &&
+    `script of the first load: ${heaviest.bytes} bytes (expected: at most ${SCRIPT_BYTES_MAX})`,
   styles > STYLE_BYTES_MAX && `styles: ${styles} bytes (expected: at most ${STYLE_BYTES_MAX})`,
-  files.some((name) => /\.(css|html)$/.test(name) && /url\(["']?data:/.test(read(name))) && "a data: URI, which the content security policy forbids",
+  files.some((name) => /\.(css|html)$/.test(name) && /url\(["']?data:/.test(read(name))) &&
+    "a data: URI, which the content security policy forbids",
 ].filter(Boolean);
 if (over.length > 0) {
   console.error(over.join("\n"));

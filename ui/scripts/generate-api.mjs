@@ -55,15 +55,24 @@ function sources() {
   return readdirSync(folder)
     .filter((name) => name.endsWith(".proto"))
     .sort()
-    .map((name) => `${createHash("sha256").update(readFileSync(join(folder, name))).digest("hex")}  ${name}\n`)
+    .map(
+      (name) =>
+        `${createHash("sha256")
+          .update(readFileSync(join(folder, name)))
+          .digest("hex")}  ${name}\n`,
+    )
     .join("");
 }
 
 function newestDescriptorSet() {
   const folder = join(protoFolder, "target", "generated-resources", "protobuf", "descriptor-sets");
-  const found = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith(".protobin")) : [];
+  const found = existsSync(folder)
+    ? readdirSync(folder).filter((name) => name.endsWith(".protobin"))
+    : [];
   if (found.length !== 1) {
-    throw new Error(`descriptor sets in ${folder}: ${found.length} (expected: 1; run ./mvnw -pl proto compile)`);
+    throw new Error(
+      `descriptor sets in ${folder}: ${found.length} (expected: 1; run ./mvnw -pl proto compile)`,
+    );
   }
   return join(folder, found[0]);
 }

@@ -3,7 +3,14 @@
 import { spawnSync } from "node:child_process";
 
 const vitest = (project) => [
-  "npx", "vitest", "run", "--project", project, "--reporter=default", "--reporter=junit", `--outputFile.junit=test-output/${project}.xml`,
+  "npx",
+  "vitest",
+  "run",
+  "--project",
+  project,
+  "--reporter=default",
+  "--reporter=junit",
+  `--outputFile.junit=test-output/${project}.xml`,
 ];
 
 const BUILD = ["npm", "run", "--silent", "build", "--", "--logLevel", "warn"];

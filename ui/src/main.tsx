@@ -21,7 +21,9 @@ const queries = new QueryClient({
       gcTime: 60_000,
       refetchOnWindowFocus: false,
       // What the server has decided does not get better by asking again.
-      retry: (failures, error) => failures < 2 && !(error instanceof ApiError && error.httpStatus >= 400 && error.httpStatus < 500),
+      retry: (failures, error) =>
+        failures < 2 &&
+        !(error instanceof ApiError && error.httpStatus >= 400 && error.httpStatus < 500),
       retryDelay: 500,
     },
   },

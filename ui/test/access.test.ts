@@ -11,14 +11,30 @@ import { hasPrograms, START_MILLIS, startServer, type Program } from "./support/
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const loginHeading = (page: Page) => page.getByRole("heading", { name: "Log in", exact: true });
-const stored = (page: Page) => page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie, location.href, history.state]));
+const stored = (page: Page) =>
+  page.evaluate(() =>
+    JSON.stringify([
+      { ...localStorage },
+      { ...sessionStorage },
+      document.cookie,
+      location.href,
+      history.state,
+    ]),
+  );
 
 /** A picture in each theme, and axe finds nothing wrong. Not by the top bar's button, which the login lacks and a dialog covers. */
 async function look(page: Page, name: string): Promise<void> {
   for (const theme of ["light", "dark"]) {
-    await page.evaluate((chosen) => { document.documentElement.dataset.theme = chosen; }, theme);
+    await page.evaluate((chosen) => {
+      document.documentElement.dataset.theme = chosen;
+    }, theme);
     await screenshot(page, `${name}-${theme}`);
-    expect(await violations(page, theme === "dark" ? {} : { runOnly: ["color-contrast", "link-in-text-block"] })).toEqual([]);
+    expect(
+      await violations(
+        page,
+        theme === "dark" ? {} : { runOnly: ["color-contrast", "link-in-text-block"] },
+      ),
+    ).toEqual([]);
   }
 }
 
@@ -34,9 +50,16 @@ describe.skipIf(!hasChromium)("access", () => {
 
   test("an open server's data does not wait for the identity, whose warnings stand above every page", async () => {
     const server = await FixtureServer.start(tradingStore(Date.now(), 5), DIST);
-    server.identity = { warnings: ["The port query is open without authentication.", "The port otlp-http is open without authentication."] };
+    server.identity = {
+      warnings: [
+        "The port query is open without authentication.",
+        "The port otlp-http is open without authentication.",
+      ],
+    };
     let release = () => {};
-    const held = new Promise<void>((resolve) => { release = resolve; });
+    const held = new Promise<void>((resolve) => {
+      release = resolve;
+    });
     await page.route("**/identity", (route) => held.then(() => route.continue()), { times: 1 });
     await page.goto(`${server.url}/traces`);
     await page.locator("[data-trace]").first().waitFor();
@@ -56,7 +79,11 @@ describe.skipIf(!hasChromium)("access", () => {
     const server = await FixtureServer.start(tradingStore(Date.now(), 5), DIST);
     await page.goto(`${server.url}/send`);
     await page.getByRole("tab", { name: "Grafana" }).waitFor();
-    expect(await page.getByRole("tablist", { name: "Language" }).evaluate((tabs) => tabs.scrollWidth - tabs.clientWidth)).toBe(0);
+    expect(
+      await page
+        .getByRole("tablist", { name: "Language" })
+        .evaluate((tabs) => tabs.scrollWidth - tabs.clientWidth),
+    ).toBe(0);
     await page.goto("about:blank");
     await server.close();
   });
@@ -81,7 +108,12 @@ describe.skipIf(!hasChromium)("access", () => {
       await page.keyboard.press("Enter");
     }
 
-    const statusWith = async (token: string) => (await fetch(`${url}/api/heliograph/v1/status`, { headers: { authorization: `Bearer ${token}` } })).status;
+    const statusWith = async (token: string) =>
+      (
+        await fetch(`${url}/api/heliograph/v1/status`, {
+          headers: { authorization: `Bearer ${token}` },
+        })
+      ).status;
 
     test("the login stands at the address, says what went wrong, and keeps no token", async () => {
       await page.goto(`${url}/tokens?from=now-6h&login-error=no-role`);
@@ -110,8 +142,10 @@ describe.skipIf(!hasChromium)("access", () => {
       await page.keyboard.press("Tab");
       await page.keyboard.press("Enter");
       await dialog.waitFor({ state: "detached" });
-      expect(await page.getByRole("row", { name }).innerText()).toMatch(/\sread\s+(lab, shop|shop, lab)\s/);
-      expect(await page.content() + await stored(page)).not.toContain(secret);
+      expect(await page.getByRole("row", { name }).innerText()).toMatch(
+        /\sread\s+(lab, shop|shop, lab)\s/,
+      );
+      expect((await page.content()) + (await stored(page))).not.toContain(secret);
       await page.getByTitle("Your rights").click();
       await page.getByText("May administer in all tenants").waitFor();
       await look(page, "access-tokens");
@@ -122,10 +156,15 @@ describe.skipIf(!hasChromium)("access", () => {
       await page.waitForURL(/tenant=_audit/);
       await page.goto(`${page.url()}&q=CreateToken`);
       // Records are written in the background.
-      await expect.poll(async () => {
-        await button(page, "Refresh").click();
-        return page.getByText("AccessService/CreateToken: ok").count();
-      }, { interval: 2_000 }).toBeGreaterThan(0);
+      await expect
+        .poll(
+          async () => {
+            await button(page, "Refresh").click();
+            return page.getByText("AccessService/CreateToken: ok").count();
+          },
+          { interval: 2_000 },
+        )
+        .toBeGreaterThan(0);
       expect(await page.getByTitle("Tenant", { exact: true }).innerText()).toContain("_audit");
       await screenshot(page, "access-audit");
     });
@@ -144,11 +183,16 @@ describe.skipIf(!hasChromium)("access", () => {
       await page.getByRole("dialog").getByLabel("Name").first().fill("Half done");
       await browser.context.request.post(`${url}/auth/logout`);
       // Its preview is the next request, unless another one was faster.
-      await page.locator("dialog textarea").fill("up", { timeout: 5_000 }).catch(() => undefined);
+      await page
+        .locator("dialog textarea")
+        .fill("up", { timeout: 5_000 })
+        .catch(() => undefined);
       await loginHeading(page).waitFor();
       await logIn(adminToken);
       await page.getByRole("dialog").waitFor();
-      expect(await page.getByRole("dialog").getByLabel("Name").first().inputValue()).toBe("Half done");
+      expect(await page.getByRole("dialog").getByLabel("Name").first().inputValue()).toBe(
+        "Half done",
+      );
       await page.keyboard.press("Escape");
     });
 
@@ -165,15 +209,23 @@ describe.skipIf(!hasChromium)("access", () => {
       await logIn(secret);
       await button(page, `token:${name}`).waitFor();
       await page.getByRole("link", { name: "Dashboards" }).click();
-      expect(await button(page, "New").first().getAttribute("title")).toBe("This needs the right to write in the tenant lab, which you do not have.");
+      expect(await button(page, "New").first().getAttribute("title")).toBe(
+        "This needs the right to write in the tenant lab, which you do not have.",
+      );
       expect(await button(page, "Open a file").isDisabled()).toBe(true);
       await page.getByTitle("Tenant", { exact: true }).click();
-      expect(await page.getByRole("dialog", { name: "Tenant" }).getByRole("button").allInnerTexts()).toEqual(["lab", "shop"]);
+      expect(
+        await page.getByRole("dialog", { name: "Tenant" }).getByRole("button").allInnerTexts(),
+      ).toEqual(["lab", "shop"]);
       await look(page, "access-reader");
       await button(page, "shop").click();
       await page.waitForURL(/tenant=shop/);
       await page.goto(`${url}/dashboards?tenant=default`);
-      await page.getByRole("status").filter({ hasText: "The dashboards could not be listed" }).getByText("You are not allowed to do this.").waitFor();
+      await page
+        .getByRole("status")
+        .filter({ hasText: "The dashboards could not be listed" })
+        .getByText("You are not allowed to do this.")
+        .waitFor();
     });
 
     test("a token is revoked after a question, and is refused from then on", async () => {
@@ -190,7 +242,9 @@ describe.skipIf(!hasChromium)("access", () => {
       await button(page, "Revoke").click();
       await button(page, `Revoke ${name}`).waitFor({ state: "detached" });
       expect(await statusWith(secret)).toBe(401);
-      expect(browser.complaints.filter((one) => !/status of 40[13]|PreviewRule/.test(one))).toEqual([]);
+      expect(browser.complaints.filter((one) => !/status of 40[13]|PreviewRule/.test(one))).toEqual(
+        [],
+      );
     });
   });
 });

@@ -25,7 +25,9 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
   const limit = () => page.getByRole("textbox", { name: "Limit" });
 
   test("from a chart, with a limit that can be dragged and when it would have fired", async () => {
-    await page.goto(`${server.url}/metrics/explore?expr=${encodeURIComponent("sum by (job) (rate(orders_accepted_total[5m]))")}`);
+    await page.goto(
+      `${server.url}/metrics/explore?expr=${encodeURIComponent("sum by (job) (rate(orders_accepted_total[5m]))")}`,
+    );
     await button("Create alert").click();
     await page.getByText("It would have fired 2 times in the last day").waitFor();
     const handle = page.getByTitle("Drag to change the limit");
@@ -76,7 +78,11 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
 
   test.each([
     ["a trace search", "/traces?q=status:error", "{ status = error } | rate()"],
-    ["a log search", "/logs?q=service:ledger", 'sum(count_over_time({service_name="ledger"} [5m]))'],
+    [
+      "a log search",
+      "/logs?q=service:ledger",
+      'sum(count_over_time({service_name="ledger"} [5m]))',
+    ],
     ["a service", "/services/ledger", "traces_spanmetrics_calls_total"],
   ])("from %s", async (_name, path, query) => {
     await page.goto(server.url + path);
@@ -89,7 +95,10 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
     await page.goto(`${server.url}/alerts?view=silences`);
     await page.getByRole("textbox", { name: "Labels" }).fill("service=ledger");
     await button("Silence").click();
-    await page.getByRole("region", { name: "Silences" }).getByText(/^until/).waitFor();
+    await page
+      .getByRole("region", { name: "Silences" })
+      .getByText(/^until/)
+      .waitFor();
     await button("End").click();
     await page.getByText("Nothing is silenced").waitFor();
     await page.getByRole("tab", { name: "Receivers" }).click();
@@ -106,10 +115,16 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
     await button("Sun").click();
     const secret = page.waitForRequest(/PutSecret/);
     await button("Save receiver").click();
-    expect((await secret).postDataJSON()).toEqual({ name: "receiver-slack-2", value: "https://hooks.example/T0KEN" });
+    expect((await secret).postDataJSON()).toEqual({
+      name: "receiver-slack-2",
+      value: "https://hooks.example/T0KEN",
+    });
     await page.getByText("${secret:receiver-slack-2} · team=shop (quiet hours)").waitFor();
     await button("Save receiver").waitFor({ state: "detached" });
     await button("Change").last().click();
-    expect([await button("Sat").getAttribute("aria-pressed"), await button("Sun").getAttribute("aria-pressed")]).toEqual(["true", "false"]);
+    expect([
+      await button("Sat").getAttribute("aria-pressed"),
+      await button("Sun").getAttribute("aria-pressed"),
+    ]).toEqual(["true", "false"]);
   });
 });

@@ -8,35 +8,125 @@ import { testLooks } from "./support/look";
 import { outOfReach } from "./support/reach";
 
 const GRAFANA = {
-  schemaVersion: 39, title: "Trading", templating: { list: [{ name: "job", type: "query", query: "label_values(orders_accepted_total, job)", includeAll: true }] },
+  schemaVersion: 39,
+  title: "Trading",
+  templating: {
+    list: [
+      {
+        name: "job",
+        type: "query",
+        query: "label_values(orders_accepted_total, job)",
+        includeAll: true,
+      },
+    ],
+  },
   panels: [
-    { type: "stat", title: "Orders", gridPos: { x: 0, y: 0, w: 6, h: 6 }, fieldConfig: { defaults: { unit: "ops" } }, targets: [{ expr: 'sum(rate(orders_accepted_total{job=~"$job"}[5m]))' }] },
-    { type: "timeseries", title: "By service", gridPos: { x: 6, y: 0, w: 18, h: 10 }, targets: [{ expr: "sum by (job) (rate(orders_accepted_total[5m]))", legendFormat: "{{job}}" }] },
-    { type: "heatmap", title: "Posting", gridPos: { x: 0, y: 10, w: 12, h: 8 }, targets: [{ expr: "sum(rate(ledger_post_duration_seconds[5m]))" }] },
-    { type: "logs", title: "Ledger", gridPos: { x: 12, y: 10, w: 12, h: 8 }, datasource: { type: "loki" }, targets: [{ expr: '{service_name="ledger"}' }] },
+    {
+      type: "stat",
+      title: "Orders",
+      gridPos: { x: 0, y: 0, w: 6, h: 6 },
+      fieldConfig: { defaults: { unit: "ops" } },
+      targets: [{ expr: 'sum(rate(orders_accepted_total{job=~"$job"}[5m]))' }],
+    },
+    {
+      type: "timeseries",
+      title: "By service",
+      gridPos: { x: 6, y: 0, w: 18, h: 10 },
+      targets: [
+        { expr: "sum by (job) (rate(orders_accepted_total[5m]))", legendFormat: "{{job}}" },
+      ],
+    },
+    {
+      type: "heatmap",
+      title: "Posting",
+      gridPos: { x: 0, y: 10, w: 12, h: 8 },
+      targets: [{ expr: "sum(rate(ledger_post_duration_seconds[5m]))" }],
+    },
+    {
+      type: "logs",
+      title: "Ledger",
+      gridPos: { x: 12, y: 10, w: 12, h: 8 },
+      datasource: { type: "loki" },
+      targets: [{ expr: '{service_name="ledger"}' }],
+    },
     { type: "row", title: "Notes", gridPos: { x: 0, y: 18, w: 24, h: 1 } },
-    { type: "text", title: "", gridPos: { x: 0, y: 19, w: 24, h: 5 }, options: { content: "## On call\n- read the [runbook](https://wiki.example/orders)\n- not [this](javascript:alert(1))" } },
+    {
+      type: "text",
+      title: "",
+      gridPos: { x: 0, y: 19, w: 24, h: 5 },
+      options: {
+        content:
+          "## On call\n- read the [runbook](https://wiki.example/orders)\n- not [this](javascript:alert(1))",
+      },
+    },
     { type: "geomap", title: "Places" },
   ],
 };
 
-const STATES = [{ type: "range", options: { to: 130, result: { text: "calm", color: "green" } } }, { type: "range", options: { from: 130, result: { text: "busy", color: "orange" } } }];
+const STATES = [
+  { type: "range", options: { to: 130, result: { text: "calm", color: "green" } } },
+  { type: "range", options: { from: 130, result: { text: "busy", color: "orange" } } },
+];
 
 /** In the form before Grafana 5, with the kinds of panels and variables that the other one has not. */
 const IN_ROWS = {
   title: "Estate",
-  templating: { list: [{ name: "job", type: "query", query: "query_result(sum by (job) (up))", regex: '/job="(l[^"]+)/', current: { value: "the author's" } }, { name: "only", type: "adhoc" }] },
-  rows: [{ height: 300, panels: [
-    { type: "state-timeline", title: "Load of $job", span: 7, fieldConfig: { defaults: { mappings: STATES } }, targets: [{ expr: 'load{job="$job"}' }] },
-    { type: "alertlist", title: "Trouble", span: 5, options: { alertInstanceLabelFilter: '{job=~"$job|post.*"}' } },
-    { type: "nodeGraph", title: "Services", span: 5, targets: [{ queryType: "serviceMap", datasource: { type: "tempo" } }] },
-    { type: "nodeGraph", title: "Flows", span: 4, targets: [{ expr: "sum by (client, server) (flows)" }] },
-    { type: "text", span: 3, mode: "markdown", content: "| of | call |\n|---|---|\n| $job | **Anna** |\n\n> at _any_ time<img src=x onerror=alert(1)>" },
-  ] }],
+  templating: {
+    list: [
+      {
+        name: "job",
+        type: "query",
+        query: "query_result(sum by (job) (up))",
+        regex: '/job="(l[^"]+)/',
+        current: { value: "the author's" },
+      },
+      { name: "only", type: "adhoc" },
+    ],
+  },
+  rows: [
+    {
+      height: 300,
+      panels: [
+        {
+          type: "state-timeline",
+          title: "Load of $job",
+          span: 7,
+          fieldConfig: { defaults: { mappings: STATES } },
+          targets: [{ expr: 'load{job="$job"}' }],
+        },
+        {
+          type: "alertlist",
+          title: "Trouble",
+          span: 5,
+          options: { alertInstanceLabelFilter: '{job=~"$job|post.*"}' },
+        },
+        {
+          type: "nodeGraph",
+          title: "Services",
+          span: 5,
+          targets: [{ queryType: "serviceMap", datasource: { type: "tempo" } }],
+        },
+        {
+          type: "nodeGraph",
+          title: "Flows",
+          span: 4,
+          targets: [{ expr: "sum by (client, server) (flows)" }],
+        },
+        {
+          type: "text",
+          span: 3,
+          mode: "markdown",
+          content:
+            "| of | call |\n|---|---|\n| $job | **Anna** |\n\n> at _any_ time<img src=x onerror=alert(1)>",
+        },
+      ],
+    },
+  ],
 };
 
 /** A link of the time when browsers kept dashboards: it has all of `Small`, a text panel. */
-const OLD_LINK = "#d=PYyxCsJAEAV_5Xj1FolY7QektLEMV6y44JHNnd6tiRDy7yIBq5limA2L1pZKBvcET24KxnUWMxAWqUlupg08RsJTstrPt395Ka4giIPHjjrqT3SOhPYoKxiuHwcdYAy1zEFyKHYPlvIEwuutNR37Pe5f";
+const OLD_LINK =
+  "#d=PYyxCsJAEAV_5Xj1FolY7QektLEMV6y44JHNnd6tiRDy7yIBq5limA2L1pZKBvcET24KxnUWMxAWqUlupg08RsJTstrPt395Ka4giIPHjjrqT3SOhPYoKxiuHwcdYAy1zEFyKHYPlvIEwuutNR37Pe5f";
 
 describe.skipIf(!hasChromium)("dashboards", () => {
   let server: FixtureServer;
@@ -47,7 +137,10 @@ describe.skipIf(!hasChromium)("dashboards", () => {
 
   beforeAll(async () => {
     server = await FixtureServer.start(tradingStore(Date.now(), 240), DIST);
-    [anna, bob] = [await openBrowser({ width: 1280, height: 800 }), await openBrowser({ width: 1280, height: 800 })];
+    [anna, bob] = [
+      await openBrowser({ width: 1280, height: 800 }),
+      await openBrowser({ width: 1280, height: 800 }),
+    ];
     [page, other] = [await anna.context.newPage(), await bob.context.newPage()];
     await page.addInitScript(() => localStorage.setItem("heliograph.principal", "Анна"));
     await other.addInitScript(() => localStorage.setItem("heliograph.principal", "Bob"));
@@ -58,19 +151,31 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     await server?.close();
   });
 
-  const button = (name: string | RegExp, on = page) => on.getByRole("button", { name, exact: typeof name === "string" });
+  const button = (name: string | RegExp, on = page) =>
+    on.getByRole("button", { name, exact: typeof name === "string" });
   const heading = (name: string, on = page) => on.getByRole("heading", { name, exact: true });
 
   test("one of Grafana's is taken, and what it loses is said", async () => {
     await page.goto(`${server.url}/dashboards`);
     await page.getByText("No dashboards yet").waitFor();
-    await page.getByLabel("Dashboard file").setInputFiles({ name: "trading.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify(GRAFANA)) });
+    await page
+      .getByLabel("Dashboard file")
+      .setInputFiles({
+        name: "trading.json",
+        mimeType: "application/json",
+        buffer: Buffer.from(JSON.stringify(GRAFANA)),
+      });
     await page.getByText("Trading is here without Places: panels of type geomap").waitFor();
     await page.getByRole("link", { name: /Trading/ }).click();
     await page.getByRole("region", { name: "Panels" }).getByText("fix-gateway").first().waitFor();
     await heading("Notes").waitFor();
     await heading("On call").waitFor();
-    expect(await page.getByRole("region", { name: "Text" }).getByRole("link").evaluateAll((links) => links.map((one) => one.getAttribute("href")))).toEqual(["https://wiki.example/orders"]);
+    expect(
+      await page
+        .getByRole("region", { name: "Text" })
+        .getByRole("link")
+        .evaluateAll((links) => links.map((one) => one.getAttribute("href"))),
+    ).toEqual(["https://wiki.example/orders"]);
     await page.waitForTimeout(500);
     await screenshot(page, "dashboard-dark");
   });
@@ -104,7 +209,10 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     await expect.poll(() => page.getByLabel("Title").inputValue()).toBe("Accepted");
     await button("Lines").click();
     await page.getByTitle("Logs (g l)").click();
-    await page.getByRole("dialog", { name: "Unsaved changes" }).getByRole("button", { name: "Stay here" }).click();
+    await page
+      .getByRole("dialog", { name: "Unsaved changes" })
+      .getByRole("button", { name: "Stay here" })
+      .click();
     await button("All panels").click();
     await button("Save").click();
     await button("Save").waitFor({ state: "detached" });
@@ -114,7 +222,10 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   });
 
   test("panels are moved and sized by keyboard and mouse, and that can be undone", async () => {
-    const places = () => page.locator("[style*=grid-area]").evaluateAll((all) => all.map((one) => (one as HTMLElement).style.gridArea));
+    const places = () =>
+      page
+        .locator("[style*=grid-area]")
+        .evaluateAll((all) => all.map((one) => (one as HTMLElement).style.gridArea));
     const handle = button(/^Move Orders/);
     await handle.waitFor();
     const before = await places();
@@ -142,7 +253,10 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     await button("Save", other).click();
     const conflict = other.getByRole("alert").filter({ hasText: "Анна saved this dashboard" });
     await conflict.getByRole("button", { name: "Show the difference" }).click();
-    await other.getByRole("region", { name: "From theirs to yours" }).getByText("Trading of Anna").waitFor();
+    await other
+      .getByRole("region", { name: "From theirs to yours" })
+      .getByText("Trading of Anna")
+      .waitFor();
     await screenshot(other, "dashboard-conflict-dark");
     await conflict.getByRole("button", { name: "Save mine as a copy" }).click();
     await other.waitForURL(/\/dashboards\/trading-of-bob-copy/);
@@ -188,7 +302,9 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     };
     await write('{"version":1,"title":"Small","panels":[{"at":[0,0,30,4]}]}');
     await other.getByRole("alert").getByText("panels[0].at: [0,0,30,4]").waitFor();
-    await write('{"version":1,"title":"Small","panels":[{"title":"Note","at":[0,0,12,4],"show":"text","text":"<b>plain</b>"}]}');
+    await write(
+      '{"version":1,"title":"Small","panels":[{"title":"Note","at":[0,0,12,4],"show":"text","text":"<b>plain</b>"}]}',
+    );
     await other.getByRole("region", { name: "Panels" }).getByText("<b>plain</b>").waitFor();
     await button("Undo", other).click();
     await expect.poll(() => other.getByLabel("Title").inputValue()).toBe("Trading");
@@ -213,8 +329,14 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   test("what only this browser has moves to the server, and stays until it is there", async () => {
     const own = { old: { version: 1, title: "From before", panels: [] }, broken: { version: 7 } };
     await page.goto(`${server.url}/settings/about`);
-    await page.evaluate((all) => localStorage.setItem("heliograph.dashboards", JSON.stringify(all)), own);
-    const kept = () => page.evaluate(() => Object.keys(JSON.parse(localStorage.getItem("heliograph.dashboards") ?? "{}")));
+    await page.evaluate(
+      (all) => localStorage.setItem("heliograph.dashboards", JSON.stringify(all)),
+      own,
+    );
+    const kept = () =>
+      page.evaluate(() =>
+        Object.keys(JSON.parse(localStorage.getItem("heliograph.dashboards") ?? "{}")),
+      );
     await page.goto(`${server.url}/dashboards`);
     const put = "/api/heliograph/v1/DocumentService/PutDocument";
     server.failures.set(put, { status: 400, body: { error: { message: "no room" } } });
@@ -238,31 +360,67 @@ describe.skipIf(!hasChromium)("dashboards", () => {
 
   test("one in rows has its timeline, graphs and alerts, and a filter goes into its queries", async () => {
     const asked: string[] = [];
-    anna.context.on("request", (request) => request.url().endsWith("MetricService/Query") && asked.push((request.postDataJSON() as { query: string }).query));
+    anna.context.on(
+      "request",
+      (request) =>
+        request.url().endsWith("MetricService/Query") &&
+        asked.push((request.postDataJSON() as { query: string }).query),
+    );
     await page.goto(`${server.url}/dashboards`);
-    await page.getByLabel("Dashboard file").setInputFiles({ name: "estate.json", mimeType: "application/json", buffer: Buffer.from(`\uFEFF${JSON.stringify(IN_ROWS)}`, "utf16le") });
+    await page
+      .getByLabel("Dashboard file")
+      .setInputFiles({
+        name: "estate.json",
+        mimeType: "application/json",
+        buffer: Buffer.from(`\uFEFF${JSON.stringify(IN_ROWS)}`, "utf16le"),
+      });
     await page.getByRole("link", { name: "Open it" }).click();
     const panel = (name: string) => page.getByRole("region", { name, exact: true });
-    await panel("Load of ledger").getByRole("img", { name: /calm.*busy/ }).first().waitFor();
-    await expect.poll(() => panel("Trouble").getByRole("link").allInnerTexts()).toEqual(["SlowPosting job=ledger", "SlowPosting job=postgres"]);
-    await panel("Services").getByRole("button", { name: /^ledger/ }).waitFor();
+    await panel("Load of ledger")
+      .getByRole("img", { name: /calm.*busy/ })
+      .first()
+      .waitFor();
+    await expect
+      .poll(() => panel("Trouble").getByRole("link").allInnerTexts())
+      .toEqual(["SlowPosting job=ledger", "SlowPosting job=postgres"]);
+    await panel("Services")
+      .getByRole("button", { name: /^ledger/ })
+      .waitFor();
     await panel("Flows").getByText("→ ledger").waitFor();
     await panel("Text").getByRole("cell", { name: "ledger" }).waitFor();
     await button("Add a filter").click();
     await page.getByRole("combobox", { name: "Label" }).fill("zone");
     await page.getByRole("combobox", { name: "Value" }).fill('e"u');
     await page.keyboard.press("Enter");
-    await expect.poll(() => [...new Set(asked.filter((one) => one.startsWith("load")))]).toEqual(['load{job="ledger"}', 'load{zone="e\\"u", job="ledger"}']);
+    await expect
+      .poll(() => [...new Set(asked.filter((one) => one.startsWith("load")))])
+      .toEqual(['load{job="ledger"}', 'load{zone="e\\"u", job="ledger"}']);
     await button(/^Remove zone/).click();
     await button(/^Remove zone/).waitFor({ state: "detached" });
   });
-  testLooks(() => anna, { name: "dashboard-kinds", url: () => `${server.url}/dashboards/estate?var.only=zone%253Deu`, ready: "[aria-label=States] rect" });
+  testLooks(() => anna, {
+    name: "dashboard-kinds",
+    url: () => `${server.url}/dashboards/estate?var.only=zone%253Deu`,
+    ready: "[aria-label=States] rect",
+  });
 
   const looks = [
     { name: "dashboards-list", path: "/dashboards", ready: "text=From before" },
-    { name: "dashboard-edited", path: "/dashboards/trading?edit=on&pane=variables", ready: ".uplot canvas" },
-    { name: "dashboard-panel", path: "/dashboards/trading?edit=on&panel=1", ready: ".uplot canvas" },
-    { name: "dashboard-history", path: "/dashboards/trading?pane=history&version=2", ready: "text=Changed since then" },
+    {
+      name: "dashboard-edited",
+      path: "/dashboards/trading?edit=on&pane=variables",
+      ready: ".uplot canvas",
+    },
+    {
+      name: "dashboard-panel",
+      path: "/dashboards/trading?edit=on&panel=1",
+      ready: ".uplot canvas",
+    },
+    {
+      name: "dashboard-history",
+      path: "/dashboards/trading?pane=history&version=2",
+      ready: "text=Changed since then",
+    },
     { name: "you", path: "/settings/you", ready: "text=Your name" },
   ];
   for (const { name, path, ready } of looks) {
@@ -271,8 +429,12 @@ describe.skipIf(!hasChromium)("dashboards", () => {
 
   test("the rail marks Dashboards on a ready-made one", async () => {
     await page.goto(`${server.url}/ready-made/jvm`);
-    const marked = page.getByRole("navigation", { name: "Pages" }).locator("[aria-current=page][data-status=active]");
-    await expect.poll(() => marked.evaluateAll((links) => links.map((one) => one.getAttribute("href")))).toEqual(["/dashboards"]);
+    const marked = page
+      .getByRole("navigation", { name: "Pages" })
+      .locator("[aria-current=page][data-status=active]");
+    await expect
+      .poll(() => marked.evaluateAll((links) => links.map((one) => one.getAttribute("href"))))
+      .toEqual(["/dashboards"]);
   });
 
   test("e edits, but behind g it opens the settings", async () => {
@@ -291,10 +453,12 @@ describe.skipIf(!hasChromium)("dashboards", () => {
       await page.waitForSelector(ready);
       await page.waitForTimeout(300);
       await screenshot(page, `phone-${name}`);
-      expect([name, ...await outOfReach(page)]).toEqual([name]);
+      expect([name, ...(await outOfReach(page))]).toEqual([name]);
     }
   });
 
   test("nothing but this origin was asked and nothing complained", () =>
-    expect([...anna.complaints, ...bob.complaints].filter((one) => !/status of (400|404|409)/.test(one))).toEqual([]));
+    expect(
+      [...anna.complaints, ...bob.complaints].filter((one) => !/status of (400|404|409)/.test(one)),
+    ).toEqual([]));
 });

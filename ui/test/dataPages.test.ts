@@ -40,29 +40,61 @@ describe.skipIf(!hasChromium)("pages of data", () => {
     { name: "logs-fields", path: "/logs?view=fields", ready: "text=Most frequent" },
     { name: "metrics", path: "/metrics/explore", ready: "text=orders.accepted" },
     { name: "metrics-chart", path: `/metrics/explore?expr=${expression}`, ready: ".uplot canvas" },
-    { name: "metrics-explain", path: `/metrics/explore?expr=${expression}&view=explain`, ready: "text=read series" },
-    { name: "metrics-cardinality", path: "/metrics/explore?view=cardinality", ready: "text=Labels by values" },
+    {
+      name: "metrics-explain",
+      path: `/metrics/explore?expr=${expression}&view=explain`,
+      ready: "text=read series",
+    },
+    {
+      name: "metrics-cardinality",
+      path: "/metrics/explore?view=cardinality",
+      ready: "text=Labels by values",
+    },
     { name: "alerts", path: "/alerts?rule=orders/SlowPosting", ready: ".uplot canvas" },
     { name: "receivers", path: "/alerts?view=receivers", ready: "text=Each of these is told" },
     { name: "silences", path: "/alerts?view=silences", ready: "text=Nothing is silenced" },
-    { name: "alert-new", path: "/metrics/explore?expr=rate(orders_accepted_total[5m])", ready: ".uplot canvas" },
+    {
+      name: "alert-new",
+      path: "/metrics/explore?expr=rate(orders_accepted_total[5m])",
+      ready: ".uplot canvas",
+    },
     { name: "incident", path: "/incidents/ledger-1", ready: ".uplot canvas" },
     { name: "incident-rule", path: "/incidents/rule-1", ready: ".uplot canvas" },
     { name: "detection", path: "/detection", ready: "text=is on trial" },
     { name: "empty-detection", path: "/detection", ready: "text=Nothing is learned yet" },
     { name: "settings-ingest", path: "/settings/ingest", ready: "text=Backlog" },
-    { name: "settings-storage", path: "/settings/storage", ready: "text=Requests that were set aside" },
+    {
+      name: "settings-storage",
+      path: "/settings/storage",
+      ready: "text=Requests that were set aside",
+    },
     { name: "settings-queries", path: "/settings/queries", ready: "text=cut short" },
     { name: "settings-about", path: "/settings/about", ready: "text=For tools that you have" },
     { name: "empty-logs", path: "/logs", ready: "text=No log record has ever arrived" },
-    { name: "empty-metrics", path: "/metrics/explore", ready: "text=No data point has ever arrived" },
+    {
+      name: "empty-metrics",
+      path: "/metrics/explore",
+      ready: "text=No data point has ever arrived",
+    },
     { name: "empty-alerts", path: "/alerts", ready: "text=Nothing is wrong" },
     { name: "empty-dashboards", path: "/dashboards", ready: "text=No dashboards yet" },
     { name: "empty-queries", path: "/settings/queries", ready: "text=No slow query" },
   ];
   for (const { name, path, ready } of pages) {
     const url = () => (name.startsWith("empty") ? empty : server).url + path;
-    testLooks(() => browser, { name, url, ready, prepare: name === "logs" ? openFields : name === "alert-new" ? createAlert : name === "receivers" ? newReceiver : undefined });
+    testLooks(() => browser, {
+      name,
+      url,
+      ready,
+      prepare:
+        name === "logs"
+          ? openFields
+          : name === "alert-new"
+            ? createAlert
+            : name === "receivers"
+              ? newReceiver
+              : undefined,
+    });
   }
 
   test("at 200 % zoom nothing is cut off at the side, and the page's first control is in sight", async () => {
@@ -71,7 +103,10 @@ describe.skipIf(!hasChromium)("pages of data", () => {
     for (const { name, path, ready } of pages.slice(0, 12)) {
       await page.goto(server.url + path);
       await page.waitForSelector(ready, { state: "attached" });
-      expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBeLessThanOrEqual(800);
+      expect(
+        await page.evaluate(() => document.documentElement.scrollWidth),
+        name,
+      ).toBeLessThanOrEqual(800);
       await screenshot(page, `zoom-${name}`);
     }
     await page.close();

@@ -56,7 +56,9 @@ describe.skipIf(!hasChromium)("flows", () => {
     const before = server.requests.filter((one) => one.endsWith("SearchTraces")).length;
     await query().fill("service:ledger duration:>100");
     await query().press("Enter");
-    expect(await page.getByRole("alert").textContent()).toBe("At character 26 (100): duration: 100 (expected: a number with ns, us, ms, s, m or h)");
+    expect(await page.getByRole("alert").textContent()).toBe(
+      "At character 26 (100): duration: 100 (expected: a number with ns, us, ms, s, m or h)",
+    );
     expect(await query().getAttribute("aria-invalid")).toBe("true");
     expect(server.requests.filter((one) => one.endsWith("SearchTraces"))).toHaveLength(before);
     await screenshot(page, "query-error-dark");
@@ -81,8 +83,16 @@ describe.skipIf(!hasChromium)("flows", () => {
     await page.getByText("240 traces, no more in this range").waitFor();
     await page.getByRole("button", { name: "Longest first" }).click();
     await page.waitForURL(/sort=-duration/);
-    const durations = async () => (await results().locator("b").allTextContents()).filter((text) => / (µs|ms)$/.test(text)).map((text) => parseFloat(text) * (text.endsWith("µs") ? 1e-3 : 1));
-    await expect.poll(async () => { const all = await durations(); return all.length > 10 && all.every((one, index) => index === 0 || one <= all[index - 1]); }).toBe(true);
+    const durations = async () =>
+      (await results().locator("b").allTextContents())
+        .filter((text) => / (µs|ms)$/.test(text))
+        .map((text) => parseFloat(text) * (text.endsWith("µs") ? 1e-3 : 1));
+    await expect
+      .poll(async () => {
+        const all = await durations();
+        return all.length > 10 && all.every((one, index) => index === 0 || one <= all[index - 1]);
+      })
+      .toBe(true);
   });
 
   test("a trace opens by key, its span shows attributes, events, logs, exemplars and metrics", async () => {
@@ -92,10 +102,20 @@ describe.skipIf(!hasChromium)("flows", () => {
     await page.keyboard.press("Enter");
     await page.waitForURL(/\/trace\/[0-9a-f]{32}\?span=/);
     const panel = page.getByLabel("Span details");
-    for (const text of ["order.symbol", "service.instance.id", "PSQLException", "posting deferred to outbox", "ledger.request.duration", "memory.used"]) {
+    for (const text of [
+      "order.symbol",
+      "service.instance.id",
+      "PSQLException",
+      "posting deferred to outbox",
+      "ledger.request.duration",
+      "memory.used",
+    ]) {
       await panel.getByText(text).first().waitFor();
     }
-    await panel.locator("dl div", { hasText: "order.symbol" }).getByLabel(/Traces with span.order.symbol/).click();
+    await panel
+      .locator("dl div", { hasText: "order.symbol" })
+      .getByLabel(/Traces with span.order.symbol/)
+      .click();
     await page.waitForURL(/\/traces\?q=span.order.symbol/);
     await results().first().waitFor();
   });
@@ -106,7 +126,9 @@ describe.skipIf(!hasChromium)("flows", () => {
     await page.getByRole("tab", { name: /Logs/ }).click();
     await page.getByText("posting deferred to outbox").last().click();
     await page.getByRole("tab", { name: "Waterfall" }).click();
-    await expect.poll(() => page.getByRole("row", { name: / error,/, selected: true }).count()).toBe(1);
+    await expect
+      .poll(() => page.getByRole("row", { name: / error,/, selected: true }).count())
+      .toBe(1);
   });
 
   test("the palette opens a pasted traceparent at its span and finds pages by name", async () => {
@@ -114,7 +136,9 @@ describe.skipIf(!hasChromium)("flows", () => {
     await page.goto(`${server.url}/`);
     await results().first().waitFor();
     await page.keyboard.press("Control+k");
-    await page.getByRole("combobox", { name: "Search and commands" }).fill(`00-${span.traceId}-${span.spanId}-01`);
+    await page
+      .getByRole("combobox", { name: "Search and commands" })
+      .fill(`00-${span.traceId}-${span.spanId}-01`);
     await page.keyboard.press("Enter");
     await page.waitForURL(`**/trace/${span.traceId}?span=${span.spanId}`);
     await page.locator("[role=row][aria-selected=true]").waitFor();
@@ -147,10 +171,15 @@ describe.skipIf(!hasChromium)("flows", () => {
 
   test("a click on a page's link waits for no code: it has come while nothing else was to do", async () => {
     await page.goto(`${server.url}/`);
-    await page.waitForFunction(() => performance.getEntriesByType("resource").some(({ name }) => /\/SettingsPage-.*\.js$/.test(name)));
+    await page.waitForFunction(() =>
+      performance
+        .getEntriesByType("resource")
+        .some(({ name }) => /\/SettingsPage-.*\.js$/.test(name)),
+    );
     const pages: string[] = [];
     // An editor comes after its page's first frame.
-    const note = (request: Request) => void (/Page-[^/]*\.js$/.test(request.url()) && pages.push(request.url()));
+    const note = (request: Request) =>
+      void (/Page-[^/]*\.js$/.test(request.url()) && pages.push(request.url()));
     page.on("request", note);
     for (const path of ["/traces", "/logs", "/metrics/explore", "/services"]) {
       await page.locator(`nav a[href^="${path}"]`).first().dispatchEvent("click");
@@ -177,7 +206,10 @@ describe.skipIf(!hasChromium)("flows", () => {
 
   test("a failed search says why, with the request's ID, and the rest of the page works", async () => {
     const path = "/api/heliograph/v1/TraceService/SearchTraces";
-    server.failures.set(path, { status: 400, body: errorJson(400, "filter: too deep (expected: at most 32 levels)") });
+    server.failures.set(path, {
+      status: 400,
+      body: errorJson(400, "filter: too deep (expected: at most 32 levels)"),
+    });
     await page.goto(`${server.url}/traces`);
     await page.getByText("filter: too deep").waitFor();
     await page.getByText("Request req-7f3a").waitFor();
@@ -206,7 +238,10 @@ describe.skipIf(!hasChromium)("an empty system", () => {
     const browser = await openBrowser();
     const page = await browser.context.newPage();
     const foreign: string[] = [];
-    page.on("request", (request) => request.url().startsWith(server.url) || foreign.push(request.url()));
+    page.on(
+      "request",
+      (request) => request.url().startsWith(server.url) || foreign.push(request.url()),
+    );
     // The log index is behind, until a read waits for it.
     let logs: string | null = null;
     await page.route(`${server.url}/v1/logs`, (route) => {
@@ -229,7 +264,11 @@ describe.skipIf(!hasChromium)("an empty system", () => {
     await page.waitForURL(/\/trace\/[0-9a-f]{32}/);
     await expect.poll(() => page.locator("[role=row]").count()).toBe(12);
     await expect.poll(() => page.getByRole("tab", { name: /Logs/ }).textContent()).toBe("Logs 6");
-    expect(server.requests.filter((one) => one.startsWith("POST /v1/")).sort()).toEqual(["POST /v1/logs", "POST /v1/metrics", "POST /v1/traces"]);
+    expect(server.requests.filter((one) => one.startsWith("POST /v1/")).sort()).toEqual([
+      "POST /v1/logs",
+      "POST /v1/metrics",
+      "POST /v1/traces",
+    ]);
     await screenshot(page, "test-trace-dark");
     await page.goto(`${server.url}/send`);
     await expect.poll(() => page.getByRole("log").getByText("accepted").count()).toBe(3);

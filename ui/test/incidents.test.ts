@@ -26,11 +26,21 @@ describe.skipIf(!hasChromium)("incidents", () => {
   test("home says what is wrong first of all, and leads to it", async () => {
     await page.goto(server.url);
     await page.getByRole("link", { name: "2 open" }).waitFor();
-    await page.getByRole("region", { name: "Open incidents" }).getByRole("link", { name: /Posting\/PostExecution/ }).click();
+    await page
+      .getByRole("region", { name: "Open incidents" })
+      .getByRole("link", { name: /Posting\/PostExecution/ })
+      .click();
     await page.getByRole("heading", { name: /errors of Posting\/PostExecution 4.1 %/ }).waitFor();
-    await page.getByRole("img", { name: /Errors over time/ }).locator("canvas").waitFor();
+    await page
+      .getByRole("img", { name: /Errors over time/ })
+      .locator("canvas")
+      .waitFor();
     await page.getByRole("region", { name: "Traces" }).locator("[data-trace]").first().waitFor();
-    await page.getByRole("region", { name: "Log records" }).getByText("posting deferred to outbox").first().waitFor();
+    await page
+      .getByRole("region", { name: "Log records" })
+      .getByText("posting deferred to outbox")
+      .first()
+      .waitFor();
     expect(await outOfReach(page)).toEqual([]);
   });
 
@@ -64,14 +74,18 @@ describe.skipIf(!hasChromium)("incidents", () => {
     await button("Silence").click();
     await button("4 hours").click();
     await page.getByText("Nobody is told of").waitFor({ state: "detached" });
-    expect(server.requests.filter((one) => one.endsWith("DocumentService/PutDocument"))).toHaveLength(1);
+    expect(
+      server.requests.filter((one) => one.endsWith("DocumentService/PutDocument")),
+    ).toHaveLength(1);
   });
 
   test("all of them are in one list with the rules, which a service narrows", async () => {
     await page.goto(`${server.url}/alerts`);
     const list = page.getByRole("region", { name: "List of alerts" });
     await list.getByText("SlowPosting").first().waitFor();
-    await expect.poll(() => list.getByRole("heading").allTextContents()).toEqual(["Open 2", "Rules 3", "Over, in the last week 1"]);
+    await expect
+      .poll(() => list.getByRole("heading").allTextContents())
+      .toEqual(["Open 2", "Rules 3", "Over, in the last week 1"]);
     await page.getByRole("combobox", { name: "Service" }).selectOption("risk-check");
     await list.getByRole("heading", { name: "Open" }).waitFor({ state: "detached" });
     await page.evaluate(() => (document.activeElement as HTMLElement).blur());
@@ -86,8 +100,13 @@ describe.skipIf(!hasChromium)("incidents", () => {
     await page.getByRole("link", { name: "Charts of Posting/PostExecution" }).click();
     await page.getByRole("heading", { name: "Posting/PostExecution" }).waitFor();
     await button("Create alert").first().click();
-    expect(await page.getByRole("textbox", { name: /^Query in/ }).inputValue()).toContain('span_name="Posting/PostExecution"');
-    server.failures.set("/api/heliograph/v1/DetectionService/GetExpectation", { status: 404, body: { error: { message: "no such call" } } });
+    expect(await page.getByRole("textbox", { name: /^Query in/ }).inputValue()).toContain(
+      'span_name="Posting/PostExecution"',
+    );
+    server.failures.set("/api/heliograph/v1/DetectionService/GetExpectation", {
+      status: 404,
+      body: { error: { message: "no such call" } },
+    });
     await page.reload();
     await page.getByRole("region", { name: "Operations" }).getByRole("link").first().waitFor();
     expect(await page.locator("footer").getByText("usual").count()).toBe(0);
@@ -100,7 +119,10 @@ describe.skipIf(!hasChromium)("incidents", () => {
   });
 
   test("a server without incidents has its rules, and counts what fires", async () => {
-    server.failures.set("/api/heliograph/v1/DetectionService/ListIncidents", { status: 404, body: { error: { message: "no such call" } } });
+    server.failures.set("/api/heliograph/v1/DetectionService/ListIncidents", {
+      status: 404,
+      body: { error: { message: "no such call" } },
+    });
     await page.goto(`${server.url}/alerts`);
     await page.getByRole("region", { name: "List of alerts" }).getByText("SlowPosting").waitFor();
     await page.getByRole("link", { name: "1 open" }).waitFor();

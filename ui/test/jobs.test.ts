@@ -42,12 +42,18 @@ describe.skipIf(!hasChromium)("jobs", () => {
     const panel = page.getByLabel("Explain");
     await panel.getByText("4.2.1", { exact: true }).first().waitFor();
     await screenshot(page, "explain-failures-dark");
-    expect(Number((await panel.getByText(/^Rest/).textContent())?.replace(/\D/g, ""))).toBeGreaterThan(100);
+    expect(
+      Number((await panel.getByText(/^Rest/).textContent())?.replace(/\D/g, "")),
+    ).toBeGreaterThan(100);
   });
 
   test("an order's ID from a mail is found in all signals, and one key opens its trace", async () => {
-    const span = server.store.spans.find((one) => JSON.stringify(one.attributes).includes("order.id"))!;
-    const order = (span.attributes as { key: string; value: { stringValue?: string; intValue?: string } }[]).find((one) => one.key === "order.id")!.value;
+    const span = server.store.spans.find((one) =>
+      JSON.stringify(one.attributes).includes("order.id"),
+    )!;
+    const order = (
+      span.attributes as { key: string; value: { stringValue?: string; intValue?: string } }[]
+    ).find((one) => one.key === "order.id")!.value;
     const text = order.stringValue ?? order.intValue ?? "";
     await page.goto(`${server.url}/services`);
     await page.getByRole("heading", { name: "Services" }).waitFor();
@@ -70,13 +76,25 @@ describe.skipIf(!hasChromium)("jobs", () => {
   });
 
   test("/ puts the cursor into the query of every page, and ? works after a click on a box", async () => {
-    for (const [path, name] of [["/traces", "Query"], ["/logs", "Query"], ["/metrics/explore", "Query A"]]) {
+    for (const [path, name] of [
+      ["/traces", "Query"],
+      ["/logs", "Query"],
+      ["/metrics/explore", "Query A"],
+    ]) {
       await page.goto(`${server.url}${path}`);
-      const query = page.getByRole(path === "/traces" ? "combobox" : "textbox", { name, exact: true });
+      const query = page.getByRole(path === "/traces" ? "combobox" : "textbox", {
+        name,
+        exact: true,
+      });
       await query.waitFor();
       await page.keyboard.press("/");
       await page.keyboard.type("gl");
-      await expect.poll(async () => (await query.inputValue().catch(() => undefined)) ?? query.textContent(), { message: path }).toBe("gl");
+      await expect
+        .poll(
+          async () => (await query.inputValue().catch(() => undefined)) ?? query.textContent(),
+          { message: path },
+        )
+        .toBe("gl");
       expect(new URL(page.url()).pathname, path).toBe(path);
     }
     await page.goto(`${server.url}/traces`);
@@ -99,21 +117,31 @@ describe.skipIf(!hasChromium)("jobs", () => {
   test("a service has the same colour on every page", async () => {
     const colourOf = async (path: string, place: string) => {
       await page.goto(`${server.url}${path}`);
-      const mark = page.locator(place).filter({ hasText: /^ledger/ }).locator("i[style*='svc']").first();
+      const mark = page
+        .locator(place)
+        .filter({ hasText: /^ledger/ })
+        .locator("i[style*='svc']")
+        .first();
       await mark.waitFor();
       return mark.evaluate((element) => getComputedStyle(element).backgroundColor);
     };
     const inFacets = await colourOf("/traces", "label");
     expect(await colourOf("/logs", "label")).toBe(inFacets);
-    expect(await colourOf("/traces?q=service:ledger%20status:error&view=patterns", "label")).toBe(inFacets);
+    expect(await colourOf("/traces?q=service:ledger%20status:error&view=patterns", "label")).toBe(
+      inFacets,
+    );
   });
 
   test("quantile, grouping and filter of a metric are chosen, and stand in the PromQL", async () => {
-    await page.goto(`${server.url}/metrics/explore?expr=${encodeURIComponent("sum(rate(ledger_post_duration_seconds[5m]))")}`);
+    await page.goto(
+      `${server.url}/metrics/explore?expr=${encodeURIComponent("sum(rate(ledger_post_duration_seconds[5m]))")}`,
+    );
     const builder = page.getByRole("group", { name: "Choose without PromQL" });
     await builder.getByLabel("Show").selectOption("p99");
     const editor = page.getByRole("textbox", { name: "Query A" });
-    await expect.poll(() => editor.textContent()).toBe("histogram_quantile(0.99, sum(rate(ledger_post_duration_seconds[5m])))");
+    await expect
+      .poll(() => editor.textContent())
+      .toBe("histogram_quantile(0.99, sum(rate(ledger_post_duration_seconds[5m])))");
     await builder.getByLabel("Group by").selectOption("job");
     await expect.poll(() => editor.textContent()).toContain("sum by (job) (rate(");
     await builder.getByLabel("Filter by").selectOption("job");
@@ -128,7 +156,11 @@ describe.skipIf(!hasChromium)("jobs", () => {
     await page.goto(`${server.url}/logs?q=service:ledger`);
     const saving = page.waitForEvent("download");
     await page.getByRole("button", { name: "Export" }).click();
-    const lines = (await (await (await saving).createReadStream()).toArray()).join("").trim().split("\n").map((line) => JSON.parse(line) as { service: string });
+    const lines = (await (await (await saving).createReadStream()).toArray())
+      .join("")
+      .trim()
+      .split("\n")
+      .map((line) => JSON.parse(line) as { service: string });
     expect(lines.length).toBeGreaterThan(10);
     expect(new Set(lines.map((one) => one.service))).toEqual(new Set(["ledger"]));
   });

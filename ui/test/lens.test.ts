@@ -18,7 +18,11 @@ function fetchLens(): string | undefined {
   const directory = join(root, "target/zipkin-lens");
   try {
     if (!existsSync(join(directory, "index.html"))) {
-      execFileSync(join(root, "mvnw"), ["--quiet", "--non-recursive", "--file", root, "dependency:unpack@zipkin-lens"], { stdio: "pipe" });
+      execFileSync(
+        join(root, "mvnw"),
+        ["--quiet", "--non-recursive", "--file", root, "dependency:unpack@zipkin-lens"],
+        { stdio: "pipe" },
+      );
     }
     return directory;
   } catch (error) {
@@ -35,30 +39,54 @@ async function serveLens(page: Page, directory: string): Promise<void> {
       return route.continue();
     }
     const file = join(directory, path);
-    return route.fulfill({ path: /\.\w+$/.test(path) && existsSync(file) ? file : join(directory, "index.html") });
+    return route.fulfill({
+      path: /\.\w+$/.test(path) && existsSync(file) ? file : join(directory, "index.html"),
+    });
   });
 }
 
 /** Sends a call between two services as OTLP, and waits until it can be found. */
 async function sendTrace(traceId: string): Promise<void> {
   const start = BigInt(Date.now() - 1_000) * 1_000_000n;
-  const sent = (service: string, kind: number, spanId: string, parentSpanId: string, name: string) => ({
+  const sent = (
+    service: string,
+    kind: number,
+    spanId: string,
+    parentSpanId: string,
+    name: string,
+  ) => ({
     resource: { attributes: [{ key: "service.name", value: { stringValue: service } }] },
-    scopeSpans: [{
-      spans: [{
-        traceId, spanId, parentSpanId, name, kind, startTimeUnixNano: String(start), endTimeUnixNano: String(start + 40_000_000n),
-        attributes: [{ key: "order.id", value: { intValue: "4711" } }],
-        events: [{ name: "stock reserved", timeUnixNano: String(start + 9_000_000n) }],
-      }],
-    }],
+    scopeSpans: [
+      {
+        spans: [
+          {
+            traceId,
+            spanId,
+            parentSpanId,
+            name,
+            kind,
+            startTimeUnixNano: String(start),
+            endTimeUnixNano: String(start + 40_000_000n),
+            attributes: [{ key: "order.id", value: { intValue: "4711" } }],
+            events: [{ name: "stock reserved", timeUnixNano: String(start + 9_000_000n) }],
+          },
+        ],
+      },
+    ],
   });
   const resourceSpans = [
     sent("lens-shop", 2, "00000000000000a1", "", "post /orders"),
     sent("lens-shop", 3, "00000000000000a2", "00000000000000a1", "reserve"),
     sent("lens-stock", 2, "00000000000000a3", "00000000000000a2", "reserve"),
   ];
-  await fetch(`${url}/v1/traces`, { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify({ resourceSpans }) });
-  await expect.poll(async () => (await fetch(`${url}/zipkin/api/v2/traces?serviceName=lens-shop`)).text()).toContain(traceId);
+  await fetch(`${url}/v1/traces`, {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body: JSON.stringify({ resourceSpans }),
+  });
+  await expect
+    .poll(async () => (await fetch(`${url}/zipkin/api/v2/traces?serviceName=lens-shop`)).text())
+    .toContain(traceId);
 }
 
 describe.skipIf(lens === undefined)("Zipkin's page", () => {
@@ -71,7 +99,12 @@ describe.skipIf(lens === undefined)("Zipkin's page", () => {
     await page.goto(`${url}/zipkin/?serviceName=lens-shop`);
     await page.getByRole("button", { name: "Run query" }).click();
     await page.locator(`a[href="/zipkin/traces/${traceId}"]`).click();
-    for (const text of ["lens-shop: reserve", "lens-stock: reserve", "stock reserved", "order.id"]) {
+    for (const text of [
+      "lens-shop: reserve",
+      "lens-stock: reserve",
+      "stock reserved",
+      "order.id",
+    ]) {
       await page.getByText(text, { exact: true }).waitFor();
     }
     await screenshot(page, "lens");

@@ -41,15 +41,21 @@ describe.skipIf(!hasChromium)("logs", () => {
   const query = () => page.getByRole("textbox", { name: "Query" });
   const rows = () => page.locator("[data-record]");
   const list = () => page.getByRole("region", { name: "Log records" });
-  const topPlace = async () => Number(/record (\d+)/.exec((await rows().first().textContent()) ?? "")?.[1]);
-  const isPlaceInUrl = async () => new URL(page.url()).searchParams.get("at") === String(many.store.many!.at(await topPlace()).time);
+  const topPlace = async () =>
+    Number(/record (\d+)/.exec((await rows().first().textContent()) ?? "")?.[1]);
+  const isPlaceInUrl = async () =>
+    new URL(page.url()).searchParams.get("at") ===
+    String(many.store.many!.at(await topPlace()).time);
 
   test("a query is completed and run; facets write into it, and Back takes that away", async () => {
     await page.goto(`${server.url}/logs`);
     await rows().first().waitFor();
     await query().click();
     await page.keyboard.type("serv");
-    await page.getByRole("option", { name: /service/ }).first().waitFor();
+    await page
+      .getByRole("option", { name: /service/ })
+      .first()
+      .waitFor();
     await screenshot(page, "logs-completion-dark");
     await page.keyboard.press("Tab");
     await page.keyboard.type("led");
@@ -68,13 +74,18 @@ describe.skipIf(!hasChromium)("logs", () => {
     await page.goto(`${server.url}/logs?q=outbox`);
     await page.getByLabel("Fields of the record").first().click();
     await page.waitForURL(/open=/);
-    await page.getByRole("region", { name: "Log records" }).getByText("order.id", { exact: true }).hover();
+    await page
+      .getByRole("region", { name: "Log records" })
+      .getByText("order.id", { exact: true })
+      .hover();
     await page.keyboard.press("f");
     await page.waitForURL(/order\.id/);
     await expect.poll(() => query().textContent()).toMatch(/^outbox order\.id:ORD-/);
     await page.goBack();
     await page.getByRole("button", { name: "This trace", exact: true }).click();
-    await expect.poll(() => page.getByLabel("Context", { exact: true }).locator("[data-named]").count()).toBeGreaterThan(3);
+    await expect
+      .poll(() => page.getByLabel("Context", { exact: true }).locator("[data-named]").count())
+      .toBeGreaterThan(3);
     await page.getByRole("link", { name: "Open trace at this span" }).click();
     await page.waitForURL(/\/trace\/[0-9a-f]{32}\?.*span=[0-9a-f]{16}/);
     await page.locator("[role=row][aria-selected=true]").waitFor();
@@ -82,7 +93,10 @@ describe.skipIf(!hasChromium)("logs", () => {
 
   test("the trace of a line shows under the pointer, with the line's place", async () => {
     await page.goto(`${server.url}/logs?q=outbox%20service:ledger`);
-    await page.getByRole("link", { name: /^Trace [0-9a-f]/ }).first().hover();
+    await page
+      .getByRole("link", { name: /^Trace [0-9a-f]/ })
+      .first()
+      .hover();
     await page.getByText("This line is in Posting/PostExecution").waitFor();
     await screenshot(page, "logs-trace-card-dark");
   });
@@ -93,7 +107,9 @@ describe.skipIf(!hasChromium)("logs", () => {
     await list().evaluate((element) => element.scrollTo(0, element.scrollHeight));
     await page.getByText(`record ${MILLION - 1} of many`).waitFor();
     await list().evaluate((element) => element.scrollTo(0, element.scrollHeight / 2));
-    await expect.poll(async () => Math.abs(await topPlace() - MILLION / 2)).toBeLessThan(MILLION * 0.05);
+    await expect
+      .poll(async () => Math.abs((await topPlace()) - MILLION / 2))
+      .toBeLessThan(MILLION * 0.05);
     const middle = await topPlace();
     await page.mouse.move(800, 700);
     await page.mouse.wheel(0, 2_200);
@@ -126,8 +142,15 @@ describe.skipIf(!hasChromium)("logs", () => {
     await page.getByText(/1.00.M records/).waitFor();
     await page.mouse.move(800, 700);
     const wheel = await frameTimes(page, 60, () => page.mouse.wheel(0, 600));
-    const drag = await frameTimes(page, 30, (frame) => list().evaluate((element, share) => element.scrollTo(0, element.scrollHeight * share), frame / 30));
-    console.log(`logs, 1 M records: wheel ${wheel.median.toFixed(1)} ms a frame, worst ${wheel.worst.toFixed(1)}; scroll bar ${drag.median.toFixed(1)}, worst ${drag.worst.toFixed(1)}`);
+    const drag = await frameTimes(page, 30, (frame) =>
+      list().evaluate(
+        (element, share) => element.scrollTo(0, element.scrollHeight * share),
+        frame / 30,
+      ),
+    );
+    console.log(
+      `logs, 1 M records: wheel ${wheel.median.toFixed(1)} ms a frame, worst ${wheel.worst.toFixed(1)}; scroll bar ${drag.median.toFixed(1)}, worst ${drag.worst.toFixed(1)}`,
+    );
     expect(await rows().count()).toBeLessThan(ROWS_MAX);
   });
 
@@ -136,9 +159,14 @@ describe.skipIf(!hasChromium)("logs", () => {
     await page.goto(`${server.url}/logs`);
     await rows().first().waitFor();
     await page.keyboard.press("l");
-    await page.getByText(/live record/).first().waitFor();
+    await page
+      .getByText(/live record/)
+      .first()
+      .waitFor();
     const tail = await frameTimes(page, 60, () => page.waitForTimeout(30));
-    console.log(`live tail at 5,000/s: ${tail.median.toFixed(1)} ms a frame, worst ${tail.worst.toFixed(1)}`);
+    console.log(
+      `live tail at 5,000/s: ${tail.median.toFixed(1)} ms a frame, worst ${tail.worst.toFixed(1)}`,
+    );
     expect(await rows().count()).toBeLessThan(ROWS_MAX);
     expect(await page.getByText(/records\/s, lag/).textContent()).toMatch(/ dropped$/);
     await page.keyboard.press("j");
@@ -155,12 +183,16 @@ describe.skipIf(!hasChromium)("logs", () => {
     await page.getByText(/records\/s, lag/).waitFor({ state: "detached" });
   });
 
-  testLooks(() => browser, { name: "logs-other-reading", url: () => `${server.url}/logs?q=localhost:8080`, ready: "text=was looked for as text" });
+  testLooks(() => browser, {
+    name: "logs-other-reading",
+    url: () => `${server.url}/logs?q=localhost:8080`,
+    ready: "text=was looked for as text",
+  });
 
   test("a query that finds nothing says how it was read, and is asked the other way", async () => {
     await page.goto(`${server.url}/logs?q=localhost:8080`);
     await page.getByRole("button", { name: "Look for the attribute localhost" }).click();
-    await expect.poll(() => query().textContent()).toBe("\"localhost\":8080");
+    await expect.poll(() => query().textContent()).toBe('"localhost":8080');
   });
 
   test("LogQL gives lines or series, and says where it is wrong", async () => {
@@ -186,8 +218,14 @@ describe.skipIf(!hasChromium)("logs", () => {
   test("a pattern leads to its records", async () => {
     await page.goto(`${server.url}/logs?view=patterns`);
     await page.getByRole("button", { name: /posting deferred to outbox/ }).click();
-    await page.waitForURL((url) => url.searchParams.get("view") === null && url.searchParams.get("q") !== null);
-    await expect.poll(async () => (await rows().allTextContents()).every((one) => one.includes("posting deferred to outbox"))).toBe(true);
+    await page.waitForURL(
+      (url) => url.searchParams.get("view") === null && url.searchParams.get("q") !== null,
+    );
+    await expect
+      .poll(async () =>
+        (await rows().allTextContents()).every((one) => one.includes("posting deferred to outbox")),
+      )
+      .toBe(true);
   });
 
   test("nothing but this origin was asked and nothing complained", () => {

@@ -28,27 +28,45 @@ describe.skipIf(!hasChromium)("metrics", () => {
   });
 
   const editor = (letter: string) => page.getByRole("textbox", { name: `Query ${letter}` });
-  const open = (expression: string) => page.goto(`${server.url}/metrics/explore?expr=${encodeURIComponent(expression)}`);
+  const open = (expression: string) =>
+    page.goto(`${server.url}/metrics/explore?expr=${encodeURIComponent(expression)}`);
 
-  test.each([[1, 1], [60, 0]])("points dropped at a series limit %i minutes ago give %i notices", async (minutes, notices) => {
-    const metrics = {
-      signal: "metrics", itemCount: "1", limitedMetrics: [{ name: "http.url.hits", refusedPointCount: "120" }],
-      lastLimitDropUnixNano: String(BigInt(Date.now() - minutes * 60_000) * 1_000_000n),
-    };
-    await page.route("**/v1/status", (route) => route.fulfill({ json: { stores: [metrics] } }));
-    await Promise.all([page.waitForResponse("**/v1/status"), page.goto(`${server.url}/metrics/explore`)]);
-    await page.getByLabel("Find a metric").waitFor();
-    await expect.poll(() => page.getByText(/Series limit reached.*http\.url\.hits/).count()).toBe(notices);
-  });
+  test.each([
+    [1, 1],
+    [60, 0],
+  ])(
+    "points dropped at a series limit %i minutes ago give %i notices",
+    async (minutes, notices) => {
+      const metrics = {
+        signal: "metrics",
+        itemCount: "1",
+        limitedMetrics: [{ name: "http.url.hits", refusedPointCount: "120" }],
+        lastLimitDropUnixNano: String(BigInt(Date.now() - minutes * 60_000) * 1_000_000n),
+      };
+      await page.route("**/v1/status", (route) => route.fulfill({ json: { stores: [metrics] } }));
+      await Promise.all([
+        page.waitForResponse("**/v1/status"),
+        page.goto(`${server.url}/metrics/explore`),
+      ]);
+      await page.getByLabel("Find a metric").waitFor();
+      await expect
+        .poll(() => page.getByText(/Series limit reached.*http\.url\.hits/).count())
+        .toBe(notices);
+    },
+  );
 
   test("a metric of the catalogue becomes a chart, and Back leads to the catalogue", async () => {
     await page.goto(`${server.url}/metrics/explore`);
     await page.getByLabel("Find a metric").fill("passed checks");
     await page.getByRole("button", { name: /orders.accepted/ }).click();
     await page.waitForURL(/expr=/);
-    await expect.poll(() => editor("A").textContent()).toBe("sum by (job) (rate(orders_accepted_total[5m]))");
+    await expect
+      .poll(() => editor("A").textContent())
+      .toBe("sum by (job) (rate(orders_accepted_total[5m]))");
     await page.locator(".uplot canvas").waitFor();
-    await expect.poll(() => page.getByRole("region", { name: "Series" }).getByRole("button").count()).toBe(6);
+    await expect
+      .poll(() => page.getByRole("region", { name: "Series" }).getByRole("button").count())
+      .toBe(6);
     await page.goBack();
     await page.getByLabel("Find a metric").waitFor();
   });
@@ -122,10 +140,13 @@ describe.skipIf(!hasChromium)("metrics", () => {
     const find = page.getByLabel("Find series");
     await find.focus();
     const typing = await frameTimes(page, 8, (frame) => page.keyboard.type("host-123"[frame]));
-    console.log(`10,000 series: wheel ${wheel.median.toFixed(1)} ms a frame, worst ${wheel.worst.toFixed(1)}; filter ${typing.median.toFixed(1)}, worst ${typing.worst.toFixed(1)}`);
+    console.log(
+      `10,000 series: wheel ${wheel.median.toFixed(1)} ms a frame, worst ${wheel.worst.toFixed(1)}; filter ${typing.median.toFixed(1)}, worst ${typing.worst.toFixed(1)}`,
+    );
     expect(await series.getByRole("button").count()).toBeGreaterThan(5);
     expect(await series.getByRole("button").count()).toBeLessThan(ROWS_MAX);
   });
 
-  test("nothing but this origin was asked and nothing complained", () => expect(browser.complaints).toEqual([]));
+  test("nothing but this origin was asked and nothing complained", () =>
+    expect(browser.complaints).toEqual([]));
 });

@@ -29,22 +29,75 @@ describe.skipIf(!hasChromium)("pages", () => {
 
   const pages = [
     { name: "traces", path: () => "/traces", ready: "[data-trace]" },
-    { name: "traces-query", path: () => "/traces?q=service:ledger%20status:error", ready: "[data-trace]" },
-    { name: "traces-empty", path: () => "/traces?q=service:ledger%20exec.qty=7", ready: "text=No trace matches all conditions" },
-    { name: "trace", path: () => `/trace/${failingTrace}?span=${failingSpan}`, ready: "text=Attributes" },
-    { name: "trace-logs", path: () => `/trace/${failingTrace}?view=logs`, ready: "text=Attributes" },
-    { name: "trace-flame", path: () => `/trace/${failingTrace}?view=flame`, ready: "canvas[data-frames]" },
-    { name: "trace-map", path: () => `/trace/${failingTrace}?view=map`, ready: "text=not received" },
+    {
+      name: "traces-query",
+      path: () => "/traces?q=service:ledger%20status:error",
+      ready: "[data-trace]",
+    },
+    {
+      name: "traces-empty",
+      path: () => "/traces?q=service:ledger%20exec.qty=7",
+      ready: "text=No trace matches all conditions",
+    },
+    {
+      name: "trace",
+      path: () => `/trace/${failingTrace}?span=${failingSpan}`,
+      ready: "text=Attributes",
+    },
+    {
+      name: "trace-logs",
+      path: () => `/trace/${failingTrace}?view=logs`,
+      ready: "text=Attributes",
+    },
+    {
+      name: "trace-flame",
+      path: () => `/trace/${failingTrace}?view=flame`,
+      ready: "canvas[data-frames]",
+    },
+    {
+      name: "trace-map",
+      path: () => `/trace/${failingTrace}?view=map`,
+      ready: "text=not received",
+    },
     { name: "trace-table", path: () => `/trace/${failingTrace}?view=table`, ready: "[role=table]" },
-    { name: "trace-unusual", path: () => `/trace/${failingTrace}?view=table&group=unusual`, ready: "text=Compared with" },
-    { name: "compare", path: () => `/compare/${failingTrace}`, ready: "text=traces of the same kind" },
+    {
+      name: "trace-unusual",
+      path: () => `/trace/${failingTrace}?view=table&group=unusual`,
+      ready: "text=Compared with",
+    },
+    {
+      name: "compare",
+      path: () => `/compare/${failingTrace}`,
+      ready: "text=traces of the same kind",
+    },
     { name: "file", path: () => "/file", ready: "text=Choose files" },
     { name: "logs", path: () => "/logs", ready: "[aria-label='Log records'] time" },
-    { name: "traces-groups", path: () => "/traces?view=groups&spans=all&plot=table", ready: "[data-group]" },
-    { name: "traces-patterns", path: () => "/traces?view=patterns&plot=percentiles", ready: "[data-pattern]" },
-    { name: "traces-explained", path: () => `/traces?explain=on&box=${lastMinutes()}`, ready: "text=of the rest" },
-    { name: "traces-series", path: () => `/traces?lang=traceql&q=${encodeURIComponent("{} | rate() by (resource.service.name)")}`, ready: "td" },
-    { name: "services", path: () => "/services?svc=order-router&call=>ledger", ready: "text=Slowest traces" },
+    {
+      name: "traces-groups",
+      path: () => "/traces?view=groups&spans=all&plot=table",
+      ready: "[data-group]",
+    },
+    {
+      name: "traces-patterns",
+      path: () => "/traces?view=patterns&plot=percentiles",
+      ready: "[data-pattern]",
+    },
+    {
+      name: "traces-explained",
+      path: () => `/traces?explain=on&box=${lastMinutes()}`,
+      ready: "text=of the rest",
+    },
+    {
+      name: "traces-series",
+      path: () =>
+        `/traces?lang=traceql&q=${encodeURIComponent("{} | rate() by (resource.service.name)")}`,
+      ready: "td",
+    },
+    {
+      name: "services",
+      path: () => "/services?svc=order-router&call=>ledger",
+      ready: "text=Slowest traces",
+    },
     { name: "service", path: () => "/services/ledger", ready: "text=Called by" },
     { name: "map", path: () => "/map", ready: "[data-node]" },
     { name: "home", path: () => "/", ready: "[data-trace]" },
@@ -59,7 +112,11 @@ describe.skipIf(!hasChromium)("pages", () => {
   };
 
   for (const { name, path, ready } of pages) {
-    testLooks(() => browser, { name, url: () => (name === "start" ? empty : server).url + path(), ready });
+    testLooks(() => browser, {
+      name,
+      url: () => (name === "start" ? empty : server).url + path(),
+      ready,
+    });
   }
 
   test("no page complained", () => {

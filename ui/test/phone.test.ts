@@ -14,7 +14,9 @@ describe.skipIf(!hasChromium)("phone", () => {
     const store = tradingStore(Date.now(), 240);
     server = await FixtureServer.start(store, DIST);
     browser = await openBrowser({ width: 390, height: 844 });
-    failingTrace = store.spans.find((span) => span.name === "Posting/PostExecution" && span.error)?.traceId ?? "";
+    failingTrace =
+      store.spans.find((span) => span.name === "Posting/PostExecution" && span.error)?.traceId ??
+      "";
   });
   afterAll(async () => {
     await browser?.close();
@@ -31,13 +33,21 @@ describe.skipIf(!hasChromium)("phone", () => {
     { name: "traces", path: () => "/traces", ready: "[data-trace]" },
     { name: "traces-groups", path: () => "/traces?view=groups", ready: "[data-group]" },
     { name: "trace", path: () => `/trace/${failingTrace}`, ready: "text=Waterfall" },
-    { name: "trace-logs", path: () => `/trace/${failingTrace}?view=logs`, ready: "text=posting deferred" },
+    {
+      name: "trace-logs",
+      path: () => `/trace/${failingTrace}?view=logs`,
+      ready: "text=posting deferred",
+    },
     { name: "logs", path: () => "/logs", ready: "[data-record]" },
     { name: "metrics", path: () => `/metrics/explore?expr=${expression}`, ready: ".uplot canvas" },
     { name: "alerts", path: () => "/alerts", ready: "text=FewOrders" },
     { name: "detection", path: () => "/detection", ready: "text=is on trial" },
     { name: "incident", path: () => "/incidents/ledger-1", ready: ".uplot canvas" },
-    { name: "alert", path: () => "/alerts?rule=orders/SlowPosting", ready: "a[href='https://wiki.example/runbooks/slow-posting']" },
+    {
+      name: "alert",
+      path: () => "/alerts?rule=orders/SlowPosting",
+      ready: "a[href='https://wiki.example/runbooks/slow-posting']",
+    },
     { name: "settings", path: () => "/settings/queries", ready: "text=What was asked" },
   ];
   for (const { name, path, ready } of pages) {

@@ -3,7 +3,13 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
-import { hasPrograms, START_MILLIS, startProvider, startServer, type Program } from "./support/programs";
+import {
+  hasPrograms,
+  START_MILLIS,
+  startProvider,
+  startServer,
+  type Program,
+} from "./support/programs";
 
 const API = "/api/heliograph/v1";
 const LOGS = "/logs?q=reserved";
@@ -22,9 +28,16 @@ describe.skipIf(!hasChromium || !hasPrograms)("logins with a provider", () => {
 
   beforeAll(async () => {
     provider = await startProvider();
-    const settings = { "auth.enabled": "true", "auth.oidc.issuer": provider.url, "auth.oidc.roles": "staff=viewer,developers=editor" };
+    const settings = {
+      "auth.enabled": "true",
+      "auth.oidc.issuer": provider.url,
+      "auth.oidc.roles": "staff=viewer,developers=editor",
+    };
     server = await startServer(settings);
-    hasty = await startServer({ ...settings, "auth.session-duration": `${SHORT_SESSION_SECONDS}s` });
+    hasty = await startServer({
+      ...settings,
+      "auth.session-duration": `${SHORT_SESSION_SECONDS}s`,
+    });
     await Promise.all([provider, server, hasty].map((program) => program.ready()));
     await sendLog(server);
   }, START_MILLIS + 10_000);
@@ -35,7 +48,10 @@ describe.skipIf(!hasChromium || !hasPrograms)("logins with a provider", () => {
   beforeEach(async () => {
     browser = await openBrowser({ width: 1280, height: 800 });
     // The provider's form wants a font from the internet.
-    await browser.context.route(({ hostname }) => !["localhost", "127.0.0.1"].includes(hostname), (route) => route.abort());
+    await browser.context.route(
+      ({ hostname }) => !["localhost", "127.0.0.1"].includes(hostname),
+      (route) => route.abort(),
+    );
     page = await browser.context.newPage();
   });
   afterEach(() => browser.close());
@@ -51,14 +67,21 @@ describe.skipIf(!hasChromium || !hasPrograms)("logins with a provider", () => {
   }
 
   async function sessionCookie(): Promise<string | undefined> {
-    return (await browser.context.cookies()).find(({ name }) => name === "heliograph_session")?.value;
+    return (await browser.context.cookies()).find(({ name }) => name === "heliograph_session")
+      ?.value;
   }
 
   /** The status that a script of the page gets when it makes a dashboard. */
   function saveDashboard(name: string): Promise<number> {
     return page.evaluate(async (path) => {
       const headers = { "content-type": "application/json", "if-none-match": "*" };
-      return (await fetch(path, { method: "PUT", headers, body: JSON.stringify({ version: 1, title: "Orders" }) })).status;
+      return (
+        await fetch(path, {
+          method: "PUT",
+          headers,
+          body: JSON.stringify({ version: 1, title: "Orders" }),
+        })
+      ).status;
     }, `${API}/documents/dashboard/${name}`);
   }
 
@@ -75,15 +98,20 @@ describe.skipIf(!hasChromium || !hasPrograms)("logins with a provider", () => {
     await page.getByRole("button", { name: "New", disabled: true }).first().waitFor();
 
     const session = (await sessionCookie())!;
-    const callback = new URL(addresses.find((address) => address.startsWith(`${server.url}/auth/callback`))!).searchParams;
-    const kept = JSON.stringify((await browser.context.storageState({ indexedDB: true })).origins)
-      + (await page.evaluate(() => JSON.stringify(Object.entries(sessionStorage))));
+    const callback = new URL(
+      addresses.find((address) => address.startsWith(`${server.url}/auth/callback`))!,
+    ).searchParams;
+    const kept =
+      JSON.stringify((await browser.context.storageState({ indexedDB: true })).origins) +
+      (await page.evaluate(() => JSON.stringify(Object.entries(sessionStorage))));
     // Every JSON Web Token begins with the last.
     for (const secret of [session, callback.get("code")!, callback.get("state")!, "eyJ"]) {
       expect(kept + page.url() + server.output()).not.toContain(secret);
     }
     expect(await page.evaluate(() => document.cookie)).toBe("");
-    expect(await browser.context.cookies(server.url)).toMatchObject([{ name: "heliograph_session", httpOnly: true }]);
+    expect(await browser.context.cookies(server.url)).toMatchObject([
+      { name: "heliograph_session", httpOnly: true },
+    ]);
 
     expect(await readStatus(server, session)).toBe(200);
     await page.getByRole("button", { name: "Log out" }).click();
@@ -93,7 +121,11 @@ describe.skipIf(!hasChromium || !hasPrograms)("logins with a provider", () => {
   });
 
   test("an editor who came by another name of the server writes under the provider's name", async () => {
-    await logIn(`${server.url.replace("localhost", "127.0.0.1")}/dashboards`, "editor@example.com", "developers");
+    await logIn(
+      `${server.url.replace("localhost", "127.0.0.1")}/dashboards`,
+      "editor@example.com",
+      "developers",
+    );
     await page.getByRole("button", { name: "editor@example.com" }).waitFor();
     expect(await saveDashboard("of-editor")).toBeLessThan(300);
     await page.goto(`${server.url}/dashboards/of-editor?pane=history`);
@@ -110,26 +142,56 @@ describe.skipIf(!hasChromium || !hasPrograms)("logins with a provider", () => {
     await logIn(hasty.url + LOGS, "viewer@example.com", "staff");
     await page.getByRole("button", { name: "viewer@example.com" }).waitFor();
     const session = (await sessionCookie())!;
-    await expect.poll(() => readStatus(hasty, session), { timeout: 2_000 * SHORT_SESSION_SECONDS, interval: 500 }).toBe(401);
+    await expect
+      .poll(() => readStatus(hasty, session), {
+        timeout: 2_000 * SHORT_SESSION_SECONDS,
+        interval: 500,
+      })
+      .toBe(401);
     // The page learns it with its next request, which it may have made by itself.
-    await page.getByRole("link", { name: "Services", includeHidden: true }).first().dispatchEvent("click");
+    await page
+      .getByRole("link", { name: "Services", includeHidden: true })
+      .first()
+      .dispatchEvent("click");
     await loginPage().waitFor();
     await page.getByText("Your session has ended. The page waits").waitFor();
   });
 });
 
 async function readStatus(server: Program, session: string): Promise<number> {
-  return (await fetch(`${server.url}${API}/services`, { headers: { cookie: `heliograph_session=${session}` } })).status;
+  return (
+    await fetch(`${server.url}${API}/services`, {
+      headers: { cookie: `heliograph_session=${session}` },
+    })
+  ).status;
 }
 
 /** Sends a log record with the administrator's token, and waits until it can be found. */
 async function sendLog(server: Program): Promise<void> {
-  const headers = { "content-type": "application/json", authorization: `Bearer ${readFileSync(join(server.directory, "admin.token"), "utf8").trim()}` };
-  const resourceLogs = [{
-    resource: { attributes: [{ key: "service.name", value: { stringValue: "stock" } }] },
-    scopeLogs: [{ logRecords: [{ timeUnixNano: `${Date.now() - 1_000}000000`, body: { stringValue: LOG_LINE } }] }],
-  }];
-  await fetch(`${server.url}/v1/logs`, { method: "POST", headers, body: JSON.stringify({ resourceLogs }) });
+  const headers = {
+    "content-type": "application/json",
+    authorization: `Bearer ${readFileSync(join(server.directory, "admin.token"), "utf8").trim()}`,
+  };
+  const resourceLogs = [
+    {
+      resource: { attributes: [{ key: "service.name", value: { stringValue: "stock" } }] },
+      scopeLogs: [
+        {
+          logRecords: [
+            { timeUnixNano: `${Date.now() - 1_000}000000`, body: { stringValue: LOG_LINE } },
+          ],
+        },
+      ],
+    },
+  ];
+  await fetch(`${server.url}/v1/logs`, {
+    method: "POST",
+    headers,
+    body: JSON.stringify({ resourceLogs }),
+  });
   const search = `${server.url}${API}/logs`;
-  await vi.waitUntil(async () => (await (await fetch(search, { headers })).text()).includes(LOG_LINE), { timeout: 30_000, interval: 200 });
+  await vi.waitUntil(
+    async () => (await (await fetch(search, { headers })).text()).includes(LOG_LINE),
+    { timeout: 30_000, interval: 200 },
+  );
 }

@@ -9,7 +9,9 @@ import { violations } from "./support/look";
 
 const url = process.env.HELIOGRAPH_URL;
 if (url === undefined) {
-  console.log("skipped: no HELIOGRAPH_URL (ready-made dashboards and notes against a running server)");
+  console.log(
+    "skipped: no HELIOGRAPH_URL (ready-made dashboards and notes against a running server)",
+  );
 }
 
 const END_MILLIS = Date.now();
@@ -22,59 +24,103 @@ interface Sample {
   readonly value: readonly [number, string];
 }
 
-async function prometheus<T>(path: string, parameters: Record<string, string>, headers = {}): Promise<T> {
-  const response = await fetch(`${url}/prometheus/api/v1/${path}?${new URLSearchParams(parameters)}`, { headers: { ...HEADERS, ...headers } });
+async function prometheus<T>(
+  path: string,
+  parameters: Record<string, string>,
+  headers = {},
+): Promise<T> {
+  const response = await fetch(
+    `${url}/prometheus/api/v1/${path}?${new URLSearchParams(parameters)}`,
+    { headers: { ...HEADERS, ...headers } },
+  );
   const { data, error } = (await response.json()) as { data: T; error?: string };
   expect(error, JSON.stringify(parameters)).toBeUndefined();
   return data;
 }
 
 async function ask(template: Template, text: string): Promise<Sample[]> {
-  const query = interpolate(text, { __rate_interval: ["240s"], ...Object.fromEntries(Object.keys(template.variables).map((name) => [name, [ALL]])) });
-  return (await prometheus<{ result: Sample[] }>("query", { query, time: String(END_MILLIS / 1e3) })).result;
+  const query = interpolate(text, {
+    __rate_interval: ["240s"],
+    ...Object.fromEntries(Object.keys(template.variables).map((name) => [name, [ALL]])),
+  });
+  return (
+    await prometheus<{ result: Sample[] }>("query", { query, time: String(END_MILLIS / 1e3) })
+  ).result;
 }
 
-const valuesOf = (samples: readonly Sample[]) => [...new Set(samples.map((one) => Number(one.value[1]).toPrecision(4)))].sort();
+const valuesOf = (samples: readonly Sample[]) =>
+  [...new Set(samples.map((one) => Number(one.value[1]).toPrecision(4)))].sort();
 
 describe.skipIf(url === undefined)("ready-made dashboards of a running server", () => {
   let metrics: Set<string>;
 
   beforeAll(async () => {
-    const sent = await fetch(`${url}/v1/metrics`, { method: "POST", headers: { ...HEADERS, "content-type": "application/json" }, body: JSON.stringify(conventionMetrics(END_MILLIS)) });
+    const sent = await fetch(`${url}/v1/metrics`, {
+      method: "POST",
+      headers: { ...HEADERS, "content-type": "application/json" },
+      body: JSON.stringify(conventionMetrics(END_MILLIS)),
+    });
     expect(await sent.json()).toEqual({});
-    await vi.waitFor(async () => {
-      metrics = new Set(await prometheus<string[]>("label/__name__/values", {}, { "x-heliograph-consistency": "strong" }));
-      expect(metrics).toContain("heliograph_archive_unshipped_age_seconds");
-    }, { timeout: 30_000 });
+    await vi.waitFor(
+      async () => {
+        metrics = new Set(
+          await prometheus<string[]>(
+            "label/__name__/values",
+            {},
+            { "x-heliograph-consistency": "strong" },
+          ),
+        );
+        expect(metrics).toContain("heliograph_archive_unshipped_age_seconds");
+      },
+      { timeout: 30_000 },
+    );
   });
 
-  test.each(TEMPLATES)("$title: every spelling of a line has the same value, and every label is found", async (template) => {
-    const labels = new Set<string>();
-    for (const chart of template.charts) {
-      for (const [, spellings] of spellingsOf(template, chart)) {
-        const answers: Sample[][] = [];
-        for (const { text } of spellings) {
-          answers.push(await ask(template, text));
+  test.each(TEMPLATES)(
+    "$title: every spelling of a line has the same value, and every label is found",
+    async (template) => {
+      const labels = new Set<string>();
+      for (const chart of template.charts) {
+        for (const [, spellings] of spellingsOf(template, chart)) {
+          const answers: Sample[][] = [];
+          for (const { text } of spellings) {
+            answers.push(await ask(template, text));
+          }
+          const expected = valuesOf(answers[0]);
+          expect
+            .soft(expected, spellings[0].text)
+            .toHaveLength(chart.title.endsWith("by status") ? 2 : 1);
+          spellings.forEach(({ text, needs }, index) => {
+            expect.soft(valuesOf(answers[index]), text).toEqual(expected);
+            expect
+              .soft(
+                needs.filter((one) => !metrics.has(one)),
+                text,
+              )
+              .toEqual([]);
+          });
+          if (chart.unit === "s" || (chart.title.startsWith("Failed") && chart.unit === "ratio")) {
+            expect
+              .soft(Number(expected[0]), chart.title)
+              .toBe(chart.title.endsWith("p95") ? 0.295 : 0.25);
+          }
+          answers
+            .flat()
+            .forEach((one) => Object.keys(one.metric).forEach((label) => labels.add(label)));
         }
-        const expected = valuesOf(answers[0]);
-        expect.soft(expected, spellings[0].text).toHaveLength(chart.title.endsWith("by status") ? 2 : 1);
-        spellings.forEach(({ text, needs }, index) => {
-          expect.soft(valuesOf(answers[index]), text).toEqual(expected);
-          expect.soft(needs.filter((one) => !metrics.has(one)), text).toEqual([]);
-        });
-        if (chart.unit === "s" || chart.title.startsWith("Failed") && chart.unit === "ratio") {
-          expect.soft(Number(expected[0]), chart.title).toBe(chart.title.endsWith("p95") ? 0.295 : 0.25);
-        }
-        answers.flat().forEach((one) => Object.keys(one.metric).forEach((label) => labels.add(label)));
       }
-    }
-    expect(template.charts.flatMap((one) => one.by.split(/[ |]/)).filter((one) => !labels.has(one))).toEqual([]);
-    const dashboard = readDashboard(dashboardFor(template, metrics));
-    expect(dashboard.panels).toHaveLength(template.charts.length);
-    for (const { text } of dashboard.panels.flatMap((one) => one.queries).filter((one) => one.text.includes(" or "))) {
-      expect.soft(await ask(template, text), text).not.toEqual([]);
-    }
-  });
+      expect(
+        template.charts.flatMap((one) => one.by.split(/[ |]/)).filter((one) => !labels.has(one)),
+      ).toEqual([]);
+      const dashboard = readDashboard(dashboardFor(template, metrics));
+      expect(dashboard.panels).toHaveLength(template.charts.length);
+      for (const { text } of dashboard.panels
+        .flatMap((one) => one.queries)
+        .filter((one) => one.text.includes(" or "))) {
+        expect.soft(await ask(template, text), text).not.toEqual([]);
+      }
+    },
+  );
 
   describe.skipIf(!hasChromium)("in the browser", () => {
     let browser: OpenBrowser;
@@ -84,7 +130,16 @@ describe.skipIf(url === undefined)("ready-made dashboards of a running server", 
     afterAll(() => browser?.close());
 
     test("a service shows its runtime, notes of scripts and people are on its charts, and the dashboard is copied", async () => {
-      const note = (text: string, service: string) => fetch(`${url}/api/heliograph/v1/notes`, { method: "POST", headers: HEADERS, body: new URLSearchParams({ text, service, start: new Date(END_MILLIS - 100_000).toISOString() }) });
+      const note = (text: string, service: string) =>
+        fetch(`${url}/api/heliograph/v1/notes`, {
+          method: "POST",
+          headers: HEADERS,
+          body: new URLSearchParams({
+            text,
+            service,
+            start: new Date(END_MILLIS - 100_000).toISOString(),
+          }),
+        });
       await Promise.all([note("<b>deployed</b>", "today"), note("of another", "old")]);
       const page = await browser.context.newPage();
       await page.goto(`${url}/services/today?${RANGE}`);

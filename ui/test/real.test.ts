@@ -27,13 +27,18 @@ describe.skipIf(!hasChromium || url === undefined)("a running server", () => {
     await screenshot(page, "real-trace");
 
     const traceId = /trace\/([0-9a-f]{32})/.exec(page.url())![1];
-    await page.goto(`${url}/traces?q=${encodeURIComponent('service:heliograph-test-gateway name="POST /orders"')}`);
+    await page.goto(
+      `${url}/traces?q=${encodeURIComponent('service:heliograph-test-gateway name="POST /orders"')}`,
+    );
     await page.locator(`[data-trace="${traceId}"]`).waitFor();
     await screenshot(page, "real-traces");
     await page.goto(`${url}/logs?q=${encodeURIComponent("serialize")}`);
     await page.getByText("could not serialize access due to concurrent update").first().waitFor();
     await page.goto(`${url}/services`);
-    await page.locator("[data-service=heliograph-test-router]").getByText("heliograph-test-router").waitFor();
+    await page
+      .locator("[data-service=heliograph-test-router]")
+      .getByText("heliograph-test-router")
+      .waitFor();
     await page.goto(`${url}/send`);
     await page.getByRole("log").getByText("accepted").first().waitFor();
     await screenshot(page, "real-send");
@@ -42,7 +47,10 @@ describe.skipIf(!hasChromium || url === undefined)("a running server", () => {
   });
 
   test("a dashboard is saved, changed by two, and restored", async () => {
-    const [anna, bob] = [await openBrowser({ width: 1280, height: 800 }), await openBrowser({ width: 1280, height: 800 })];
+    const [anna, bob] = [
+      await openBrowser({ width: 1280, height: 800 }),
+      await openBrowser({ width: 1280, height: 800 }),
+    ];
     const [page, other] = [await anna.context.newPage(), await bob.context.newPage()];
     await page.addInitScript(() => localStorage.setItem("heliograph.principal", "Zoë"));
     const title = `Test ${Date.now()}`;
@@ -63,13 +71,18 @@ describe.skipIf(!hasChromium || url === undefined)("a running server", () => {
     await other.getByRole("button", { name: "Take theirs" }).click();
     await page.goto(`${address.origin}${address.pathname}?pane=history&version=1`);
     await page.getByRole("button", { name: "Restore it" }).click();
-    await page.getByLabel("History", { exact: true }).getByRole("button", { name: /^3.*Zoë/ }).waitFor();
+    await page
+      .getByLabel("History", { exact: true })
+      .getByRole("button", { name: /^3.*Zoë/ })
+      .waitFor();
     await page.getByRole("heading", { name: title, exact: true }).waitFor();
     await page.goto(`${url}/dashboards?q=${title.replace(" ", "+")}`);
     await page.getByRole("link", { name: title }).hover();
     await page.getByRole("button", { name: `Delete ${title}` }).click();
     await page.getByText(`${title} is deleted`).waitFor();
-    expect([...anna.complaints, ...bob.complaints].filter((one) => !/status of (404|409|412)/.test(one))).toEqual([]);
+    expect(
+      [...anna.complaints, ...bob.complaints].filter((one) => !/status of (404|409|412)/.test(one)),
+    ).toEqual([]);
     await Promise.all([anna.close(), bob.close()]);
   });
 });

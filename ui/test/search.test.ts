@@ -33,7 +33,9 @@ describe.skipIf(!hasChromium)("search and services", () => {
     const bounds = (await plot().boundingBox())!;
     await page.mouse.move(bounds.x + bounds.width * 0.6, bounds.y + 12);
     await page.mouse.down();
-    await page.mouse.move(bounds.x + bounds.width * 0.97, bounds.y + bounds.height * 0.3, { steps: 4 });
+    await page.mouse.move(bounds.x + bounds.width * 0.97, bounds.y + bounds.height * 0.3, {
+      steps: 4,
+    });
     await page.mouse.up();
     await page.waitForURL(/box=/);
   }
@@ -51,11 +53,15 @@ describe.skipIf(!hasChromium)("search and services", () => {
     const colleague = await browser.context.newPage();
     await colleague.goto(page.url());
     await colleague.getByLabel("Explain").getByText("resource.service.version=4.2.1").waitFor();
-    await expect.poll(() => colleague.getByRole("tab", { name: /Traces/ }).textContent()).toBe(inBox);
+    await expect
+      .poll(() => colleague.getByRole("tab", { name: /Traces/ }).textContent())
+      .toBe(inBox);
     await colleague.close();
 
     await panel.getByTitle("Filter for serializable").click();
-    await expect.poll(() => query().inputValue()).toBe("service:ledger span.db.isolation=serializable");
+    await expect
+      .poll(() => query().inputValue())
+      .toBe("service:ledger span.db.isolation=serializable");
     await page.goBack();
     await expect.poll(() => query().inputValue()).toBe("");
     await page.getByText("in the box").waitFor();
@@ -65,7 +71,9 @@ describe.skipIf(!hasChromium)("search and services", () => {
     await page.goto(`${server.url}/traces`);
     await dragBox();
     await plot().getByRole("button", { name: "Filter" }).click();
-    await expect.poll(() => query().inputValue()).toMatch(/^\{ traceDuration >= \d+ns && traceDuration < \d+ns \}$/);
+    await expect
+      .poll(() => query().inputValue())
+      .toMatch(/^\{ traceDuration >= \d+ns && traceDuration < \d+ns \}$/);
     await page.goBack();
     await plot().getByRole("button", { name: "Zoom" }).click();
     await page.waitForURL(/from=20.*to=20/);
@@ -101,7 +109,9 @@ describe.skipIf(!hasChromium)("search and services", () => {
     await screenshot(page, "traceql-dark");
     await page.keyboard.press("Escape");
     await page.keyboard.press("Enter");
-    expect(await page.getByRole("alert").textContent()).toBe("At character 39: unexpected end in condition (expected: '}')");
+    expect(await page.getByRole("alert").textContent()).toBe(
+      "At character 39: unexpected end in condition (expected: '}')",
+    );
     await query().fill("{ kind = server } | rate() by (name)");
     await page.keyboard.press("Escape");
     await page.keyboard.press("Enter");
@@ -149,7 +159,9 @@ describe.skipIf(!hasChromium)("search and services", () => {
     const saved = page.getByLabel("Saved searches").last();
     await page.goto(`${server.url}/settings/you`);
     await page.getByLabel("Your name").fill("Zoë");
-    await page.evaluate(() => localStorage.setItem("heliograph.searches", '[{"name":"from before","search":"?q=name:a"}]'));
+    await page.evaluate(() =>
+      localStorage.setItem("heliograph.searches", '[{"name":"from before","search":"?q=name:a"}]'),
+    );
     await page.goto(`${server.url}/traces?q=service:ledger`);
     await page.getByRole("button", { name: "Saved searches" }).click();
     for (let times = 0; times < 2; times++) {
@@ -159,8 +171,15 @@ describe.skipIf(!hasChromium)("search and services", () => {
       await saved.getByRole("button", { name: "mine", exact: true }).waitFor();
     }
     await page.getByRole("button", { name: "Move it to the server" }).click();
-    await saved.getByRole("region", { name: "Yours" }).getByRole("button", { name: "from before", exact: true }).waitFor();
-    expect(await saved.getByRole("listitem").allTextContents()).toEqual(["failing orders", "from before", "mine"]);
+    await saved
+      .getByRole("region", { name: "Yours" })
+      .getByRole("button", { name: "from before", exact: true })
+      .waitFor();
+    expect(await saved.getByRole("listitem").allTextContents()).toEqual([
+      "failing orders",
+      "from before",
+      "mine",
+    ]);
     await screenshot(page, "saved-searches-dark");
     await page.evaluate(() => localStorage.removeItem("heliograph.principal"));
     await page.goto(`${server.url}/traces`);
@@ -196,7 +215,11 @@ describe.skipIf(!hasChromium)("search and services", () => {
 
   test("services show what got worse, their calls by key, and a service explains a stretch of time", async () => {
     await page.goto(`${server.url}/services`);
-    await page.getByRole("region", { name: "Services" }).getByRole("region", { name: "Worse" }).getByText("ledger").waitFor();
+    await page
+      .getByRole("region", { name: "Services" })
+      .getByRole("region", { name: "Worse" })
+      .getByText("ledger")
+      .waitFor();
     await page.locator("[data-node=ledger]").focus();
     await page.keyboard.press("ArrowLeft");
     await page.keyboard.press("Enter");
@@ -209,15 +232,19 @@ describe.skipIf(!hasChromium)("search and services", () => {
     await page.waitForURL("**/services/ledger");
     const chart = page.getByRole("group", { name: /Share of failed/ });
     const selection = page.getByLabel("Explain").getByText(/^Selection/);
-    await expect.poll(async () => {
-      await chart.focus();
-      await page.keyboard.press("Enter");
-      return selection.isVisible();
-    }).toBe(true);
+    await expect
+      .poll(async () => {
+        await chart.focus();
+        await page.keyboard.press("Enter");
+        return selection.isVisible();
+      })
+      .toBe(true);
   });
 
   test("a refresh asks again about fixed times, too; one that fails leaves the older answer, and says so", async () => {
-    const [from, to] = [-900_000, 60_000].map((offset) => new Date(Date.now() + offset).toISOString());
+    const [from, to] = [-900_000, 60_000].map((offset) =>
+      new Date(Date.now() + offset).toISOString(),
+    );
     await page.goto(`${server.url}/traces?from=${from}&to=${to}`);
     await results().first().waitFor();
     const path = "/api/heliograph/v1/TraceService/SearchTraces";
@@ -234,12 +261,24 @@ describe.skipIf(!hasChromium)("search and services", () => {
     const land = await FixtureServer.start(landscapeStore(Date.now()), DIST);
     await page.goto(`${land.url}/map`);
     await page.locator("[data-node]").nth(99).waitFor();
-    const boxes = await page.locator("[data-node]").evaluateAll((nodes) => nodes.map((node) => node.getBoundingClientRect().toJSON() as DOMRect));
-    const touching = boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom));
+    const boxes = await page
+      .locator("[data-node]")
+      .evaluateAll((nodes) =>
+        nodes.map((node) => node.getBoundingClientRect().toJSON() as DOMRect),
+      );
+    const touching = boxes.flatMap((a, i) =>
+      boxes
+        .slice(i + 1)
+        .filter(
+          (b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom,
+        ),
+    );
     expect(touching).toEqual([]);
     await page.locator("[data-node=orders]").focus();
     await page.keyboard.press("ArrowRight");
-    expect(await page.evaluate(() => document.activeElement?.getAttribute("data-node"))).not.toBe("orders");
+    expect(await page.evaluate(() => document.activeElement?.getAttribute("data-node"))).not.toBe(
+      "orders",
+    );
     await screenshot(page, "map-100-dark");
     await page.keyboard.press("t");
     await page.getByRole("region", { name: "Calls" }).getByRole("row").nth(100).waitFor();
@@ -248,5 +287,6 @@ describe.skipIf(!hasChromium)("search and services", () => {
     await land.close();
   });
 
-  test("nothing complained", () => expect(browser.complaints.filter((one) => !/status of 400/.test(one))).toEqual([]));
+  test("nothing complained", () =>
+    expect(browser.complaints.filter((one) => !/status of 400/.test(one))).toEqual([]));
 });

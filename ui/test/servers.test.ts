@@ -28,7 +28,11 @@ describe.skipIf(!hasChromium)("servers", () => {
     return page;
   }
 
-  const row = (page: Page, name: string) => page.getByRole("group", { name: "State of each server" }).getByRole("row", { name }).innerText();
+  const row = (page: Page, name: string) =>
+    page
+      .getByRole("group", { name: "State of each server" })
+      .getByRole("row", { name })
+      .innerText();
 
   test("a single server has no link to them, and their page says that it is alone", async () => {
     const page = await open("/settings/ingest", undefined);
@@ -52,7 +56,9 @@ describe.skipIf(!hasChromium)("servers", () => {
     expect(await page.getByText(/nothing is acknowledged/).count()).toBe(0);
 
     server.store.cluster = cluster(true);
-    await page.getByText("Only 1 of 3 replicas is in sync, and Kafka needs 2: nothing is acknowledged.").waitFor();
+    await page
+      .getByText("Only 1 of 3 replicas is in sync, and Kafka needs 2: nothing is acknowledged.")
+      .waitFor();
     await page.getByRole("link", { name: "1 of 3 servers, no writes" }).waitFor();
     expect(await row(page, "heliograph-a")).toContain("lease");
     expect(await row(page, "heliograph-b")).toMatch(/behind\s+42.0 s/);
@@ -60,14 +66,18 @@ describe.skipIf(!hasChromium)("servers", () => {
 
     await page.setViewportSize({ width: 390, height: 844 });
     await screenshot(page, "phone-servers");
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
+      390,
+    );
     await page.close();
   });
 
   test("with a cluster the ingest log has no size and no budget", async () => {
     const page = await open("/settings/ingest", cluster(false));
     await page.getByText("topic heliograph").waitFor();
-    expect(await page.getByRole("complementary", { name: "Pace" }).innerText()).not.toMatch(/fsync|% of/);
+    expect(await page.getByRole("complementary", { name: "Pace" }).innerText()).not.toMatch(
+      /fsync|% of/,
+    );
     await page.close();
   });
 
@@ -78,7 +88,9 @@ describe.skipIf(!hasChromium)("servers", () => {
     server.store.archive = archive(Date.now());
     await page.reload();
     await page.getByText("shipping the log: s3://telemetry/production does not answer").waitFor();
-    expect(await page.getByRole("row", { name: /^traces 9.600/ }).innerText()).toMatch(/8.640.*2 · 2.*\d+ min ago/s);
+    expect(await page.getByRole("row", { name: /^traces 9.600/ }).innerText()).toMatch(
+      /8.640.*2 · 2.*\d+ min ago/s,
+    );
     await page.getByText("they lack requests or are damaged: 1.").waitFor();
     await page.close();
   });
@@ -116,10 +128,15 @@ describe.skipIf(!hasChromium)("servers", () => {
     await page.close();
   });
 
-  test("no page complained but of the server that was behind", () => expect(browser.complaints.filter((one) => !one.includes("503"))).toEqual([]));
+  test("no page complained but of the server that was behind", () =>
+    expect(browser.complaints.filter((one) => !one.includes("503"))).toEqual([]));
 });
 
 function part(text: string, cursor: string): string {
-  const entry = { id: cursor, orderUnixNano: String(BigInt(Date.now()) * 1_000_000n), body: { stringValue: text } };
+  const entry = {
+    id: cursor,
+    orderUnixNano: String(BigInt(Date.now()) * 1_000_000n),
+    body: { stringValue: text },
+  };
   return `${JSON.stringify({ batch: { entries: [entry], resources: [{}], scopes: [{}] }, cursor })}\n`;
 }

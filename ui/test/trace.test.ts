@@ -15,11 +15,32 @@ const DAYS = "d".repeat(32);
 const FRESH = "f".repeat(32);
 const YEARS = "1".repeat(32);
 
-function span(traceId: string, number: number, parent: number, start: bigint, duration: number, more: Partial<FixtureSpan> = {}): FixtureSpan {
+function span(
+  traceId: string,
+  number: number,
+  parent: number,
+  start: bigint,
+  duration: number,
+  more: Partial<FixtureSpan> = {},
+): FixtureSpan {
   const id = (of: number) => (of === 0 ? "" : of.toString(16).padStart(16, "0"));
   return {
-    traceId, spanId: id(number), parentSpanId: id(parent), name: `step ${number}`, service: "batch", kind: 1, start, duration,
-    error: false, statusMessage: "", attributes: [], resource: resource("batch"), scope: {}, events: [], links: [], ...more,
+    traceId,
+    spanId: id(number),
+    parentSpanId: id(parent),
+    name: `step ${number}`,
+    service: "batch",
+    kind: 1,
+    start,
+    duration,
+    error: false,
+    statusMessage: "",
+    attributes: [],
+    resource: resource("batch"),
+    scope: {},
+    events: [],
+    links: [],
+    ...more,
   };
 }
 
@@ -34,10 +55,22 @@ describe.skipIf(!hasChromium)("a trace", () => {
     const store = tradingStore(Date.now(), 40);
     const day = 86_400e9;
     const start = BigInt(Date.now()) * 1_000_000n - BigInt(5 * day);
-    const events = Array.from({ length: 10_000 }, (_, k) => ({ name: `tick ${k}`, timeUnixNano: String(start + BigInt(k)), attributes: [int("k", k)] }));
-    store.addSpans([span(DAYS, 1, 0, start, 3 * day, { events }), span(DAYS, 2, 1, start + BigInt(day), 1), span(DAYS, 3, 1, start + BigInt(day) + 1n, 1)]);
+    const events = Array.from({ length: 10_000 }, (_, k) => ({
+      name: `tick ${k}`,
+      timeUnixNano: String(start + BigInt(k)),
+      attributes: [int("k", k)],
+    }));
+    store.addSpans([
+      span(DAYS, 1, 0, start, 3 * day, { events }),
+      span(DAYS, 2, 1, start + BigInt(day), 1),
+      span(DAYS, 3, 1, start + BigInt(day) + 1n, 1),
+    ]);
     // The second span's sender takes milliseconds for nanoseconds, and is back in 1970.
-    store.addSpans([span(YEARS, 1, 0, start, 1e9), span(YEARS, 2, 1, start / 1_000_000n, 250e6), span(YEARS, 3, 1, start + 1_000n, 5e8)]);
+    store.addSpans([
+      span(YEARS, 1, 0, start, 1e9),
+      span(YEARS, 2, 1, start / 1_000_000n, 250e6),
+      span(YEARS, 3, 1, start + 1_000n, 5e8),
+    ]);
     server = await FixtureServer.start(store, DIST);
     browser = await openBrowser();
     failing = store.spans.find((one) => one.name === "Posting/PostExecution" && one.error)!;
@@ -56,17 +89,25 @@ describe.skipIf(!hasChromium)("a trace", () => {
     await page.waitForSelector("[data-drawn]");
   };
   const row = (text: string) => page.getByRole("row", { name: text });
-  const firstRow = () => page.locator("[role=treegrid] [aria-label]").first().getAttribute("aria-label");
+  const firstRow = () =>
+    page.locator("[role=treegrid] [aria-label]").first().getAttribute("aria-label");
   const rowCount = () => page.locator("[role=treegrid]").getAttribute("aria-rowcount").then(Number);
   const panel = () => page.getByLabel("Span details");
-  const picture = (of = page) => of.locator("[data-drawn] canvas").evaluateAll((strips) => strips.map((strip) => (strip as HTMLCanvasElement).toDataURL()).join());
+  const picture = (of = page) =>
+    of
+      .locator("[data-drawn] canvas")
+      .evaluateAll((strips) =>
+        strips.map((strip) => (strip as HTMLCanvasElement).toDataURL()).join(),
+      );
 
   test("repeats are one row that says what they add up to, and open into their members", async () => {
     await open();
     const before = await rowCount();
     await row("×48").click();
     await panel().getByText("The longest").waitFor();
-    expect(await row("×48").getByRole("gridcell").getAttribute("aria-label")).toMatch(/p50 .*p99 .*Σ /);
+    expect(await row("×48").getByRole("gridcell").getAttribute("aria-label")).toMatch(
+      /p50 .*p99 .*Σ /,
+    );
     await page.keyboard.press("ArrowRight");
     expect(await rowCount()).toBe(before + 47);
     await panel().getByText("db.query.text").waitFor();
@@ -176,9 +217,15 @@ describe.skipIf(!hasChromium)("a trace", () => {
 
   test("the panel says how unusual a span is and leads to others like it", async () => {
     await open(`?span=${failing.spanId}`);
-    await panel().getByText(/^p\d+(\.\d+)? of this operation/).waitFor();
+    await panel()
+      .getByText(/^p\d+(\.\d+)? of this operation/)
+      .waitFor();
     await panel().getByText("The same in other traces").waitFor();
-    await panel().locator("section", { hasText: "The same in other traces" }).getByRole("link").first().click();
+    await panel()
+      .locator("section", { hasText: "The same in other traces" })
+      .getByRole("link")
+      .first()
+      .click();
     await page.waitForURL((url) => !url.pathname.includes(failing.traceId));
     await panel().getByText("Posting/PostExecution").first().waitFor();
   });
@@ -200,7 +247,9 @@ describe.skipIf(!hasChromium)("a trace", () => {
     await page.getByRole("button", { name: "Errors" }).click();
     await page.waitForURL(/sort=errors/);
     await page.getByRole("button", { name: "Services" }).last().click();
-    await expect.poll(() => page.getByRole("table", { name: "Services" }).getByRole("row").count()).toBe(10);
+    await expect
+      .poll(() => page.getByRole("table", { name: "Services" }).getByRole("row").count())
+      .toBe(10);
     await page.getByRole("button", { name: "Unusual spans" }).click();
     await page.getByText("Compared with").waitFor();
     await page.keyboard.press("5");
@@ -266,10 +315,30 @@ describe.skipIf(!hasChromium)("a trace", () => {
   });
 
   test("a server's span that has the ID of its client's, as Zipkin's clients send it, is shown as itself", async () => {
-    const call = { traceId: "2".repeat(32), id: "c".repeat(16), timestamp: 1_795_512_662_118_204, duration: 900 };
-    const file = [{ ...call, name: "get soup", kind: "CLIENT", localEndpoint: { serviceName: "waiter" } }, { ...call, name: "give soup", kind: "SERVER", shared: true, localEndpoint: { serviceName: "cook" } }];
+    const call = {
+      traceId: "2".repeat(32),
+      id: "c".repeat(16),
+      timestamp: 1_795_512_662_118_204,
+      duration: 900,
+    };
+    const file = [
+      { ...call, name: "get soup", kind: "CLIENT", localEndpoint: { serviceName: "waiter" } },
+      {
+        ...call,
+        name: "give soup",
+        kind: "SERVER",
+        shared: true,
+        localEndpoint: { serviceName: "cook" },
+      },
+    ];
     await page.goto(`${server.url}/file`);
-    await page.locator("[data-file]").setInputFiles({ name: "zipkin.json", mimeType: "application/json", buffer: Buffer.from(JSON.stringify(file)) });
+    await page
+      .locator("[data-file]")
+      .setInputFiles({
+        name: "zipkin.json",
+        mimeType: "application/json",
+        buffer: Buffer.from(JSON.stringify(file)),
+      });
     await row("give soup").click();
     await panel().getByText("SERVER", { exact: true }).waitFor();
     await panel().getByText("zipkin.shared").waitFor();
@@ -279,12 +348,18 @@ describe.skipIf(!hasChromium)("a trace", () => {
   });
 
   test("parts of a trace in several files are put together, and what is cut says so", async () => {
-    const line = (spans: readonly FixtureSpan[]) => `${JSON.stringify({ resourceSpans: resourceSpans(spans) })}\n`;
+    const line = (spans: readonly FixtureSpan[]) =>
+      `${JSON.stringify({ resourceSpans: resourceSpans(spans) })}\n`;
     const spans = server.store.traces.get(failing.traceId)!;
     const [first, second] = [spans.slice(0, 20), spans.slice(20)];
     await page.goto(`${server.url}/file`);
     await page.locator("[data-file]").setInputFiles([
-      { name: "a.jsonl", mimeType: "", buffer: Buffer.from(line(first)) }, { name: "b.jsonl.gz", mimeType: "", buffer: gzipSync(line(second) + line(first).repeat(20)).subarray(0, -9) },
+      { name: "a.jsonl", mimeType: "", buffer: Buffer.from(line(first)) },
+      {
+        name: "b.jsonl.gz",
+        mimeType: "",
+        buffer: gzipSync(line(second) + line(first).repeat(20)).subarray(0, -9),
+      },
     ]);
     await page.waitForSelector("[data-drawn]");
     await page.getByText(`${spans.length} spans in`).waitFor();
@@ -295,40 +370,86 @@ describe.skipIf(!hasChromium)("a trace", () => {
   test("a trace file is looked at without the server, whatever its format, and saved as OTLP", async () => {
     const spans = server.store.traces.get(failing.traceId)!;
     const otlp = JSON.stringify({ resourceSpans: resourceSpans(spans) });
-    const jaeger = JSON.stringify({ data: [{
-      traceID: failing.traceId, processes: Object.fromEntries(spans.map((one) => [one.service, { serviceName: one.service }])),
-      spans: spans.map((one) => ({
-        traceID: one.traceId, spanID: one.spanId, operationName: one.name, startTime: Number(one.start / 1000n), duration: Math.ceil(one.duration / 1000), processID: one.service,
-        references: one.parentSpanId === "" ? [] : [{ refType: "CHILD_OF", traceID: one.traceId, spanID: one.parentSpanId }], tags: one.error ? [{ key: "error", type: "bool", value: true }] : [],
+    const jaeger = JSON.stringify({
+      data: [
+        {
+          traceID: failing.traceId,
+          processes: Object.fromEntries(
+            spans.map((one) => [one.service, { serviceName: one.service }]),
+          ),
+          spans: spans.map((one) => ({
+            traceID: one.traceId,
+            spanID: one.spanId,
+            operationName: one.name,
+            startTime: Number(one.start / 1000n),
+            duration: Math.ceil(one.duration / 1000),
+            processID: one.service,
+            references:
+              one.parentSpanId === ""
+                ? []
+                : [{ refType: "CHILD_OF", traceID: one.traceId, spanID: one.parentSpanId }],
+            tags: one.error ? [{ key: "error", type: "bool", value: true }] : [],
+          })),
+        },
+      ],
+    });
+    const zipkin = JSON.stringify(
+      spans.map((one) => ({
+        traceId: one.traceId,
+        id: one.spanId,
+        parentId: one.parentSpanId || undefined,
+        name: one.name,
+        timestamp: Number(one.start / 1000n),
+        duration: Math.ceil(one.duration / 1000),
+        localEndpoint: { serviceName: one.service },
+        tags: one.error ? { error: "no" } : {},
       })),
-    }] });
-    const zipkin = JSON.stringify(spans.map((one) => ({
-      traceId: one.traceId, id: one.spanId, parentId: one.parentSpanId || undefined, name: one.name, timestamp: Number(one.start / 1000n), duration: Math.ceil(one.duration / 1000),
-      localEndpoint: { serviceName: one.service }, tags: one.error ? { error: "no" } : {},
-    })));
-    for (const [name, content] of [["otlp.json", Buffer.from(otlp)], ["jaeger.json", Buffer.from(jaeger)], ["zipkin.json.gz", gzipSync(zipkin)]] as const) {
+    );
+    for (const [name, content] of [
+      ["otlp.json", Buffer.from(otlp)],
+      ["jaeger.json", Buffer.from(jaeger)],
+      ["zipkin.json.gz", gzipSync(zipkin)],
+    ] as const) {
       await page.goto(`${server.url}/file`);
       const asked = server.requests.length;
-      await page.locator("[data-file]").setInputFiles({ name, mimeType: "application/json", buffer: content });
+      await page
+        .locator("[data-file]")
+        .setInputFiles({ name, mimeType: "application/json", buffer: content });
       await page.waitForSelector("[data-drawn]");
       expect(await page.getByText(`${spans.length} spans in`).count(), name).toBe(1);
       await page.keyboard.press("e");
       await panel().getByText("service.name").waitFor();
       // The top bar asks whether the server is there, the navigation how many incidents are open.
-      expect(server.requests.slice(asked).filter((one) => !/\/(status|identity|DetectionService\/ListIncidents)$/.test(one)), name).toEqual([]);
+      expect(
+        server.requests
+          .slice(asked)
+          .filter((one) => !/\/(status|identity|DetectionService\/ListIncidents)$/.test(one)),
+        name,
+      ).toEqual([]);
     }
     await screenshot(page, "trace-file");
-    const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "OTLP" }).click()]);
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      page.getByRole("button", { name: "OTLP" }).click(),
+    ]);
     const saved = JSON.parse(readFileSync(await download.path(), "utf8"));
-    expect(saved.resourceSpans.flatMap((one: { scopeSpans: { spans: object[] }[] }) => one.scopeSpans.flatMap((scope) => scope.spans))).toHaveLength(spans.length);
+    expect(
+      saved.resourceSpans.flatMap((one: { scopeSpans: { spans: object[] }[] }) =>
+        one.scopeSpans.flatMap((scope) => scope.spans),
+      ),
+    ).toHaveLength(spans.length);
     await page.reload();
     await page.getByText("This link leads into a file").waitFor();
   });
 
   test("a file that is no trace is refused with what was expected", async () => {
     await page.goto(`${server.url}/file`);
-    await page.locator("[data-file]").setInputFiles({ name: "x.json", mimeType: "application/json", buffer: Buffer.from("{}") });
-    expect(await page.getByRole("alert").textContent()).toContain("OTLP JSON, Jaeger JSON or Zipkin JSON");
+    await page
+      .locator("[data-file]")
+      .setInputFiles({ name: "x.json", mimeType: "application/json", buffer: Buffer.from("{}") });
+    expect(await page.getByRole("alert").textContent()).toContain(
+      "OTLP JSON, Jaeger JSON or Zipkin JSON",
+    );
   });
 
   test("nothing complained", () => expect(browser.complaints).toEqual([]));

@@ -8,21 +8,46 @@ const signals = [
   { signal: "traces", itemCount: "4000", sizeBytes: "600000" },
   { signal: "metrics", itemCount: "9000", sizeBytes: "400000", seriesCount: "950" },
 ];
-const activity = { receivedBytes: "7000000", receivedItemCount: "13000", limitedRequestCount: "3", queryCount: "12" };
+const activity = {
+  receivedBytes: "7000000",
+  receivedItemCount: "13000",
+  limitedRequestCount: "3",
+  queryCount: "12",
+};
 const USAGE = {
   signals,
   services: [{ service: "checkout", signals }],
   serviceCount: "1",
-  limits: [{ kind: "KIND_QUERIES_PER_SECOND", limit: "20", used: 0.2 }, { kind: "KIND_SERIES", limit: "1000", used: 950 }],
+  limits: [
+    { kind: "KIND_QUERIES_PER_SECOND", limit: "20", used: 0.2 },
+    { kind: "KIND_SERIES", limit: "1000", used: 950 },
+  ],
   startUnixNano: "1790000000000000000",
   activity,
   redactions: [{ rule: "card-number", action: "mask", count: "7" }],
   unreadMetrics: {
-    metrics: Array.from({ length: 12 }, (_, index) => ({ name: `traces_service_graph_request_server_seconds_${index}`, seriesCount: "5", pointCount: "50", sizeBytes: "4000" })),
-    metricCount: "25", seriesCount: "125", sizeBytes: "100000",
+    metrics: Array.from({ length: 12 }, (_, index) => ({
+      name: `traces_service_graph_request_server_seconds_${index}`,
+      seriesCount: "5",
+      pointCount: "50",
+      sizeBytes: "4000",
+    })),
+    metricCount: "25",
+    seriesCount: "125",
+    sizeBytes: "100000",
   },
-  attributes: [{ signal: "traces", level: "ATTRIBUTE_LEVEL_EVENT", key: "exception.stacktrace", sizeBytes: "150000", rawBytes: "2000000" }],
-  estimates: ["The bytes of services and attributes of traces are projected from 400 of 900 pages."],
+  attributes: [
+    {
+      signal: "traces",
+      level: "ATTRIBUTE_LEVEL_EVENT",
+      key: "exception.stacktrace",
+      sizeBytes: "150000",
+      rawBytes: "2000000",
+    },
+  ],
+  estimates: [
+    "The bytes of services and attributes of traces are projected from 400 of 900 pages.",
+  ],
   statistics: { complete: true },
 };
 
@@ -33,8 +58,12 @@ describe.skipIf(!hasChromium)("usage", () => {
   beforeAll(async () => {
     server = await FixtureServer.start(tradingStore(Date.now(), 1), DIST);
     browser = await openBrowser({ width: 1280, height: 1000 });
-    await browser.context.route("**/AdminService/GetUsage", (route) => route.fulfill({ json: USAGE }));
-    await browser.context.route("**/AdminService/ListTenantUsage", (route) => route.fulfill({ json: { tenants: [{ tenant: "default", signals, activity }] } }));
+    await browser.context.route("**/AdminService/GetUsage", (route) =>
+      route.fulfill({ json: USAGE }),
+    );
+    await browser.context.route("**/AdminService/ListTenantUsage", (route) =>
+      route.fulfill({ json: { tenants: [{ tenant: "default", signals, activity }] } }),
+    );
   });
   afterAll(async () => {
     await browser?.close();
@@ -43,7 +72,9 @@ describe.skipIf(!hasChromium)("usage", () => {
 
   test("it tells how near limits are and what dropping saves; who may not know the tenants sees no word of them", async () => {
     const page = await browser.context.newPage();
-    await page.route("**/AdminService/ListTenantUsage", (route) => route.fulfill({ status: 403, json: { error: { message: "not an administrator" } } }));
+    await page.route("**/AdminService/ListTenantUsage", (route) =>
+      route.fulfill({ status: 403, json: { error: { message: "not an administrator" } } }),
+    );
     const refused = page.waitForResponse("**/AdminService/ListTenantUsage");
     await page.goto(`${server.url}/usage`);
     await refused;
@@ -59,9 +90,15 @@ describe.skipIf(!hasChromium)("usage", () => {
     expect(await page.getByText(/tenants/).count()).toBe(0);
 
     await page.setViewportSize({ width: 390, height: 844 });
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
+      390,
+    );
     await page.close();
   });
 
-  testLooks(() => browser, { name: "usage", url: () => `${server.url}/usage`, ready: "text=All tenants" });
+  testLooks(() => browser, {
+    name: "usage",
+    url: () => `${server.url}/usage`,
+    ready: "text=All tenants",
+  });
 });

@@ -7,13 +7,14 @@ import { FixtureStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
 import { measureWaterfall } from "./support/measure";
 
-const TRACES: readonly { readonly name: string; readonly spans: number; readonly shape?: Shape }[] = [
-  { name: "100", spans: 100 },
-  { name: "10k", spans: 10_000 },
-  { name: "100k", spans: 100_000 },
-  { name: "chain", spans: 5_000, shape: "chain" },
-  { name: "fan", spans: 50_000, shape: "fan" },
-];
+const TRACES: readonly { readonly name: string; readonly spans: number; readonly shape?: Shape }[] =
+  [
+    { name: "100", spans: 100 },
+    { name: "10k", spans: 10_000 },
+    { name: "100k", spans: 100_000 },
+    { name: "chain", spans: 5_000, shape: "chain" },
+    { name: "fan", spans: 50_000, shape: "fan" },
+  ];
 /** All rows open, as a URL says it. */
 const OPEN = "?c=o";
 
@@ -47,10 +48,14 @@ describe.skipIf(!hasChromium)("waterfall", () => {
   const grid = () => page.locator("[role=treegrid]");
   const selected = () => page.locator("[role=row][aria-selected=true]");
   /** The height of all strips, in rows. */
-  const drawn = () => page.locator("[data-drawn] canvas").evaluateAll((strips) => strips.reduce((sum, strip) => sum + strip.clientHeight, 0) / 22);
+  const drawn = () =>
+    page
+      .locator("[data-drawn] canvas")
+      .evaluateAll((strips) => strips.reduce((sum, strip) => sum + strip.clientHeight, 0) / 22);
   const said = () => selected().getByRole("gridcell").getAttribute("aria-label");
   const rows = () => page.locator("[role=row]").count();
-  const firstRow = () => page.locator("[role=row]").first().getAttribute("aria-rowindex").then(Number);
+  const firstRow = () =>
+    page.locator("[role=row]").first().getAttribute("aria-rowindex").then(Number);
   /** As many rows as fit, with one cut off at either end. */
   const visibleMax = () => grid().evaluate((element) => Math.ceil(element.clientHeight / 22) + 1);
 
@@ -137,7 +142,9 @@ describe.skipIf(!hasChromium)("waterfall", () => {
       await open("100");
       const times = await measureWaterfall(page, ids.get(name) ?? "");
       const figures = figuresOf(TRACES.find((one) => one.name === name)?.spans ?? 0, times);
-      console.log(`waterfall ${name}: ${figures.map((one) => `${one.measure} ${one.value.toFixed(0)} ${one.unit} ${one.target && `(${one.target})`}`).join(", ")}`);
+      console.log(
+        `waterfall ${name}: ${figures.map((one) => `${one.measure} ${one.value.toFixed(0)} ${one.unit} ${one.target && `(${one.target})`}`).join(", ")}`,
+      );
       expect(times.rows).toBeGreaterThan(10);
       expect(times.rows).toBeLessThanOrEqual(await visibleMax());
     });
@@ -150,8 +157,11 @@ describe.skipIf(!hasChromium)("waterfall", () => {
     await screenshot(page, "waterfall-chain");
     await page.goto(`${server.url}/trace/${ids.get("chain")}?view=flame`);
     await page.waitForSelector("canvas[data-frames]");
-    expect(Number(await page.locator("canvas[data-frames]").getAttribute("data-frames"))).toBeLessThan(100);
+    expect(
+      Number(await page.locator("canvas[data-frames]").getAttribute("data-frames")),
+    ).toBeLessThan(100);
   });
 
-  test("nothing complained", () => expect(browser.complaints.filter((one) => !one.includes("404"))).toEqual([]));
+  test("nothing complained", () =>
+    expect(browser.complaints.filter((one) => !one.includes("404"))).toEqual([]));
 });

@@ -29,14 +29,39 @@ export default function Account({ identity }: { readonly identity: Identity }) {
     <>
       <Popover.Root>
         <Popover.Trigger asChild>
-          <Button look="ghost" title="Your rights" aria-label={name}><User size={14} aria-hidden="true" /><span className={`cut ${css.name} ${shell.optional}`}>{name}</span></Button>
+          <Button look="ghost" title="Your rights" aria-label={name}>
+            <User size={14} aria-hidden="true" />
+            <span className={`cut ${css.name} ${shell.optional}`}>{name}</span>
+          </Button>
         </Popover.Trigger>
-        <Popover.Content className={`${controls.float} ${shell.popover}`} align="end" sideOffset={4} collisionPadding={8} aria-label="Your rights">
+        <Popover.Content
+          className={`${controls.float} ${shell.popover}`}
+          align="end"
+          sideOffset={4}
+          collisionPadding={8}
+          aria-label="Your rights"
+        >
           <b className={`medium ${css.secret}`}>{name}</b>
-          <ul>{identity.grants.map((grant, index) => <li key={index}>May {rightsText(grant)} in {plainText(tenantsText(grant))}</li>)}</ul>
+          <ul>
+            {identity.grants.map((grant, index) => (
+              <li key={index}>
+                May {rightsText(grant)} in {plainText(tenantsText(grant))}
+              </li>
+            ))}
+          </ul>
           {identity.end !== 0n && <p>The session ends at {timeText(identity.end)}.</p>}
           {administrationLinks(identity, shared).map(({ name: label, to, search }) => (
-            <Popover.Close key={label} asChild><Link to={to} search={search} onClick={refresh} className={controls.button} type={undefined}>{label}</Link></Popover.Close>
+            <Popover.Close key={label} asChild>
+              <Link
+                to={to}
+                search={search}
+                onClick={refresh}
+                className={controls.button}
+                type={undefined}
+              >
+                {label}
+              </Link>
+            </Popover.Close>
           ))}
         </Popover.Content>
       </Popover.Root>
@@ -68,15 +93,28 @@ function LogOutButton() {
   const [question, setQuestion] = useState<string>();
   const begin = () => {
     if (hasUnsavedWork()) {
-      setQuestion("This browser has dashboards or searches that are not saved on the server. Logging out discards them.");
+      setQuestion(
+        "This browser has dashboards or searches that are not saved on the server. Logging out discards them.",
+      );
     } else {
       logOut().catch((error: Error) => setQuestion(`You are still logged in. ${error.message}`));
     }
   };
   return (
     <>
-      <Button look="ghost" icon onClick={begin} aria-label="Log out" title="Log out"><LogOut size={16} aria-hidden="true" /></Button>
-      {question && <Confirmation title="Log out?" action="Log out now" act={logOut} close={() => setQuestion(undefined)}>{question}</Confirmation>}
+      <Button look="ghost" icon onClick={begin} aria-label="Log out" title="Log out">
+        <LogOut size={16} aria-hidden="true" />
+      </Button>
+      {question && (
+        <Confirmation
+          title="Log out?"
+          action="Log out now"
+          act={logOut}
+          close={() => setQuestion(undefined)}
+        >
+          {question}
+        </Confirmation>
+      )}
     </>
   );
 }

@@ -28,8 +28,17 @@ export function Confirmation({ title, action, act, close, children }: Confirmati
       <form method="dialog" className={css.card}>
         <h2>{title}</h2>
         <p className="text2">{children}</p>
-        {failure && <p role="alert" className="errorText">{failure}</p>}
-        <div className={css.row}><Button type="submit">Cancel</Button><Button look="primary" onClick={confirm} disabled={isActing}>{action}</Button></div>
+        {failure && (
+          <p role="alert" className="errorText">
+            {failure}
+          </p>
+        )}
+        <div className={css.row}>
+          <Button type="submit">Cancel</Button>
+          <Button look="primary" onClick={confirm} disabled={isActing}>
+            {action}
+          </Button>
+        </div>
       </form>
     </Dialog>
   );

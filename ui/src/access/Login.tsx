@@ -14,7 +14,11 @@ const PATIENCE_MILLIS = 2_000;
 
 /** Stands in place of all pages, at their address, until somebody has logged in. */
 export default function Login({ phase }: { readonly phase: "unknown" | "out" | "ended" }) {
-  return <main className={css.login}>{phase === "unknown" ? <Unknown /> : <LoginForm hasEnded={phase === "ended"} />}</main>;
+  return (
+    <main className={css.login}>
+      {phase === "unknown" ? <Unknown /> : <LoginForm hasEnded={phase === "ended"} />}
+    </main>
+  );
 }
 
 function Unknown() {
@@ -23,7 +27,11 @@ function Unknown() {
     const timer = setTimeout(() => setLate(true), PATIENCE_MILLIS);
     return () => clearTimeout(timer);
   }, []);
-  return <p role="status" className="text2">{isLate && "Waiting for the server to say who you are."}</p>;
+  return (
+    <p role="status" className="text2">
+      {isLate && "Waiting for the server to say who you are."}
+    </p>
+  );
 }
 
 function LoginForm({ hasEnded }: { readonly hasEnded: boolean }) {
@@ -31,7 +39,9 @@ function LoginForm({ hasEnded }: { readonly hasEnded: boolean }) {
   const { history } = useRouter();
   const { href, searchStr } = useLocation();
   const field = useRef<HTMLInputElement>(null);
-  const [failure, setFailure] = useState(() => loginErrorText(new URLSearchParams(searchStr).get(LOGIN_ERROR)));
+  const [failure, setFailure] = useState(() =>
+    loginErrorText(new URLSearchParams(searchStr).get(LOGIN_ERROR)),
+  );
   const [isAsking, setAsking] = useState(false);
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -50,15 +60,48 @@ function LoginForm({ hasEnded }: { readonly hasEnded: boolean }) {
     <form className={css.card} onSubmit={(event) => void submit(event)}>
       <Logo />
       <h1>Log in</h1>
-      <p className="text2">{hasEnded ? "Your session has ended. The page waits as you left it." : "This Heliograph server needs to know who you are."}</p>
-      {failure && <p role="alert" className="errorText">{failure}</p>}
-      {hasProvider && <a className={`${controls.button} ${controls.primary}`} href={providerLink(href)} autoFocus>Log in with your provider</a>}
-      {hasProvider && hasEnded && (
-        <p className="text2">That loads the page anew. To keep a form that you were filling in, <a className={controls.outside} href={providerLink("/")} target="_blank" rel="noreferrer">use another tab</a> and come back.</p>
+      <p className="text2">
+        {hasEnded
+          ? "Your session has ended. The page waits as you left it."
+          : "This Heliograph server needs to know who you are."}
+      </p>
+      {failure && (
+        <p role="alert" className="errorText">
+          {failure}
+        </p>
       )}
-      <label>Token<input ref={field} className={controls.input} type="password" autoComplete="off" required autoFocus={!hasProvider} /></label>
-      <Button look={hasProvider ? "plain" : "primary"} type="submit" disabled={isAsking}>Log in</Button>
-      <p className="text3">The page keeps no token. A new server has one in the file <code className="mono">admin.token</code> of its data directory.</p>
+      {hasProvider && (
+        <a className={`${controls.button} ${controls.primary}`} href={providerLink(href)} autoFocus>
+          Log in with your provider
+        </a>
+      )}
+      {hasProvider && hasEnded && (
+        <p className="text2">
+          That loads the page anew. To keep a form that you were filling in,{" "}
+          <a className={controls.outside} href={providerLink("/")} target="_blank" rel="noreferrer">
+            use another tab
+          </a>{" "}
+          and come back.
+        </p>
+      )}
+      <label>
+        Token
+        <input
+          ref={field}
+          className={controls.input}
+          type="password"
+          autoComplete="off"
+          required
+          autoFocus={!hasProvider}
+        />
+      </label>
+      <Button look={hasProvider ? "plain" : "primary"} type="submit" disabled={isAsking}>
+        Log in
+      </Button>
+      <p className="text3">
+        The page keeps no token. A new server has one in the file{" "}
+        <code className="mono">admin.token</code> of its data directory.
+      </p>
     </form>
   );
 }
@@ -71,8 +114,12 @@ async function logIn(token: string): Promise<string | undefined> {
   try {
     await beginSession(token);
   } catch (error) {
-    return error instanceof ApiError && error.httpStatus === 401 ? "The server does not take this token. It is mistyped, revoked, or has ended." : (error as Error).message;
+    return error instanceof ApiError && error.httpStatus === 401
+      ? "The server does not take this token. It is mistyped, revoked, or has ended."
+      : (error as Error).message;
   }
   await refreshIdentity();
-  return knownIdentity()?.principal ? undefined : "The token is right, but no session has begun. Does this browser take cookies from this server?";
+  return knownIdentity()?.principal
+    ? undefined
+    : "The token is right, but no session has begun. Does this browser take cookies from this server?";
 }

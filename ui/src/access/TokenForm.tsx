@@ -1,5 +1,13 @@
 import { useState, type FormEvent } from "react";
-import { administersAll, AUDIT_TENANT, DEFAULT_TENANT, hasRight, RIGHTS, type Identity, type Right } from "../api/identity";
+import {
+  administersAll,
+  AUDIT_TENANT,
+  DEFAULT_TENANT,
+  hasRight,
+  RIGHTS,
+  type Identity,
+  type Right,
+} from "../api/identity";
 import { createToken, type MadeToken } from "../api/tokens";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
@@ -14,7 +22,14 @@ const MEANINGS: Readonly<Record<Right, string>> = {
   write: "read, and change dashboards, rules, silences and labels",
   administer: "all of these, and tokens, secrets, receivers and deletions",
 };
-const ENDS = [["In 1 day", 1], ["In 7 days", 7], ["In 30 days", 30], ["In 90 days", 90], ["In 1 year", 365], ["Never", 0]] as const;
+const ENDS = [
+  ["In 1 day", 1],
+  ["In 7 days", 7],
+  ["In 30 days", 30],
+  ["In 90 days", 90],
+  ["In 1 year", 365],
+  ["Never", 0],
+] as const;
 
 interface TokenFormProps {
   readonly identity: Identity;
@@ -26,7 +41,13 @@ export function TokenForm({ identity, made }: TokenFormProps) {
   const { http } = useSession();
   const administered = administeredTenants(identity);
   const isHere = http.tenant !== AUDIT_TENANT && hasRight(identity, "administer", http.tenant);
-  const [draft, setDraft] = useState<TokenDraft>({ name: "", rights: ["ingest"], tenants: (isHere ? http.tenant : administered[0]) || DEFAULT_TENANT, allTenants: false, days: 90 });
+  const [draft, setDraft] = useState<TokenDraft>({
+    name: "",
+    rights: ["ingest"],
+    tenants: (isHere ? http.tenant : administered[0]) || DEFAULT_TENANT,
+    allTenants: false,
+    days: 90,
+  });
   const [failure, setFailure] = useState<string>();
   const [isAsking, setAsking] = useState(false);
   const change = (part: Partial<TokenDraft>) => setDraft({ ...draft, ...part });
@@ -39,30 +60,91 @@ export function TokenForm({ identity, made }: TokenFormProps) {
     }
     setFailure(undefined);
     setAsking(true);
-    void createToken(http, wanted).then(made, (error: Error) => setFailure(error.message)).finally(() => setAsking(false));
+    void createToken(http, wanted)
+      .then(made, (error: Error) => setFailure(error.message))
+      .finally(() => setAsking(false));
   };
   return (
     <form className={css.form} onSubmit={submit} aria-label="New token">
-      <label>Name<input className={controls.input} value={draft.name} maxLength={100} placeholder="What uses it" onChange={(event) => change({ name: event.target.value })} /></label>
+      <label>
+        Name
+        <input
+          className={controls.input}
+          value={draft.name}
+          maxLength={100}
+          placeholder="What uses it"
+          onChange={(event) => change({ name: event.target.value })}
+        />
+      </label>
       <fieldset>
         <legend>Rights</legend>
         {RIGHTS.map((right) => (
           <div key={right} className={css.right}>
             <label>
-              <input type="checkbox" checked={draft.rights.includes(right)} onChange={(event) => change({ rights: event.target.checked ? [...draft.rights, right] : draft.rights.filter((one) => one !== right) })} />
+              <input
+                type="checkbox"
+                checked={draft.rights.includes(right)}
+                onChange={(event) =>
+                  change({
+                    rights: event.target.checked
+                      ? [...draft.rights, right]
+                      : draft.rights.filter((one) => one !== right),
+                  })
+                }
+              />
               {right}
             </label>
             <span className="text3">{MEANINGS[right]}</span>
           </div>
         ))}
       </fieldset>
-      <label>Tenants, separated by commas<input className={controls.input} value={draft.tenants} disabled={draft.allTenants} onChange={(event) => change({ tenants: event.target.value })} /></label>
-      {administersAll(identity)
-        ? <div className={css.row}><label><input type="checkbox" checked={draft.allTenants} onChange={(event) => change({ allTenants: event.target.checked })} />All tenants, also future ones</label></div>
-        : <p className="text3">You administer {administered.join(", ")}.</p>}
-      <label>End<select className={controls.input} value={draft.days} onChange={(event) => change({ days: Number(event.target.value) })}>{ENDS.map(([name, days]) => <option key={name} value={days}>{name}</option>)}</select></label>
-      {failure && <p role="alert" className="errorText">{failure}</p>}
-      <div><Button look="primary" type="submit" disabled={isAsking}>Make token</Button></div>
+      <label>
+        Tenants, separated by commas
+        <input
+          className={controls.input}
+          value={draft.tenants}
+          disabled={draft.allTenants}
+          onChange={(event) => change({ tenants: event.target.value })}
+        />
+      </label>
+      {administersAll(identity) ? (
+        <div className={css.row}>
+          <label>
+            <input
+              type="checkbox"
+              checked={draft.allTenants}
+              onChange={(event) => change({ allTenants: event.target.checked })}
+            />
+            All tenants, also future ones
+          </label>
+        </div>
+      ) : (
+        <p className="text3">You administer {administered.join(", ")}.</p>
+      )}
+      <label>
+        End
+        <select
+          className={controls.input}
+          value={draft.days}
+          onChange={(event) => change({ days: Number(event.target.value) })}
+        >
+          {ENDS.map(([name, days]) => (
+            <option key={name} value={days}>
+              {name}
+            </option>
+          ))}
+        </select>
+      </label>
+      {failure && (
+        <p role="alert" className="errorText">
+          {failure}
+        </p>
+      )}
+      <div>
+        <Button look="primary" type="submit" disabled={isAsking}>
+          Make token
+        </Button>
+      </div>
     </form>
   );
 }

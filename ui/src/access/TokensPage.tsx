@@ -23,19 +23,37 @@ export function TokensPage() {
   if (identity === undefined) {
     return <LoadingBar on />;
   }
-  return makesTokens(identity) ? <Tokens identity={identity} /> : (
+  return makesTokens(identity) ? (
+    <Tokens identity={identity} />
+  ) : (
     <>
       <h1 className="hidden">Tokens</h1>
-      {identity.requiresAuthentication
-        ? <Message title="Tokens are for administrators"><p>Seeing and making them needs the right to administer a tenant, which you do not have.</p></Message>
-        : <Message title="This server asks for no token"><p>Whoever reaches it may do everything. To change that, start it with <code className="mono">--set auth.enabled=true</code></p></Message>}
+      {identity.requiresAuthentication ? (
+        <Message title="Tokens are for administrators">
+          <p>
+            Seeing and making them needs the right to administer a tenant, which you do not have.
+          </p>
+        </Message>
+      ) : (
+        <Message title="This server asks for no token">
+          <p>
+            Whoever reaches it may do everything. To change that, start it with{" "}
+            <code className="mono">--set auth.enabled=true</code>
+          </p>
+        </Message>
+      )}
     </>
   );
 }
 
 function Tokens({ identity }: { readonly identity: Identity }) {
   const { http } = useSession();
-  const found = useQuery({ queryKey: ["tokens"], queryFn: ({ signal }) => listTokens(http, signal), staleTime: 0, refetchInterval: 30_000 });
+  const found = useQuery({
+    queryKey: ["tokens"],
+    queryFn: ({ signal }) => listTokens(http, signal),
+    staleTime: 0,
+    refetchInterval: 30_000,
+  });
   const [made, setMade] = useState<MadeToken>();
   const [madeCount, setMadeCount] = useState(0);
   const [doomed, setDoomed] = useState<Token>();
@@ -48,16 +66,34 @@ function Tokens({ identity }: { readonly identity: Identity }) {
     <>
       <div className={settings.text}>
         <h1>Tokens</h1>
-        <p>A program sends its token as <code>Authorization: Bearer TOKEN</code>, or as the password of basic authentication. The server keeps only a hash of it.</p>
-        {found.data ? <TokenTable tokens={found.data} nowMillis={found.dataUpdatedAt} revoke={setDoomed} />
-          : found.error ? <Failure what="The tokens could not be listed" error={found.error} retry={() => void found.refetch()} /> : <LoadingBar on />}
+        <p>
+          A program sends its token as <code>Authorization: Bearer TOKEN</code>, or as the password
+          of basic authentication. The server keeps only a hash of it.
+        </p>
+        {found.data ? (
+          <TokenTable tokens={found.data} nowMillis={found.dataUpdatedAt} revoke={setDoomed} />
+        ) : found.error ? (
+          <Failure
+            what="The tokens could not be listed"
+            error={found.error}
+            retry={() => void found.refetch()}
+          />
+        ) : (
+          <LoadingBar on />
+        )}
         <h2>New token</h2>
         <TokenForm key={madeCount} identity={identity} made={show} />
       </div>
       {made && <Secret made={made} close={() => setMade(undefined)} />}
       {doomed && (
-        <Confirmation title={`Revoke ${plainText(doomed.name)}?`} action="Revoke" act={() => revokeToken(http, doomed.id).then(() => found.refetch())} close={() => setDoomed(undefined)}>
-          Whatever uses this token is refused from now on, and sessions that were begun with it end. This cannot be undone.
+        <Confirmation
+          title={`Revoke ${plainText(doomed.name)}?`}
+          action="Revoke"
+          act={() => revokeToken(http, doomed.id).then(() => found.refetch())}
+          close={() => setDoomed(undefined)}
+        >
+          Whatever uses this token is refused from now on, and sessions that were begun with it end.
+          This cannot be undone.
         </Confirmation>
       )}
     </>
@@ -72,10 +108,25 @@ interface TokenTableProps {
 
 function TokenTable({ tokens, nowMillis, revoke }: TokenTableProps) {
   const now = unixNanosOfMillis(nowMillis);
-  return tokens.length === 0 ? <p>There are no tokens yet.</p> : (
+  return tokens.length === 0 ? (
+    <p>There are no tokens yet.</p>
+  ) : (
     <div className={css.tokens} tabIndex={0} role="region" aria-label="Tokens">
       <table className={settings.table}>
-        <thead><tr><th>Name</th><th>ID</th><th>Rights</th><th>Tenants</th><th>Made by</th><th>Made</th><th>End</th><th><span className="hidden">State</span></th></tr></thead>
+        <thead>
+          <tr>
+            <th>Name</th>
+            <th>ID</th>
+            <th>Rights</th>
+            <th>Tenants</th>
+            <th>Made by</th>
+            <th>Made</th>
+            <th>End</th>
+            <th>
+              <span className="hidden">State</span>
+            </th>
+          </tr>
+        </thead>
         <tbody>
           {tokens.map((token) => (
             <tr key={token.id}>
@@ -86,7 +137,18 @@ function TokenTable({ tokens, nowMillis, revoke }: TokenTableProps) {
               <td>{plainText(token.creator)}</td>
               <td>{timeText(token.created)}</td>
               <td>{timeText(token.end)}</td>
-              <td>{token.end !== 0n && token.end <= now ? <Chip>ended</Chip> : <Button onClick={() => revoke(token)} aria-label={`Revoke ${plainText(token.name)}`}>Revoke</Button>}</td>
+              <td>
+                {token.end !== 0n && token.end <= now ? (
+                  <Chip>ended</Chip>
+                ) : (
+                  <Button
+                    onClick={() => revoke(token)}
+                    aria-label={`Revoke ${plainText(token.name)}`}
+                  >
+                    Revoke
+                  </Button>
+                )}
+              </td>
             </tr>
           ))}
         </tbody>
@@ -95,7 +157,13 @@ function TokenTable({ tokens, nowMillis, revoke }: TokenTableProps) {
   );
 }
 
-function Secret({ made: { token, secret }, close }: { readonly made: MadeToken; readonly close: () => void }) {
+function Secret({
+  made: { token, secret },
+  close,
+}: {
+  readonly made: MadeToken;
+  readonly close: () => void;
+}) {
   const title = `The token ${plainText(token.name)}`;
   return (
     <Dialog label={title} close={close} isFirm>
@@ -103,7 +171,12 @@ function Secret({ made: { token, secret }, close }: { readonly made: MadeToken; 
         <h2>{title}</h2>
         <p className="text2">Copy it now: it is shown this once, and nobody can look it up.</p>
         <code className={`mono ${css.secret}`}>{secret}</code>
-        <div className={css.row}><CopyButton text={secret} what="the token" label="Copy" /><Button look="primary" type="submit">Done</Button></div>
+        <div className={css.row}>
+          <CopyButton text={secret} what="the token" label="Copy" />
+          <Button look="primary" type="submit">
+            Done
+          </Button>
+        </div>
       </form>
     </Dialog>
   );

@@ -9,7 +9,18 @@ export default function Warnings({ warnings }: { readonly warnings: readonly str
   return (
     <section className={controls.strip} aria-label="Security warnings">
       <TriangleAlert size={14} aria-hidden="true" />
-      {others.length === 0 ? first : <details className={css.warnings}><summary>{first} ({others.length} more)</summary>{others.map((one) => <p key={one}>{one}</p>)}</details>}
+      {others.length === 0 ? (
+        first
+      ) : (
+        <details className={css.warnings}>
+          <summary>
+            {first} ({others.length} more)
+          </summary>
+          {others.map((one) => (
+            <p key={one}>{one}</p>
+          ))}
+        </details>
+      )}
     </section>
   );
 }

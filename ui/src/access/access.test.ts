@@ -5,34 +5,73 @@ import { loginErrorText } from "./accessText";
 import { administrationLinks } from "./administration";
 import { tokenOf, type TokenDraft } from "./tokenDraft";
 
-const DRAFT: TokenDraft = { name: " shop ", rights: ["read", "ingest"], tenants: "a, b a,", allTenants: false, days: 365 };
+const DRAFT: TokenDraft = {
+  name: " shop ",
+  rights: ["read", "ingest"],
+  tenants: "a, b a,",
+  allTenants: false,
+  days: 365,
+};
 
 test("a form becomes a token with each tenant once, and an exact end", () => {
-  expect(tokenOf(DRAFT, 1)).toEqual({ name: "shop", grant: { rights: ["ingest", "read"], tenants: ["a", "b"], allTenants: false }, end: 31_536_000_001_000_000n });
-  expect(tokenOf({ ...DRAFT, allTenants: true, days: 0 }, 1)).toMatchObject({ grant: { tenants: [], allTenants: true }, end: 0n });
+  expect(tokenOf(DRAFT, 1)).toEqual({
+    name: "shop",
+    grant: { rights: ["ingest", "read"], tenants: ["a", "b"], allTenants: false },
+    end: 31_536_000_001_000_000n,
+  });
+  expect(tokenOf({ ...DRAFT, allTenants: true, days: 0 }, 1)).toMatchObject({
+    grant: { tenants: [], allTenants: true },
+    end: 0n,
+  });
 });
 
 test("a form says what it lacks", () => {
   const parts: Partial<TokenDraft>[] = [{ name: " " }, { rights: [] }, { tenants: " ," }];
-  expect(parts.map((part) => tokenOf({ ...DRAFT, ...part }, 1))).toEqual(["Give the token a name.", "Choose at least one right.", "Name at least one tenant."]);
+  expect(parts.map((part) => tokenOf({ ...DRAFT, ...part }, 1))).toEqual([
+    "Give the token a name.",
+    "Choose at least one right.",
+    "Name at least one tenant.",
+  ]);
 });
 
 test("each failed login has its own sentence, and no link can put in another", () => {
-  expect(new Set(["denied", "no-role", "expired", "provider", "other"].map(loginErrorText)).size).toBe(5);
-  expect(["constructor", "Call 555"].map(loginErrorText)).toEqual([loginErrorText("other"), loginErrorText("other")]);
+  expect(
+    new Set(["denied", "no-role", "expired", "provider", "other"].map(loginErrorText)).size,
+  ).toBe(5);
+  expect(["constructor", "Call 555"].map(loginErrorText)).toEqual([
+    loginErrorText("other"),
+    loginErrorText("other"),
+  ]);
   expect(loginErrorText(null)).toBeUndefined();
 });
 
 test("the provider leads back to the whole address, without an earlier failure", () => {
-  const next = (address: string) => new URL(providerLink(address), "http://h").searchParams.get("next");
+  const next = (address: string) =>
+    new URL(providerLink(address), "http://h").searchParams.get("next");
   expect(next("/logs?q=a%26b&from=now-5m#c")).toBe("/logs?q=a%26b&from=now-5m#c");
   expect(next("/?login-error=denied&tenant=a")).toBe("/?tenant=a");
 });
 
 test("tokens are offered to administrators, the audit log to those of all tenants", () => {
-  const names = (json: Parameters<typeof readIdentity>[0]) => administrationLinks(readIdentity(json), {}).map((one) => one.name);
-  expect(names({ requiresAuthentication: true, grants: [{ rights: ["RIGHT_ADMINISTER"], allTenants: true }] })).toEqual(["Tokens", "Audit log"]);
-  expect(names({ requiresAuthentication: true, grants: [{ rights: ["RIGHT_ADMINISTER"], tenants: ["a"] }] })).toEqual(["Tokens"]);
-  expect(names({ requiresAuthentication: true, grants: [{ rights: ["RIGHT_WRITE"], allTenants: true }] })).toEqual([]);
+  const names = (json: Parameters<typeof readIdentity>[0]) =>
+    administrationLinks(readIdentity(json), {}).map((one) => one.name);
+  expect(
+    names({
+      requiresAuthentication: true,
+      grants: [{ rights: ["RIGHT_ADMINISTER"], allTenants: true }],
+    }),
+  ).toEqual(["Tokens", "Audit log"]);
+  expect(
+    names({
+      requiresAuthentication: true,
+      grants: [{ rights: ["RIGHT_ADMINISTER"], tenants: ["a"] }],
+    }),
+  ).toEqual(["Tokens"]);
+  expect(
+    names({
+      requiresAuthentication: true,
+      grants: [{ rights: ["RIGHT_WRITE"], allTenants: true }],
+    }),
+  ).toEqual([]);
   expect(names({ grants: [{ rights: ["RIGHT_ADMINISTER"], allTenants: true }] })).toEqual([]);
 });

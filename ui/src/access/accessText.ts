@@ -4,14 +4,20 @@ import type { UnixNanos } from "../time/units";
 
 const LOGIN_ERRORS = new Map([
   ["denied", "Your provider has refused the login, or it was cancelled."],
-  ["no-role", "Your provider knows you, but none of your groups has a role here. Ask an administrator of this server."],
+  [
+    "no-role",
+    "Your provider knows you, but none of your groups has a role here. Ask an administrator of this server.",
+  ],
   ["expired", "The login took too long, or began in another browser. Try again."],
-  ["provider", "The provider could not be reached, or its answer was not valid. The server’s log says more."],
+  [
+    "provider",
+    "The provider could not be reached, or its answer was not valid. The server’s log says more.",
+  ],
 ]);
 
 /** Anybody can write a link with any code, so the code itself is never shown. */
 export function loginErrorText(code: string | null): string | undefined {
-  return code === null ? undefined : LOGIN_ERRORS.get(code) ?? "The login has failed. Try again.";
+  return code === null ? undefined : (LOGIN_ERRORS.get(code) ?? "The login has failed. Try again.");
 }
 
 export function rightsText({ rights }: Grant): string {

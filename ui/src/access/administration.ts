@@ -3,18 +3,38 @@ import type { SharedSearch } from "../app/search";
 
 /** The tenants that are administered by name; see `administersAll` for the rest. */
 export function administeredTenants(identity: Identity): string[] {
-  return [...new Set(identity.grants.filter((grant) => grant.rights.includes("administer")).flatMap((grant) => grant.tenants))].sort();
+  return [
+    ...new Set(
+      identity.grants
+        .filter((grant) => grant.rights.includes("administer"))
+        .flatMap((grant) => grant.tenants),
+    ),
+  ].sort();
 }
 
 export function makesTokens(identity: Identity | undefined): boolean {
-  return identity?.grants.some((grant) => grant.rights.includes("administer")) === true && identity.requiresAuthentication;
+  return (
+    identity?.grants.some((grant) => grant.rights.includes("administer")) === true &&
+    identity.requiresAuthentication
+  );
 }
 
 /** The pages of administration that are open to somebody, for whatever lists them. Who follows one should see the present: refresh. */
 export function administrationLinks(identity: Identity | undefined, shared: SharedSearch) {
   const audit = { ...shared, tenant: AUDIT_TENANT };
   return [
-    ...(makesTokens(identity) ? [{ name: "Tokens", hint: "for programs that send or ask", to: "/tokens", search: shared } as const] : []),
-    ...(identity?.requiresAuthentication && hasRight(identity, "read", AUDIT_TENANT) ? [{ name: "Audit log", hint: "who did what", to: "/logs", search: audit } as const] : []),
+    ...(makesTokens(identity)
+      ? [
+          {
+            name: "Tokens",
+            hint: "for programs that send or ask",
+            to: "/tokens",
+            search: shared,
+          } as const,
+        ]
+      : []),
+    ...(identity?.requiresAuthentication && hasRight(identity, "read", AUDIT_TENANT)
+      ? [{ name: "Audit log", hint: "who did what", to: "/logs", search: audit } as const]
+      : []),
   ];
 }

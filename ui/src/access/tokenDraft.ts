@@ -16,7 +16,9 @@ export interface TokenDraft {
 /** What to ask the server for, or a sentence that says what is missing. */
 export function tokenOf(draft: TokenDraft, nowMillis: number): WantedToken | string {
   const name = draft.name.trim();
-  const tenants = draft.allTenants ? [] : [...new Set(draft.tenants.split(/[\s,]+/).filter((one) => one !== ""))];
+  const tenants = draft.allTenants
+    ? []
+    : [...new Set(draft.tenants.split(/[\s,]+/).filter((one) => one !== ""))];
   if (name === "") {
     return "Give the token a name.";
   }
@@ -26,6 +28,16 @@ export function tokenOf(draft: TokenDraft, nowMillis: number): WantedToken | str
   if (tenants.length === 0 && !draft.allTenants) {
     return "Name at least one tenant.";
   }
-  const end = unixNanos(draft.days === 0 ? 0n : unixNanosOfMillis(nowMillis) + BigInt(draft.days) * BigInt(DAY));
-  return { name, grant: { rights: RIGHTS.filter((right) => draft.rights.includes(right)), tenants, allTenants: draft.allTenants }, end };
+  const end = unixNanos(
+    draft.days === 0 ? 0n : unixNanosOfMillis(nowMillis) + BigInt(draft.days) * BigInt(DAY),
+  );
+  return {
+    name,
+    grant: {
+      rights: RIGHTS.filter((right) => draft.rights.includes(right)),
+      tenants,
+      allTenants: draft.allTenants,
+    },
+    end,
+  };
 }

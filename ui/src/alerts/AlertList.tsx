@@ -26,14 +26,39 @@ interface AlertListProps {
 export function AlertList({ groups, shared, active, chosen, choose, nowMillis }: AlertListProps) {
   return (
     <section className={css.list} aria-label="Alerts">
-      <div className={css.head}><span>State</span><span>What</span><span>Severity</span><span>Service</span><span className="number">Since</span><span>From</span></div>
+      <div className={css.head}>
+        <span>State</span>
+        <span>What</span>
+        <span>Severity</span>
+        <span>Service</span>
+        <span className="number">Since</span>
+        <span>From</span>
+      </div>
       <div className={css.rules} tabIndex={0} role="region" aria-label="List of alerts">
         {groups.map(({ title, rows }) => (
           <section key={title} aria-label={title}>
-            <h2 className={controls.groupHead}>{title} <span className={controls.count}>{rows.length}</span></h2>
-            {rows.map((row) => (row.kind === "incident"
-              ? <IncidentLine key={row.incident.id} incident={row.incident} shared={shared} isActive={row === active} nowMillis={nowMillis} />
-              : <RuleLine key={row.placed.key} placed={row.placed} isChosen={row.placed.key === chosen} choose={choose} nowMillis={nowMillis} />))}
+            <h2 className={controls.groupHead}>
+              {title} <span className={controls.count}>{rows.length}</span>
+            </h2>
+            {rows.map((row) =>
+              row.kind === "incident" ? (
+                <IncidentLine
+                  key={row.incident.id}
+                  incident={row.incident}
+                  shared={shared}
+                  isActive={row === active}
+                  nowMillis={nowMillis}
+                />
+              ) : (
+                <RuleLine
+                  key={row.placed.key}
+                  placed={row.placed}
+                  isChosen={row.placed.key === chosen}
+                  choose={choose}
+                  nowMillis={nowMillis}
+                />
+              ),
+            )}
           </section>
         ))}
       </div>
@@ -41,32 +66,81 @@ export function AlertList({ groups, shared, active, chosen, choose, nowMillis }:
   );
 }
 
-function IncidentLine({ incident, shared, isActive, nowMillis }: { readonly incident: Incident; readonly shared: SharedSearch; readonly isActive: boolean; readonly nowMillis: number }) {
+function IncidentLine({
+  incident,
+  shared,
+  isActive,
+  nowMillis,
+}: {
+  readonly incident: Incident;
+  readonly shared: SharedSearch;
+  readonly isActive: boolean;
+  readonly nowMillis: number;
+}) {
   const { id, summary, start, closed, rule, label, silence } = incident;
   const isOpen = closed === 0n;
   return (
-    <Link to="/incidents/$id" params={{ id }} search={shared} className={css.rule} data-state={isOpen && silence === "" ? "firing" : undefined} data-active={isActive || undefined} title={plainText(summary)}>
-      {silence !== "" ? <span className="text2"><BellOff size={12} aria-hidden="true" /> silenced</span>
-        : <span className={isOpen ? "errorText" : "text2"}><i className={`${controls.dot} ${isOpen ? controls.dotError : controls.dotHollow}`} /> {label ? label.verdict : isOpen ? "open" : "over"}</span>}
+    <Link
+      to="/incidents/$id"
+      params={{ id }}
+      search={shared}
+      className={css.rule}
+      data-state={isOpen && silence === "" ? "firing" : undefined}
+      data-active={isActive || undefined}
+      title={plainText(summary)}
+    >
+      {silence !== "" ? (
+        <span className="text2">
+          <BellOff size={12} aria-hidden="true" /> silenced
+        </span>
+      ) : (
+        <span className={isOpen ? "errorText" : "text2"}>
+          <i className={`${controls.dot} ${isOpen ? controls.dotError : controls.dotHollow}`} />{" "}
+          {label ? label.verdict : isOpen ? "open" : "over"}
+        </span>
+      )}
       <span className="cut medium">{plainText(summary)}</span>
       <span className="text2 cut">{plainText(rule?.labels.severity ?? "")}</span>
       <span className="text2 cut">{plainText(servicesOfIncident(incident).join(", "))}</span>
-      <span className="number text3">{formatAge(nanosBetween(start, unixNanosOfMillis(nowMillis)))}</span>
+      <span className="number text3">
+        {formatAge(nanosBetween(start, unixNanosOfMillis(nowMillis)))}
+      </span>
       <span className="text3 cut">{rule ? plainText(rule.name) : "learned"}</span>
     </Link>
   );
 }
 
-function RuleLine({ placed, isChosen, choose, nowMillis }: { readonly placed: PlacedRule; readonly isChosen: boolean; readonly choose: (rule: PlacedRule) => void; readonly nowMillis: number }) {
+function RuleLine({
+  placed,
+  isChosen,
+  choose,
+  nowMillis,
+}: {
+  readonly placed: PlacedRule;
+  readonly isChosen: boolean;
+  readonly choose: (rule: PlacedRule) => void;
+  readonly nowMillis: number;
+}) {
   const { rule, group } = placed;
   const start = since(rule);
   return (
-    <button type="button" className={css.rule} data-state={rule.state} aria-pressed={isChosen} onClick={() => choose(placed)}>
+    <button
+      type="button"
+      className={css.rule}
+      data-state={rule.state}
+      aria-pressed={isChosen}
+      onClick={() => choose(placed)}
+    >
       <RuleState rule={rule} />
-      <span className="cut"><b className="medium">{plainText(rule.name)}</b> <span className="text3">{plainText(summaryOf(rule))}</span></span>
+      <span className="cut">
+        <b className="medium">{plainText(rule.name)}</b>{" "}
+        <span className="text3">{plainText(summaryOf(rule))}</span>
+      </span>
       <span className="text2 cut">{plainText(rule.labels.severity ?? "")}</span>
       <span className="text2 cut">{plainText(servicesOfRule(rule).join(", "))}</span>
-      <span className="number text3">{Number.isFinite(start) && formatAge((nowMillis - start) * 1e6)}</span>
+      <span className="number text3">
+        {Number.isFinite(start) && formatAge((nowMillis - start) * 1e6)}
+      </span>
       <span className="text3 cut">{plainText(group.name)}</span>
     </button>
   );

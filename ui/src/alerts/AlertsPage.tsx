@@ -24,8 +24,18 @@ import { allServices, groupsOf, ofService } from "./rows";
 import { SilenceList } from "./SilenceList";
 import css from "./alerts.module.css";
 
-const KEYS = [{ keys: ["j", "k"], does: "move" }, { keys: ["Enter"], does: "open" }, { keys: ["Esc"], does: "close" }, { keys: ["?"], does: "all" }];
-const VIEWS = [[undefined, "Alerts"], ["rules", "Recording rules"], ["silences", "Silences"], ["receivers", "Receivers"]] as const;
+const KEYS = [
+  { keys: ["j", "k"], does: "move" },
+  { keys: ["Enter"], does: "open" },
+  { keys: ["Esc"], does: "close" },
+  { keys: ["?"], does: "all" },
+];
+const VIEWS = [
+  [undefined, "Alerts"],
+  ["rules", "Recording rules"],
+  ["silences", "Silences"],
+  ["receivers", "Receivers"],
+] as const;
 const NEW_RULE: readonly RuleQuery[] = [{ language: "promql", text: "", name: "" }];
 const REFRESH_MILLIS = 15_000;
 const RECENT_MAX = 200;
@@ -36,7 +46,19 @@ export function AlertsPage() {
   return (
     <>
       <h1 className="hidden">Alerts</h1>
-      {view === "silences" ? <><Toolbar /><SilenceList /></> : view === "receivers" ? <><Toolbar /><ReceiverList /></> : <Alerts isRecording={view === "rules"} />}
+      {view === "silences" ? (
+        <>
+          <Toolbar />
+          <SilenceList />
+        </>
+      ) : view === "receivers" ? (
+        <>
+          <Toolbar />
+          <ReceiverList />
+        </>
+      ) : (
+        <Alerts isRecording={view === "rules"} />
+      )}
     </>
   );
 }
@@ -47,7 +69,12 @@ function Toolbar({ children }: { readonly children?: React.ReactNode }) {
   const navigate = useNavigate({ from: "/alerts" });
   return (
     <div className={css.toolbar}>
-      <Tabs label="Alerts" tabs={VIEWS} chosen={search.view} choose={(view) => void navigate({ search: (before) => ({ ...keepShared(before), view }) })} />
+      <Tabs
+        label="Alerts"
+        tabs={VIEWS}
+        chosen={search.view}
+        choose={(view) => void navigate({ search: (before) => ({ ...keepShared(before), view }) })}
+      />
       <span className="grow" />
       {children}
     </div>
@@ -58,10 +85,16 @@ function Toolbar({ children }: { readonly children?: React.ReactNode }) {
 function useRecentIncidents() {
   const { http } = useSession();
   return useQuery({
-    queryKey: ["incidents", http.tenant, "recent"], refetchInterval: REFRESH_MILLIS,
+    queryKey: ["incidents", http.tenant, "recent"],
+    refetchInterval: REFRESH_MILLIS,
     queryFn: ({ signal }) => {
       const end = unixNanosOfMillis(Date.now());
-      return listIncidents(http, { start: unixNanos(end - BigInt(7 * DAY)), end }, RECENT_MAX, signal);
+      return listIncidents(
+        http,
+        { start: unixNanos(end - BigInt(7 * DAY)), end },
+        RECENT_MAX,
+        signal,
+      );
     },
   });
 }
@@ -71,17 +104,24 @@ function Alerts({ isRecording }: { readonly isRecording: boolean }) {
   const navigate = useNavigate({ from: "/alerts" });
   const shared = keepShared(search);
   const { http } = useSession();
-  const rules = useQuery({ queryKey: ["rules", http.tenant], queryFn: ({ signal }) => listRules(http, signal), refetchInterval: REFRESH_MILLIS });
+  const rules = useQuery({
+    queryKey: ["rules", http.tenant],
+    queryFn: ({ signal }) => listRules(http, signal),
+    refetchInterval: REFRESH_MILLIS,
+  });
   const open = useOpenIncidents();
   const recent = useRecentIncidents();
   const board = boardOf(rules.data ?? []);
   const shownRules = board.filter((one) => (one.rule.kind === "recording") === isRecording);
-  const all = isRecording ? groupsOf([], [], shownRules) : groupsOf(open.data?.incidents ?? [], recent.data?.incidents ?? [], shownRules);
+  const all = isRecording
+    ? groupsOf([], [], shownRules)
+    : groupsOf(open.data?.incidents ?? [], recent.data?.incidents ?? [], shownRules);
   const groups = ofService(all, search.service);
   const rows = groups.flatMap((one) => one.rows);
   const chosen = shownRules.find((one) => one.key === search.rule);
   const [place, setPlace] = useRemembered("active alert", -1);
-  const choose = (rule: PlacedRule | undefined, replace = false) => void navigate({ replace, search: (before) => ({ ...before, rule: rule?.key }) });
+  const choose = (rule: PlacedRule | undefined, replace = false) =>
+    void navigate({ replace, search: (before) => ({ ...before, rule: rule?.key }) });
   const move = (by: number) => {
     const next = Math.min(Math.max(0, place + by), rows.length - 1);
     const row = rows.at(next);
@@ -94,10 +134,17 @@ function Alerts({ isRecording }: { readonly isRecording: boolean }) {
       void navigate({ to: "/incidents/$id", params: { id: row.incident.id }, search: shared });
     }
   };
-  useKeys({ j: () => move(1), k: () => move(-1), Enter: openActive, Escape: () => choose(undefined) });
+  useKeys({
+    j: () => move(1),
+    k: () => move(-1),
+    Enter: openActive,
+    Escape: () => choose(undefined),
+  });
   const error = rules.error ?? open.error ?? recent.error;
   if (error && !rules.data) {
-    return <Failure what="The rules are not known" error={error} retry={() => void rules.refetch()} />;
+    return (
+      <Failure what="The rules are not known" error={error} retry={() => void rules.refetch()} />
+    );
   }
   if (!rules.data || open.isPending) {
     return <LoadingBar on />;
@@ -105,23 +152,69 @@ function Alerts({ isRecording }: { readonly isRecording: boolean }) {
   return (
     <>
       <Toolbar>
-        <select className={controls.input} aria-label="Service" value={search.service ?? ""} onChange={(event) => void navigate({ search: (before) => ({ ...before, service: event.target.value || undefined }), replace: true })}>
+        <select
+          className={controls.input}
+          aria-label="Service"
+          value={search.service ?? ""}
+          onChange={(event) =>
+            void navigate({
+              search: (before) => ({ ...before, service: event.target.value || undefined }),
+              replace: true,
+            })
+          }
+        >
           <option value="">All services</option>
-          {[...new Set([...allServices(all), ...(search.service ? [search.service] : [])])].map((one) => <option key={one} value={one}>{plainText(one)}</option>)}
+          {[...new Set([...allServices(all), ...(search.service ? [search.service] : [])])].map(
+            (one) => (
+              <option key={one} value={one}>
+                {plainText(one)}
+              </option>
+            ),
+          )}
         </select>
-        <Link to="/detection" search={shared} className={`${controls.button} ${controls.ghost}`}>What is learned</Link>
+        <Link to="/detection" search={shared} className={`${controls.button} ${controls.ghost}`}>
+          What is learned
+        </Link>
         <CreateAlert queries={NEW_RULE} />
       </Toolbar>
-      {recent.data?.warnings.map((one) => <Strip key={one}>{one}</Strip>)}
-      {all.length === 0 ? (isRecording ? <Message title="No recording rule" /> : <NoAlerts />) : (
+      {recent.data?.warnings.map((one) => (
+        <Strip key={one}>{one}</Strip>
+      ))}
+      {all.length === 0 ? (
+        isRecording ? (
+          <Message title="No recording rule" />
+        ) : (
+          <NoAlerts />
+        )
+      ) : (
         <div className={css.page} data-open={chosen !== undefined || undefined}>
-          <AlertList groups={groups} shared={shared} active={rows[place]} chosen={chosen?.key} choose={choose} nowMillis={rules.dataUpdatedAt} />
-          {chosen && <RuleDetails key={chosen.key} placed={chosen} shared={shared} nowMillis={rules.dataUpdatedAt} close={() => choose(undefined)} />}
+          <AlertList
+            groups={groups}
+            shared={shared}
+            active={rows[place]}
+            chosen={chosen?.key}
+            choose={choose}
+            nowMillis={rules.dataUpdatedAt}
+          />
+          {chosen && (
+            <RuleDetails
+              key={chosen.key}
+              placed={chosen}
+              shared={shared}
+              nowMillis={rules.dataUpdatedAt}
+              close={() => choose(undefined)}
+            />
+          )}
         </div>
       )}
       <StatusBar keys={KEYS}>
-        <span><b>{formatCount(open.data?.total ?? 0)}</b> open, <b>{formatCount(board.length)}</b> {board.length === 1 ? "rule" : "rules"}</span>
-        {error && <span className="warnText">The server does not answer: this is what it last said</span>}
+        <span>
+          <b>{formatCount(open.data?.total ?? 0)}</b> open, <b>{formatCount(board.length)}</b>{" "}
+          {board.length === 1 ? "rule" : "rules"}
+        </span>
+        {error && (
+          <span className="warnText">The server does not answer: this is what it last said</span>
+        )}
       </StatusBar>
     </>
   );
@@ -130,8 +223,14 @@ function Alerts({ isRecording }: { readonly isRecording: boolean }) {
 function NoAlerts() {
   return (
     <Message title="Nothing is wrong, and there are no rules">
-      <p>Incidents appear here by themselves, once the server has seen for some hours what is usual.</p>
-      <p>To make a rule, open any chart, trace search or log search, and choose “Create alert”. Rule files of Prometheus work, too: <code className="mono">--set rules.files=/etc/rules/*.yml</code></p>
+      <p>
+        Incidents appear here by themselves, once the server has seen for some hours what is usual.
+      </p>
+      <p>
+        To make a rule, open any chart, trace search or log search, and choose “Create alert”. Rule
+        files of Prometheus work, too:{" "}
+        <code className="mono">--set rules.files=/etc/rules/*.yml</code>
+      </p>
     </Message>
   );
 }

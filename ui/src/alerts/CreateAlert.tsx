@@ -17,8 +17,22 @@ export function CreateAlert({ queries, isIcon = false }: CreateAlertProps) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <GuardedButton needs="write" look="ghost" icon={isIcon} onClick={() => setOpen(true)} aria-label="Create alert" title="Create alert"><BellPlus size={isIcon ? 15 : 13} aria-hidden="true" />{!isIcon && "Create alert"}</GuardedButton>
-      {isOpen && <Suspense><RuleDialog queries={queries} close={() => setOpen(false)} /></Suspense>}
+      <GuardedButton
+        needs="write"
+        look="ghost"
+        icon={isIcon}
+        onClick={() => setOpen(true)}
+        aria-label="Create alert"
+        title="Create alert"
+      >
+        <BellPlus size={isIcon ? 15 : 13} aria-hidden="true" />
+        {!isIcon && "Create alert"}
+      </GuardedButton>
+      {isOpen && (
+        <Suspense>
+          <RuleDialog queries={queries} close={() => setOpen(false)} />
+        </Suspense>
+      )}
     </>
   );
 }

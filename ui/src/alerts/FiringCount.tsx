@@ -11,8 +11,18 @@ export default function FiringCount() {
   const { http } = useSession();
   const open = useOpenIncidents().data;
   const alerts = useQuery({
-    queryKey: ["alerts", http.tenant], queryFn: ({ signal }) => listAlerts(http, signal), refetchInterval: REFRESH_MILLIS, retry: false, enabled: open?.areKept === false,
+    queryKey: ["alerts", http.tenant],
+    queryFn: ({ signal }) => listAlerts(http, signal),
+    refetchInterval: REFRESH_MILLIS,
+    retry: false,
+    enabled: open?.areKept === false,
   });
-  const count = open?.areKept ? open.incidents.filter((one) => one.silence === "").length : (alerts.data?.filter((one) => one.state === "firing").length ?? 0);
-  return count === 0 ? null : <span className={css.count} aria-label={`${count} open`}>{count > 99 ? "99+" : count}</span>;
+  const count = open?.areKept
+    ? open.incidents.filter((one) => one.silence === "").length
+    : (alerts.data?.filter((one) => one.state === "firing").length ?? 0);
+  return count === 0 ? null : (
+    <span className={css.count} aria-label={`${count} open`}>
+      {count > 99 ? "99+" : count}
+    </span>
+  );
 }

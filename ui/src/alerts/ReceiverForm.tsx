@@ -4,7 +4,17 @@ import { keep, keepSecret, testReceiver, type Kept } from "../api/alerting";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import controls from "../controls/controls.module.css";
-import { isWhole, KINDS, namesSecret, receiverDraftOf, receiverOf, routeDraftOf, unnamedSecret, type ReceiverDraft, type ReceiverKind } from "./receiverDraft";
+import {
+  isWhole,
+  KINDS,
+  namesSecret,
+  receiverDraftOf,
+  receiverOf,
+  routeDraftOf,
+  unnamedSecret,
+  type ReceiverDraft,
+  type ReceiverKind,
+} from "./receiverDraft";
 import { RouteFields } from "./RouteFields";
 import { TestAnswer } from "./TestAnswer";
 import { TextField } from "./TextField";
@@ -29,7 +39,9 @@ export function ReceiverForm({ kept, done }: ReceiverFormProps) {
   const trial = useMutation({ mutationFn: () => testReceiver(http, receiverOf(draft)) });
   const secret = unnamedSecret(draft);
   const save = useChange(async () => {
-    const named = secret ? { ...draft, [secret]: await keepSecret(http, receiverOf(draft).title ?? "", draft[secret]) } : draft;
+    const named = secret
+      ? { ...draft, [secret]: await keepSecret(http, receiverOf(draft).title ?? "", draft[secret]) }
+      : draft;
     // If the receiver is refused, the next attempt makes no second secret.
     setDraft(named);
     await keep(http, "alert-receiver", receiverOf(named), kept?.info);
@@ -38,50 +50,158 @@ export function ReceiverForm({ kept, done }: ReceiverFormProps) {
   return (
     <div className={css.receiver} role="group" aria-label="Receiver">
       <div className={css.fields}>
-        <label>Kind
-          <select className={controls.input} aria-label="Kind of receiver" value={kind} onChange={(event) => change({ kind: event.target.value as ReceiverKind, url: "", key: "" })} autoFocus>
-            {Object.entries(KINDS).map(([type, { name }]) => <option key={type} value={type}>{name}</option>)}
+        <label>
+          Kind
+          <select
+            className={controls.input}
+            aria-label="Kind of receiver"
+            value={kind}
+            onChange={(event) =>
+              change({ kind: event.target.value as ReceiverKind, url: "", key: "" })
+            }
+            autoFocus
+          >
+            {Object.entries(KINDS).map(([type, { name }]) => (
+              <option key={type} value={type}>
+                {name}
+              </option>
+            ))}
           </select>
         </label>
-        <TextField label="Name of the receiver" value={draft.title} change={(title) => change({ title })} />
+        <TextField
+          label="Name of the receiver"
+          value={draft.title}
+          change={(title) => change({ title })}
+        />
         <DestinationFields draft={draft} change={change} />
       </div>
-      {secret && <p className="text3">{secret === "url" ? "The address" : kind === "TYPE_EMAIL" ? "The credential" : "The routing key"} is saved as a secret, which nobody can read again.</p>}
+      {secret && (
+        <p className="text3">
+          {secret === "url"
+            ? "The address"
+            : kind === "TYPE_EMAIL"
+              ? "The credential"
+              : "The routing key"}{" "}
+          is saved as a secret, which nobody can read again.
+        </p>
+      )}
       {routes.map((route, place) => (
-        <RouteFields key={place} route={route} number={place + 1} isGrouped={kind !== "TYPE_ALERTMANAGER"}
-          change={(changed) => change({ routes: routes.flatMap((one, at) => (at === place ? changed ?? [] : one)) })} />
+        <RouteFields
+          key={place}
+          route={route}
+          number={place + 1}
+          isGrouped={kind !== "TYPE_ALERTMANAGER"}
+          change={(changed) =>
+            change({ routes: routes.flatMap((one, at) => (at === place ? (changed ?? []) : one)) })
+          }
+        />
       ))}
       <div className={css.fields}>
-        <Button onClick={() => change({ routes: [...routes, routeDraftOf({})] })}>Add a route</Button>
-        <p className="text3">{routes.length === 0 ? "Without routes it is told of every alert." : "The first route that matches counts; other alerts are not told."}</p>
+        <Button onClick={() => change({ routes: [...routes, routeDraftOf({})] })}>
+          Add a route
+        </Button>
+        <p className="text3">
+          {routes.length === 0
+            ? "Without routes it is told of every alert."
+            : "The first route that matches counts; other alerts are not told."}
+        </p>
       </div>
-      <label className={css.check}><input type="checkbox" checked={draft.isFallback} onChange={(event) => change({ isFallback: event.target.checked })} />Only alerts that no other receiver asks for by labels</label>
+      <label className={css.check}>
+        <input
+          type="checkbox"
+          checked={draft.isFallback}
+          onChange={(event) => change({ isFallback: event.target.checked })}
+        />
+        Only alerts that no other receiver asks for by labels
+      </label>
       <div className={css.fields}>
-        <Button disabled={!isWhole(draft) || trial.isPending} onClick={() => trial.mutate()}>Test</Button>
-        <Button look="primary" disabled={!isWhole(draft) || save.isPending} onClick={() => save.mutate(undefined)}>Save receiver</Button>
-        <Button look="ghost" onClick={done}>Cancel</Button>
+        <Button disabled={!isWhole(draft) || trial.isPending} onClick={() => trial.mutate()}>
+          Test
+        </Button>
+        <Button
+          look="primary"
+          disabled={!isWhole(draft) || save.isPending}
+          onClick={() => save.mutate(undefined)}
+        >
+          Save receiver
+        </Button>
+        <Button look="ghost" onClick={done}>
+          Cancel
+        </Button>
       </div>
       <TestAnswer trial={trial} />
-      {save.error && <p role="alert" className="errorText">{save.error.message}</p>}
+      {save.error && (
+        <p role="alert" className="errorText">
+          {save.error.message}
+        </p>
+      )}
     </div>
   );
 }
 
-function DestinationFields({ draft, change }: { readonly draft: ReceiverDraft; readonly change: (part: Partial<ReceiverDraft>) => void }) {
+function DestinationFields({
+  draft,
+  change,
+}: {
+  readonly draft: ReceiverDraft;
+  readonly change: (part: Partial<ReceiverDraft>) => void;
+}) {
   const { kind } = draft;
   const isOAuth = draft.tokenUrl.trim() !== "";
-  const key = (label: string) => <TextField label={label} value={draft.key} change={(text) => change({ key: text })} type={namesSecret(draft.key) ? "text" : "password"} />;
+  const key = (label: string) => (
+    <TextField
+      label={label}
+      value={draft.key}
+      change={(text) => change({ key: text })}
+      type={namesSecret(draft.key) ? "text" : "password"}
+    />
+  );
   return (
     <>
       {kind === "TYPE_PAGERDUTY" && key("Routing key")}
-      <TextField label={kind === "TYPE_EMAIL" ? "Mail server" : kind === "TYPE_PAGERDUTY" ? "Address, if it is another" : "Address"} value={draft.url} change={(url) => change({ url })} example={KINDS[kind].example} isWide />
+      <TextField
+        label={
+          kind === "TYPE_EMAIL"
+            ? "Mail server"
+            : kind === "TYPE_PAGERDUTY"
+              ? "Address, if it is another"
+              : "Address"
+        }
+        value={draft.url}
+        change={(url) => change({ url })}
+        example={KINDS[kind].example}
+        isWide
+      />
       {kind === "TYPE_EMAIL" && (
         <>
-          <TextField label="To" value={draft.to} change={(to) => change({ to })} example="team@example.com, duty@example.com" isWide />
-          <TextField label="From" value={draft.from} change={(from) => change({ from })} example="alerts@example.com" />
+          <TextField
+            label="To"
+            value={draft.to}
+            change={(to) => change({ to })}
+            example="team@example.com, duty@example.com"
+            isWide
+          />
+          <TextField
+            label="From"
+            value={draft.from}
+            change={(from) => change({ from })}
+            example="alerts@example.com"
+          />
           <TextField label="User" value={draft.user} change={(user) => change({ user })} />
-          <TextField label="OAuth token URL, for Microsoft 365" value={draft.tokenUrl} change={(tokenUrl) => change({ tokenUrl })} example="https://login.microsoftonline.com/TENANT/oauth2/v2.0/token" isWide />
-          {isOAuth && <TextField label="Client ID" value={draft.clientId} change={(clientId) => change({ clientId })} />}
+          <TextField
+            label="OAuth token URL, for Microsoft 365"
+            value={draft.tokenUrl}
+            change={(tokenUrl) => change({ tokenUrl })}
+            example="https://login.microsoftonline.com/TENANT/oauth2/v2.0/token"
+            isWide
+          />
+          {isOAuth && (
+            <TextField
+              label="Client ID"
+              value={draft.clientId}
+              change={(clientId) => change({ clientId })}
+            />
+          )}
           {key(isOAuth ? "Client secret" : "Password")}
         </>
       )}

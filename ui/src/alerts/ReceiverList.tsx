@@ -17,13 +17,37 @@ export function ReceiverList() {
   const receivers = useKept("alert-receiver");
   const [isAdding, setAdding] = useState(false);
   if (!receivers.data) {
-    return receivers.error ? <Failure what="The receivers are not known" error={receivers.error} retry={() => void receivers.refetch()} /> : <LoadingBar on />;
+    return receivers.error ? (
+      <Failure
+        what="The receivers are not known"
+        error={receivers.error}
+        retry={() => void receivers.refetch()}
+      />
+    ) : (
+      <LoadingBar on />
+    );
   }
   return (
     <div className={css.page} tabIndex={0} role="region" aria-label="Receivers">
-      <p>Each of these is told when an incident opens or an alert fires, and when it is over, as far as its routes say. Everything is told to those of the server’s settings <code className="mono">alerts.webhooks</code> and <code className="mono">alerts.alertmanagers</code>.</p>
-      <div className={css.add}>{isAdding ? <ReceiverForm done={() => setAdding(false)} /> : <GuardedButton needs="administer" onClick={() => setAdding(true)}><Plus size={13} aria-hidden="true" />New receiver</GuardedButton>}</div>
-      {receivers.data.map((one) => <ReceiverLine key={one.info.key.name} kept={one} />)}
+      <p>
+        Each of these is told when an incident opens or an alert fires, and when it is over, as far
+        as its routes say. Everything is told to those of the server’s settings{" "}
+        <code className="mono">alerts.webhooks</code> and{" "}
+        <code className="mono">alerts.alertmanagers</code>.
+      </p>
+      <div className={css.add}>
+        {isAdding ? (
+          <ReceiverForm done={() => setAdding(false)} />
+        ) : (
+          <GuardedButton needs="administer" onClick={() => setAdding(true)}>
+            <Plus size={13} aria-hidden="true" />
+            New receiver
+          </GuardedButton>
+        )}
+      </div>
+      {receivers.data.map((one) => (
+        <ReceiverLine key={one.info.key.name} kept={one} />
+      ))}
     </div>
   );
 }
@@ -31,23 +55,59 @@ export function ReceiverList() {
 function ReceiverLine({ kept }: { readonly kept: Kept<"alert-receiver"> }) {
   const { http } = useSession();
   const { info, json } = kept;
-  const where = [json.email?.to?.join(", ") ?? json.routingKey ?? json.url, routesText(json)].filter(Boolean).join(" · ");
+  const where = [json.email?.to?.join(", ") ?? json.routingKey ?? json.url, routesText(json)]
+    .filter(Boolean)
+    .join(" · ");
   const [isEdited, setEdited] = useState(false);
   const trial = useMutation({ mutationFn: () => testReceiver(http, json) });
-  const change = useChange((isRemoved: boolean) => (isRemoved ? remove(http, info) : keep(http, "alert-receiver", { ...json, paused: !json.paused }, info)));
+  const change = useChange((isRemoved: boolean) =>
+    isRemoved
+      ? remove(http, info)
+      : keep(http, "alert-receiver", { ...json, paused: !json.paused }, info),
+  );
   return (
     <div className={css.line}>
       <b className="medium cut">{plainText(info.title)}</b>
       <span className="text2">{KINDS[kindOf(json)].name}</span>
-      <span className="mono text2 cut" title={where}>{json.paused && <span className="warnText">paused </span>}{plainText(where)}</span>
+      <span className="mono text2 cut" title={where}>
+        {json.paused && <span className="warnText">paused </span>}
+        {plainText(where)}
+      </span>
       <span>
-        <GuardedButton needs="administer" disabled={trial.isPending} onClick={() => trial.mutate()}>Test</GuardedButton>
-        <GuardedButton needs="administer" look="ghost" onClick={() => setEdited(!isEdited)} aria-expanded={isEdited}>Change</GuardedButton>
-        <GuardedButton needs="administer" look="ghost" disabled={change.isPending} onClick={() => change.mutate(false)}>{json.paused ? "Go on" : "Pause"}</GuardedButton>
-        <GuardedButton needs="administer" look="ghost" disabled={change.isPending} onClick={() => change.mutate(true)}>Delete</GuardedButton>
+        <GuardedButton needs="administer" disabled={trial.isPending} onClick={() => trial.mutate()}>
+          Test
+        </GuardedButton>
+        <GuardedButton
+          needs="administer"
+          look="ghost"
+          onClick={() => setEdited(!isEdited)}
+          aria-expanded={isEdited}
+        >
+          Change
+        </GuardedButton>
+        <GuardedButton
+          needs="administer"
+          look="ghost"
+          disabled={change.isPending}
+          onClick={() => change.mutate(false)}
+        >
+          {json.paused ? "Go on" : "Pause"}
+        </GuardedButton>
+        <GuardedButton
+          needs="administer"
+          look="ghost"
+          disabled={change.isPending}
+          onClick={() => change.mutate(true)}
+        >
+          Delete
+        </GuardedButton>
       </span>
       <TestAnswer trial={trial} />
-      {change.error && <p role="alert" className="errorText">{change.error.message}</p>}
+      {change.error && (
+        <p role="alert" className="errorText">
+          {change.error.message}
+        </p>
+      )}
       {isEdited && <ReceiverForm kept={kept} done={() => setEdited(false)} />}
     </div>
   );

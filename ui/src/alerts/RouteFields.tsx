@@ -10,8 +10,21 @@ import css from "./receivers.module.css";
 
 type Lengths = readonly (readonly [name: string, nanos: number])[];
 
-const WAITS: Lengths = [["not at all", 0], ["10 seconds", 10 * SECOND], ["30 seconds", 30 * SECOND], ["1 minute", MINUTE], ["5 minutes", 5 * MINUTE]];
-const REPEATS: Lengths = [["as usual (4 hours)", 0], ["after 15 minutes", 15 * MINUTE], ["after 1 hour", HOUR], ["after 12 hours", 12 * HOUR], ["after 1 day", DAY], ["after 5 days", 5 * DAY]];
+const WAITS: Lengths = [
+  ["not at all", 0],
+  ["10 seconds", 10 * SECOND],
+  ["30 seconds", 30 * SECOND],
+  ["1 minute", MINUTE],
+  ["5 minutes", 5 * MINUTE],
+];
+const REPEATS: Lengths = [
+  ["as usual (4 hours)", 0],
+  ["after 15 minutes", 15 * MINUTE],
+  ["after 1 hour", HOUR],
+  ["after 12 hours", 12 * HOUR],
+  ["after 1 day", DAY],
+  ["after 5 days", 5 * DAY],
+];
 const DAYS = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
 
 interface RouteFieldsProps {
@@ -27,42 +40,132 @@ interface RouteFieldsProps {
 /** Which alerts a receiver is told of, in which messages, and when. */
 export function RouteFields({ route, number, isGrouped, change }: RouteFieldsProps) {
   const isWrong = matchersOf(route.matchers) === undefined;
-  const addQuietHours = () => change({ ...route, quietHours: [...route.quietHours, { timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone, start: "22:00", end: "07:00" }] });
+  const addQuietHours = () =>
+    change({
+      ...route,
+      quietHours: [
+        ...route.quietHours,
+        {
+          timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
+          start: "22:00",
+          end: "07:00",
+        },
+      ],
+    });
   return (
     <div className={`${css.receiver} ${css.route}`} role="group" aria-label={`Route ${number}`}>
       <div className={css.fields}>
-        <TextField label="Alerts with the labels" value={route.matchers} change={(matchers) => change({ ...route, matchers })} example="any, or team=shop, severity=~critical|error" isWide isWrong={isWrong} />
+        <TextField
+          label="Alerts with the labels"
+          value={route.matchers}
+          change={(matchers) => change({ ...route, matchers })}
+          example="any, or team=shop, severity=~critical|error"
+          isWide
+          isWrong={isWrong}
+        />
         {isGrouped && (
           <>
-            <TextField label="One message for each" value={route.groupBy} change={(groupBy) => change({ ...route, groupBy })} example="rule, or labels: service" />
-            <LengthField label="Wait for more" lengths={WAITS} nanos={route.waitNanos} change={(waitNanos) => change({ ...route, waitNanos })} />
-            <LengthField label="Repeat" lengths={REPEATS} nanos={route.repeatNanos} change={(repeatNanos) => change({ ...route, repeatNanos })} />
+            <TextField
+              label="One message for each"
+              value={route.groupBy}
+              change={(groupBy) => change({ ...route, groupBy })}
+              example="rule, or labels: service"
+            />
+            <LengthField
+              label="Wait for more"
+              lengths={WAITS}
+              nanos={route.waitNanos}
+              change={(waitNanos) => change({ ...route, waitNanos })}
+            />
+            <LengthField
+              label="Repeat"
+              lengths={REPEATS}
+              nanos={route.repeatNanos}
+              change={(repeatNanos) => change({ ...route, repeatNanos })}
+            />
           </>
         )}
       </div>
-      {isWrong && <p className="errorText" role="alert">labels: {route.matchers} (expected: name=value or with !=, =~, !~, separated by commas; quotes around spaces and commas)</p>}
+      {isWrong && (
+        <p className="errorText" role="alert">
+          labels: {route.matchers} (expected: name=value or with !=, =~, !~, separated by commas;
+          quotes around spaces and commas)
+        </p>
+      )}
       {route.quietHours.map((hours, place) => (
-        <QuietHoursFields key={place} hours={hours} number={place + 1} change={(changed) => change({ ...route, quietHours: route.quietHours.flatMap((one, at) => (at === place ? changed ?? [] : one)) })} />
+        <QuietHoursFields
+          key={place}
+          hours={hours}
+          number={place + 1}
+          change={(changed) =>
+            change({
+              ...route,
+              quietHours: route.quietHours.flatMap((one, at) =>
+                at === place ? (changed ?? []) : one,
+              ),
+            })
+          }
+        />
       ))}
       <div className={css.fields}>
-        <Button look="ghost" onClick={addQuietHours}>Add quiet hours</Button>
-        <Button look="ghost" onClick={() => change(undefined)}>Remove route</Button>
-        {route.quietHours.length > 0 && <p className="text3">What still fires when they end is told then. From midnight until midnight is the whole day.</p>}
+        <Button look="ghost" onClick={addQuietHours}>
+          Add quiet hours
+        </Button>
+        <Button look="ghost" onClick={() => change(undefined)}>
+          Remove route
+        </Button>
+        {route.quietHours.length > 0 && (
+          <p className="text3">
+            What still fires when they end is told then. From midnight until midnight is the whole
+            day.
+          </p>
+        )}
       </div>
     </div>
   );
 }
 
-function LengthField({ label, lengths, nanos, change }: { readonly label: string; readonly lengths: Lengths; readonly nanos: string; readonly change: (nanos: string) => void }) {
-  const all: Lengths = lengths.some(([, one]) => String(one) === nanos) ? lengths : [...lengths, [formatRough(Number(nanos)), Number(nanos)]];
+function LengthField({
+  label,
+  lengths,
+  nanos,
+  change,
+}: {
+  readonly label: string;
+  readonly lengths: Lengths;
+  readonly nanos: string;
+  readonly change: (nanos: string) => void;
+}) {
+  const all: Lengths = lengths.some(([, one]) => String(one) === nanos)
+    ? lengths
+    : [...lengths, [formatRough(Number(nanos)), Number(nanos)]];
   return (
-    <label>{label}
-      <select className={controls.input} value={nanos} onChange={(event) => change(event.target.value)}>{all.map(([name, one]) => <option key={one} value={one}>{name}</option>)}</select>
+    <label>
+      {label}
+      <select
+        className={controls.input}
+        value={nanos}
+        onChange={(event) => change(event.target.value)}
+      >
+        {all.map(([name, one]) => (
+          <option key={one} value={one}>
+            {name}
+          </option>
+        ))}
+      </select>
     </label>
   );
 }
 
-function QuietHoursFields({ hours, number, change }: { readonly hours: AlertQuietHoursJson; readonly number: number; readonly change: (hours: AlertQuietHoursJson | undefined) => void }) {
+function QuietHoursFields({
+  hours,
+  number,
+  change,
+}: {
+  readonly hours: AlertQuietHoursJson;
+  readonly number: number;
+  readonly change: (hours: AlertQuietHoursJson | undefined) => void;
+}) {
   const days = hours.days?.length ? hours.days.map((day) => day.toLowerCase()) : DAYS;
   const toggle = (day: string) => {
     const next = DAYS.filter((one) => days.includes(one) !== (one === day));
@@ -72,13 +175,44 @@ function QuietHoursFields({ hours, number, change }: { readonly hours: AlertQuie
   const time = (text = "") => (text === "" || text === "24:00" ? "00:00" : text);
   return (
     <div className={css.fields} role="group" aria-label={`Quiet hours ${number}`}>
-      <TextField label="Quiet from" type="time" value={time(hours.start)} change={(start) => change({ ...hours, start })} />
-      <TextField label="Until" type="time" value={time(hours.end)} change={(end) => change({ ...hours, end })} />
-      <TextField label="Time zone" value={hours.timeZone ?? ""} change={(timeZone) => change({ ...hours, timeZone })} example="Europe/Berlin" />
-      <span className={controls.segments} role="group" aria-label="Days on which they begin" title="Days on which they begin">
-        {DAYS.map((day) => <button key={day} type="button" aria-pressed={days.includes(day)} onClick={() => toggle(day)}>{day[0].toUpperCase() + day.slice(1, 3)}</button>)}
+      <TextField
+        label="Quiet from"
+        type="time"
+        value={time(hours.start)}
+        change={(start) => change({ ...hours, start })}
+      />
+      <TextField
+        label="Until"
+        type="time"
+        value={time(hours.end)}
+        change={(end) => change({ ...hours, end })}
+      />
+      <TextField
+        label="Time zone"
+        value={hours.timeZone ?? ""}
+        change={(timeZone) => change({ ...hours, timeZone })}
+        example="Europe/Berlin"
+      />
+      <span
+        className={controls.segments}
+        role="group"
+        aria-label="Days on which they begin"
+        title="Days on which they begin"
+      >
+        {DAYS.map((day) => (
+          <button
+            key={day}
+            type="button"
+            aria-pressed={days.includes(day)}
+            onClick={() => toggle(day)}
+          >
+            {day[0].toUpperCase() + day.slice(1, 3)}
+          </button>
+        ))}
       </span>
-      <Button look="ghost" onClick={() => change(undefined)}>Remove</Button>
+      <Button look="ghost" onClick={() => change(undefined)}>
+        Remove
+      </Button>
     </div>
   );
 }

@@ -19,12 +19,39 @@ export function RuleActions({ kept, isStale }: RuleActionsProps) {
   const { http } = useSession();
   const { info, json } = kept;
   const [isEdited, setEdited] = useState(false);
-  const change = useChange((isRemoved: boolean) => (isRemoved ? remove(http, info) : keep(http, "alert-rule", { ...json, paused: !json.paused }, info)));
+  const change = useChange((isRemoved: boolean) =>
+    isRemoved
+      ? remove(http, info)
+      : keep(http, "alert-rule", { ...json, paused: !json.paused }, info),
+  );
   return (
     <p>
-      <GuardedButton needs="write" onClick={() => setEdited(true)}>Change</GuardedButton> <GuardedButton needs="write" look="ghost" disabled={change.isPending || isStale} onClick={() => change.mutate(false)}>{json.paused ? "Go on" : "Pause"}</GuardedButton> <GuardedButton needs="write" look="ghost" disabled={change.isPending || isStale} onClick={() => change.mutate(true)}>Delete</GuardedButton>
+      <GuardedButton needs="write" onClick={() => setEdited(true)}>
+        Change
+      </GuardedButton>{" "}
+      <GuardedButton
+        needs="write"
+        look="ghost"
+        disabled={change.isPending || isStale}
+        onClick={() => change.mutate(false)}
+      >
+        {json.paused ? "Go on" : "Pause"}
+      </GuardedButton>{" "}
+      <GuardedButton
+        needs="write"
+        look="ghost"
+        disabled={change.isPending || isStale}
+        onClick={() => change.mutate(true)}
+      >
+        Delete
+      </GuardedButton>
       {json.paused && <span className="warnText"> paused</span>}
-      {change.error && <span role="alert" className="errorText"> {change.error.message}</span>}
+      {change.error && (
+        <span role="alert" className="errorText">
+          {" "}
+          {change.error.message}
+        </span>
+      )}
       {isEdited && <RuleDialog queries={NO_QUERIES} kept={kept} close={() => setEdited(false)} />}
     </p>
   );

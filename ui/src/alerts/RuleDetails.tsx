@@ -38,35 +38,112 @@ interface RuleDetailsProps {
 }
 
 /** A rule: what it measures against its threshold, when it fired, and the alerts that are active. */
-export function RuleDetails({ placed: { rule, group }, shared, nowMillis, close }: RuleDetailsProps) {
+export function RuleDetails({
+  placed: { rule, group },
+  shared,
+  nowMillis,
+  close,
+}: RuleDetailsProps) {
   const kept = useKeptRule(group.file);
   const query = measuredOf(rule, kept.data);
   const unit = unitOfQuery(query.text);
   const grid = useGrid();
   const measured = useSeries(query, grid, kept.fetchStatus === "idle");
-  const fired = useSeries({ language: "promql", text: `count by (alertstate) (ALERTS{alertname=${JSON.stringify(rule.name)}})` }, grid, rule.kind === "alerting");
+  const fired = useSeries(
+    {
+      language: "promql",
+      text: `count by (alertstate) (ALERTS{alertname=${JSON.stringify(rule.name)}})`,
+    },
+    grid,
+    rule.kind === "alerting",
+  );
   return (
     <aside className={css.details} aria-label="Rule">
       <header>
-        <h2><RuleState rule={rule} /> <span className="cut">{plainText(rule.name)}</span><span className="grow" />
-          {query.language === "promql" && <Link to="/metrics/explore" search={{ ...shared, expr: query.text }} className={buttons.button}><ChartLine size={13} aria-hidden="true" />Open in Metrics</Link>}
-          {query.language === "logql" && <Link to="/logs" search={{ ...shared, lang: "logql", q: query.text }} className={buttons.button}>Open in Logs</Link>}
-          {query.language === "traceql" && <Link to="/traces" search={{ ...shared, lang: "traceql", q: query.text }} className={buttons.button}>Open in Traces</Link>}
-          <Button look="ghost" icon onClick={close} aria-label="Close"><X size={14} aria-hidden="true" /></Button>
+        <h2>
+          <RuleState rule={rule} /> <span className="cut">{plainText(rule.name)}</span>
+          <span className="grow" />
+          {query.language === "promql" && (
+            <Link
+              to="/metrics/explore"
+              search={{ ...shared, expr: query.text }}
+              className={buttons.button}
+            >
+              <ChartLine size={13} aria-hidden="true" />
+              Open in Metrics
+            </Link>
+          )}
+          {query.language === "logql" && (
+            <Link
+              to="/logs"
+              search={{ ...shared, lang: "logql", q: query.text }}
+              className={buttons.button}
+            >
+              Open in Logs
+            </Link>
+          )}
+          {query.language === "traceql" && (
+            <Link
+              to="/traces"
+              search={{ ...shared, lang: "traceql", q: query.text }}
+              className={buttons.button}
+            >
+              Open in Traces
+            </Link>
+          )}
+          <Button look="ghost" icon onClick={close} aria-label="Close">
+            <X size={14} aria-hidden="true" />
+          </Button>
         </h2>
-        {Object.entries(rule.alerts[0]?.annotations ?? rule.annotations).map(([key, value]) => <p key={key}><small>{key}</small> <LinkedText text={value} /></p>)}
+        {Object.entries(rule.alerts[0]?.annotations ?? rule.annotations).map(([key, value]) => (
+          <p key={key}>
+            <small>{key}</small> <LinkedText text={value} />
+          </p>
+        ))}
         {kept.data && <RuleActions kept={kept.data} isStale={kept.isFetching} />}
       </header>
       {rule.error !== "" && <Strip>{plainText(rule.error)}</Strip>}
       <pre className={css.query}>{plainText(rule.query)}</pre>
-      <div className={css.chart}>{measured.error && <p className={`${css.none} errorText`}>{measured.error.message}</p>}{measured.data && <Measured set={measured.data} threshold={query.limit} usual={query.isUsual ? query.text : undefined} unit={unit} name={rule.name} />}</div>
+      <div className={css.chart}>
+        {measured.error && <p className={`${css.none} errorText`}>{measured.error.message}</p>}
+        {measured.data && (
+          <Measured
+            set={measured.data}
+            threshold={query.limit}
+            usual={query.isUsual ? query.text : undefined}
+            unit={unit}
+            name={rule.name}
+          />
+        )}
+      </div>
       {fired.data && <History set={fired.data} />}
       <Active rule={rule} unit={unit} nowMillis={nowMillis} />
       <dl className={css.facts}>
-        {rule.kind === "alerting" && <div><dt>Fires after</dt><dd>{rule.holdSeconds > 0 ? formatStep(rule.holdSeconds * 1e9) : "at once"}</dd></div>}
-        {rule.keepFiringSeconds > 0 && <div><dt>Keeps firing for</dt><dd>{formatStep(rule.keepFiringSeconds * 1e9)}</dd></div>}
-        <div><dt>Evaluated</dt><dd>each {formatStep(group.intervalSeconds * 1e9)}, in {formatDuration(rule.evaluationSeconds * 1e9)}</dd></div>
-        <div><dt>File</dt><dd className="cut" title={group.file}>{group.file}</dd></div>
+        {rule.kind === "alerting" && (
+          <div>
+            <dt>Fires after</dt>
+            <dd>{rule.holdSeconds > 0 ? formatStep(rule.holdSeconds * 1e9) : "at once"}</dd>
+          </div>
+        )}
+        {rule.keepFiringSeconds > 0 && (
+          <div>
+            <dt>Keeps firing for</dt>
+            <dd>{formatStep(rule.keepFiringSeconds * 1e9)}</dd>
+          </div>
+        )}
+        <div>
+          <dt>Evaluated</dt>
+          <dd>
+            each {formatStep(group.intervalSeconds * 1e9)}, in{" "}
+            {formatDuration(rule.evaluationSeconds * 1e9)}
+          </dd>
+        </div>
+        <div>
+          <dt>File</dt>
+          <dd className="cut" title={group.file}>
+            {group.file}
+          </dd>
+        </div>
       </dl>
     </aside>
   );
@@ -84,7 +161,12 @@ interface MeasuredQuery {
 function measuredOf({ query }: Rule, kept: Kept<"alert-rule"> | undefined): MeasuredQuery {
   if (kept) {
     const draft = draftOfRule(kept.json);
-    return { language: draft.language, text: draft.expression, limit: limitOf(draft), isUsual: draft.unusual !== undefined };
+    return {
+      language: draft.language,
+      text: draft.expression,
+      limit: limitOf(draft),
+      isUsual: draft.unusual !== undefined,
+    };
   }
   const threshold = thresholdOf(query);
   return { language: "promql", text: threshold?.measured ?? query, limit: threshold?.value };
@@ -93,7 +175,10 @@ function measuredOf({ query }: Rule, kept: Kept<"alert-rule"> | undefined): Meas
 function useSeries({ language, text }: MeasuredQuery, grid: TimeGrid, isWanted: boolean) {
   const { http, key } = useSession();
   return useQuery({
-    queryKey: ["series", language, text, ...key], enabled: isWanted, structuralSharing: false, retry: false,
+    queryKey: ["series", language, text, ...key],
+    enabled: isWanted,
+    structuralSharing: false,
+    retry: false,
     queryFn: ({ signal }) => askSeries(http.tenant, { language, text, grid }, signal),
   });
 }
@@ -111,10 +196,37 @@ function Measured({ set, threshold, usual, unit, name }: MeasuredProps) {
   const { range } = useSession();
   const palette = usePalette();
   const { lines } = useSeriesChoice(set, set.names);
-  const all = useMemo(() => (threshold === undefined ? lines : [...lines, { name: "threshold", colour: palette.warn, values: new Float64Array(set.frame.grid.steps).fill(threshold) }]), [lines, threshold, palette, set]);
+  const all = useMemo(
+    () =>
+      threshold === undefined
+        ? lines
+        : [
+            ...lines,
+            {
+              name: "threshold",
+              colour: palette.warn,
+              values: new Float64Array(set.frame.grid.steps).fill(threshold),
+            },
+          ],
+    [lines, threshold, palette, set],
+  );
   const { values } = useUsual(usual === undefined ? NONE : [usual], set.frame.grid);
-  const ground = useMemo(() => usualGround(lines, set.frame.grid, [set], values), [lines, set, values]);
-  return set.names.length === 0 ? <p className={css.none}>No value in this range</p> : <TimeChart label={`What ${name} measures`} grid={set.frame.grid} range={range} lines={all} unit={unit} ground={ground} />;
+  const ground = useMemo(
+    () => usualGround(lines, set.frame.grid, [set], values),
+    [lines, set, values],
+  );
+  return set.names.length === 0 ? (
+    <p className={css.none}>No value in this range</p>
+  ) : (
+    <TimeChart
+      label={`What ${name} measures`}
+      grid={set.frame.grid}
+      range={range}
+      lines={all}
+      unit={unit}
+      ground={ground}
+    />
+  );
 }
 
 const NONE: readonly string[] = [];
@@ -122,8 +234,14 @@ const NONE: readonly string[] = [];
 /** When alerts were pending and firing, as a strip over the range. */
 function History({ set }: { readonly set: SeriesSet }) {
   const { steps } = set.frame.grid;
-  const states = set.frame.labels.map((labels, series) => ({ state: labels.alertstate ?? "", values: valuesOf(set.frame, series) }));
-  const stateAt = (step: number) => (["firing", "pending"].find((state) => states.some((one) => one.state === state && one.values[step] > 0)) ?? "");
+  const states = set.frame.labels.map((labels, series) => ({
+    state: labels.alertstate ?? "",
+    values: valuesOf(set.frame, series),
+  }));
+  const stateAt = (step: number) =>
+    ["firing", "pending"].find((state) =>
+      states.some((one) => one.state === state && one.values[step] > 0),
+    ) ?? "";
   const stretches: { state: string; from: number; to: number }[] = [];
   for (let step = 0; step < steps; step++) {
     const state = stateAt(step);
@@ -138,14 +256,37 @@ function History({ set }: { readonly set: SeriesSet }) {
   return (
     <div className={css.history}>
       <div role="img" aria-label={`Fired ${times} times in this range`}>
-        {stretches.filter((one) => one.state !== "").map((one) => <i key={one.from} data-state={one.state} style={{ left: `${(100 * one.from) / steps}%`, width: `${(100 * (one.to - one.from)) / steps}%` }} />)}
+        {stretches
+          .filter((one) => one.state !== "")
+          .map((one) => (
+            <i
+              key={one.from}
+              data-state={one.state}
+              style={{
+                left: `${(100 * one.from) / steps}%`,
+                width: `${(100 * (one.to - one.from)) / steps}%`,
+              }}
+            />
+          ))}
       </div>
-      <small>{times === 0 ? "did not fire in this range" : `fired ${times === 1 ? "once" : `${times} times`} in this range`}</small>
+      <small>
+        {times === 0
+          ? "did not fire in this range"
+          : `fired ${times === 1 ? "once" : `${times} times`} in this range`}
+      </small>
     </div>
   );
 }
 
-function Active({ rule, unit, nowMillis }: { readonly rule: Rule; readonly unit: string; readonly nowMillis: number }) {
+function Active({
+  rule,
+  unit,
+  nowMillis,
+}: {
+  readonly rule: Rule;
+  readonly unit: string;
+  readonly nowMillis: number;
+}) {
   if (rule.alerts.length === 0) {
     return null;
   }
@@ -154,9 +295,13 @@ function Active({ rule, unit, nowMillis }: { readonly rule: Rule; readonly unit:
       {rule.alerts.map((alert) => (
         <div key={JSON.stringify(alert.labels)}>
           <span className={alert.state === "firing" ? "errorText" : "warnText"}>{alert.state}</span>
-          <span className="mono cut" title={ownLabels(alert, rule)}>{plainText(ownLabels(alert, rule)) || "no labels of its own"}</span>
+          <span className="mono cut" title={ownLabels(alert, rule)}>
+            {plainText(ownLabels(alert, rule)) || "no labels of its own"}
+          </span>
           <b className="number medium">{formatQuantity(alert.value, unit)}</b>
-          <span className="number text3">{alert.activeMillis !== undefined && formatAge((nowMillis - alert.activeMillis) * 1e6)}</span>
+          <span className="number text3">
+            {alert.activeMillis !== undefined && formatAge((nowMillis - alert.activeMillis) * 1e6)}
+          </span>
         </div>
       ))}
     </div>

@@ -8,7 +8,16 @@ import { Button } from "../controls/Button";
 import controls from "../controls/controls.module.css";
 import { MINUTE, SECOND } from "../time/units";
 import { formatStep } from "../time/format";
-import { badLabel, draftOf, draftOfRule, ruleOf, type RuleDraft, type RuleLanguage, type RuleQuery, type UnusualSide } from "./ruleDraft";
+import {
+  badLabel,
+  draftOf,
+  draftOfRule,
+  ruleOf,
+  type RuleDraft,
+  type RuleLanguage,
+  type RuleQuery,
+  type UnusualSide,
+} from "./ruleDraft";
 import { RulePreview } from "./RulePreview";
 import { useChange } from "./useKept";
 import { WhoIsTold } from "./WhoIsTold";
@@ -21,7 +30,11 @@ interface RuleDialogProps {
   readonly close: () => void;
 }
 
-const LANGUAGES: Readonly<Record<RuleLanguage, string>> = { promql: "PromQL", logql: "LogQL", traceql: "TraceQL" };
+const LANGUAGES: Readonly<Record<RuleLanguage, string>> = {
+  promql: "PromQL",
+  logql: "LogQL",
+  traceql: "TraceQL",
+};
 const HOLDS = [0, 60, 120, 300, 600, 1800, 3600];
 const SEVERITIES = ["critical", "warning", "info"];
 
@@ -46,54 +59,177 @@ export default function RuleDialog({ queries, kept, close }: RuleDialogProps) {
   };
   const leftOut = queries.at(chosen)?.leftOut ?? [];
   const wrongLabel = badLabel(draft.labels);
-  const isWhole = draft.title.trim() !== "" && draft.expression.trim() !== "" && wrongLabel === undefined;
+  const isWhole =
+    draft.title.trim() !== "" && draft.expression.trim() !== "" && wrongLabel === undefined;
   if (save.isSuccess && !kept) {
-    return <Dialog label="Alert saved" close={close}><Saved title={draft.title} close={close} /></Dialog>;
+    return (
+      <Dialog label="Alert saved" close={close}>
+        <Saved title={draft.title} close={close} />
+      </Dialog>
+    );
   }
-  const holds = HOLDS.includes(draft.holdSeconds) ? HOLDS : [...HOLDS, draft.holdSeconds].sort((a, b) => a - b);
-  const severities = SEVERITIES.includes(draft.severity) || draft.severity === "" ? SEVERITIES : [...SEVERITIES, draft.severity];
+  const holds = HOLDS.includes(draft.holdSeconds)
+    ? HOLDS
+    : [...HOLDS, draft.holdSeconds].sort((a, b) => a - b);
+  const severities =
+    SEVERITIES.includes(draft.severity) || draft.severity === ""
+      ? SEVERITIES
+      : [...SEVERITIES, draft.severity];
   return (
     <Dialog label={kept ? "Change the alert" : "Create an alert"} close={close} isWide>
-      <form className={css.form} onSubmit={(event) => { event.preventDefault(); save.mutate(draft); }}>
+      <form
+        className={css.form}
+        onSubmit={(event) => {
+          event.preventDefault();
+          save.mutate(draft);
+        }}
+      >
         <header>
           <h2>{kept ? "Change the alert" : "Create an alert"}</h2>
           {queries.length > 1 && (
             <div className={controls.segments} role="group" aria-label="What is measured">
-              {queries.map((one, index) => <button key={one.name} type="button" aria-pressed={index === chosen} onClick={() => choose(index)}>{one.name}</button>)}
+              {queries.map((one, index) => (
+                <button
+                  key={one.name}
+                  type="button"
+                  aria-pressed={index === chosen}
+                  onClick={() => choose(index)}
+                >
+                  {one.name}
+                </button>
+              ))}
             </div>
           )}
         </header>
-        <label className={css.whole}>Query in {LANGUAGES[draft.language]}
-          <textarea className={`${controls.input} mono`} value={draft.expression} onChange={(event) => change({ expression: event.target.value })} rows={draft.expression.length > 200 ? 3 : 2} spellCheck={false} required />
+        <label className={css.whole}>
+          Query in {LANGUAGES[draft.language]}
+          <textarea
+            className={`${controls.input} mono`}
+            value={draft.expression}
+            onChange={(event) => change({ expression: event.target.value })}
+            rows={draft.expression.length > 200 ? 3 : 2}
+            spellCheck={false}
+            required
+          />
         </label>
-        {leftOut.length > 0 && <p className="warnText">Not in this query: <code className="mono">{leftOut.join(" ")}</code></p>}
+        {leftOut.length > 0 && (
+          <p className="warnText">
+            Not in this query: <code className="mono">{leftOut.join(" ")}</code>
+          </p>
+        )}
         <RulePreview key={chosen} draft={draft} change={change} />
         <div className={css.fields}>
-          <label>Fires when it is
+          <label>
+            Fires when it is
             <span>
-              <select className={controls.input} aria-label="Side of the limit" value={draft.unusual ? `usual ${draft.unusual}` : draft.isBelow ? "below" : "above"} onChange={(event) => change(comparedWith(event.target.value))}>
-                <option>above</option><option>below</option>
-                {draft.language === "promql" && <><option value="usual outside">outside of what is usual</option><option value="usual above">above what is usual</option><option value="usual below">below what is usual</option></>}
+              <select
+                className={controls.input}
+                aria-label="Side of the limit"
+                value={draft.unusual ? `usual ${draft.unusual}` : draft.isBelow ? "below" : "above"}
+                onChange={(event) => change(comparedWith(event.target.value))}
+              >
+                <option>above</option>
+                <option>below</option>
+                {draft.language === "promql" && (
+                  <>
+                    <option value="usual outside">outside of what is usual</option>
+                    <option value="usual above">above what is usual</option>
+                    <option value="usual below">below what is usual</option>
+                  </>
+                )}
               </select>
-              {draft.unusual === undefined && <input className={controls.input} aria-label="Limit" inputMode="decimal" pattern="\s*[\-+]?(\d+\.?\d*|\.\d+)([eE][\-+]?\d+)?\s*" title="A number; empty: every value is an alert" value={draft.limit} onChange={(event) => change({ limit: event.target.value })} placeholder="there at all" />}
+              {draft.unusual === undefined && (
+                <input
+                  className={controls.input}
+                  aria-label="Limit"
+                  inputMode="decimal"
+                  pattern="\s*[\-+]?(\d+\.?\d*|\.\d+)([eE][\-+]?\d+)?\s*"
+                  title="A number; empty: every value is an alert"
+                  value={draft.limit}
+                  onChange={(event) => change({ limit: event.target.value })}
+                  placeholder="there at all"
+                />
+              )}
             </span>
           </label>
-          <label>For at least
-            <select className={controls.input} value={draft.holdSeconds} onChange={(event) => change({ holdSeconds: Number(event.target.value) })}>
-              {holds.map((one) => <option key={one} value={one}>{one === 0 ? "at once" : one * SECOND < MINUTE ? `${one} s` : formatStep(one * SECOND)}</option>)}
+          <label>
+            For at least
+            <select
+              className={controls.input}
+              value={draft.holdSeconds}
+              onChange={(event) => change({ holdSeconds: Number(event.target.value) })}
+            >
+              {holds.map((one) => (
+                <option key={one} value={one}>
+                  {one === 0
+                    ? "at once"
+                    : one * SECOND < MINUTE
+                      ? `${one} s`
+                      : formatStep(one * SECOND)}
+                </option>
+              ))}
             </select>
           </label>
-          <label>Severity
-            <select className={controls.input} value={draft.severity} onChange={(event) => change({ severity: event.target.value })}><option value="">none</option>{severities.map((one) => <option key={one}>{one}</option>)}</select>
+          <label>
+            Severity
+            <select
+              className={controls.input}
+              value={draft.severity}
+              onChange={(event) => change({ severity: event.target.value })}
+            >
+              <option value="">none</option>
+              {severities.map((one) => (
+                <option key={one}>{one}</option>
+              ))}
+            </select>
           </label>
-          <label>Name<input className={controls.input} value={draft.title} onChange={(event) => change({ title: event.target.value })} maxLength={200} required /></label>
-          <label>Text for people<input className={controls.input} value={draft.summary} onChange={(event) => change({ summary: event.target.value })} placeholder="such as: posting is slow, {{ $value }}" /></label>
-          <label>Labels<input className={controls.input} value={draft.labels} onChange={(event) => change({ labels: event.target.value })} placeholder="team=orders" aria-invalid={wrongLabel !== undefined} /></label>
+          <label>
+            Name
+            <input
+              className={controls.input}
+              value={draft.title}
+              onChange={(event) => change({ title: event.target.value })}
+              maxLength={200}
+              required
+            />
+          </label>
+          <label>
+            Text for people
+            <input
+              className={controls.input}
+              value={draft.summary}
+              onChange={(event) => change({ summary: event.target.value })}
+              placeholder="such as: posting is slow, {{ $value }}"
+            />
+          </label>
+          <label>
+            Labels
+            <input
+              className={controls.input}
+              value={draft.labels}
+              onChange={(event) => change({ labels: event.target.value })}
+              placeholder="team=orders"
+              aria-invalid={wrongLabel !== undefined}
+            />
+          </label>
         </div>
-        {wrongLabel !== undefined && <p role="alert" className="errorText">label: {wrongLabel} (expected: name=value)</p>}
+        {wrongLabel !== undefined && (
+          <p role="alert" className="errorText">
+            label: {wrongLabel} (expected: name=value)
+          </p>
+        )}
         <WhoIsTold />
-        {save.error && <p role="alert" className="errorText">{save.error.message}</p>}
-        <footer><Button type="submit" look="primary" disabled={!isWhole || save.isPending}>Save</Button><Button onClick={close}>Cancel</Button></footer>
+        {save.error && (
+          <p role="alert" className="errorText">
+            {save.error.message}
+          </p>
+        )}
+        <footer>
+          <Button type="submit" look="primary" disabled={!isWhole || save.isPending}>
+            Save
+          </Button>
+          <Button onClick={close}>Cancel</Button>
+        </footer>
       </form>
     </Dialog>
   );
@@ -103,7 +239,10 @@ const UNUSUAL: readonly UnusualSide[] = ["outside", "above", "below"];
 
 /** What the choice of a side changes in a rule. */
 function comparedWith(choice: string): Partial<RuleDraft> {
-  return { unusual: UNUSUAL.find((one) => choice === `usual ${one}`), isBelow: choice.endsWith("below") };
+  return {
+    unusual: UNUSUAL.find((one) => choice === `usual ${one}`),
+    isBelow: choice.endsWith("below"),
+  };
 }
 
 function Saved({ title, close }: { readonly title: string; readonly close: () => void }) {
@@ -112,7 +251,19 @@ function Saved({ title, close }: { readonly title: string; readonly close: () =>
     <div className={css.form}>
       <h2>{title} is saved</h2>
       <p className="text2">It is looked at from now on.</p>
-      <footer><Link to="/alerts" search={shared} onClick={close} className={`${controls.button} ${controls.primary}`}>All alerts</Link><Button onClick={close} autoFocus>Stay here</Button></footer>
+      <footer>
+        <Link
+          to="/alerts"
+          search={shared}
+          onClick={close}
+          className={`${controls.button} ${controls.primary}`}
+        >
+          All alerts
+        </Link>
+        <Button onClick={close} autoFocus>
+          Stay here
+        </Button>
+      </footer>
     </div>
   );
 }

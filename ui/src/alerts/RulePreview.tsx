@@ -19,7 +19,11 @@ import { DAY, HOUR, unixNanos, unixNanosOfMillis } from "../time/units";
 import { limitOf, ruleOf, suggestedLimit, type RuleDraft } from "./ruleDraft";
 import css from "./ruleDialog.module.css";
 
-const LENGTHS = [["3 hours", 3 * HOUR], ["day", DAY], ["7 days", 7 * DAY]] as const;
+const LENGTHS = [
+  ["3 hours", 3 * HOUR],
+  ["day", DAY],
+  ["7 days", 7 * DAY],
+] as const;
 const STEPS = 300;
 
 interface RulePreviewProps {
@@ -32,14 +36,32 @@ export function RulePreview({ draft, change }: RulePreviewProps) {
   const [length, setLength] = useState<number>(DAY);
   // What is usual is known for whole steps of 10 s.
   const [now] = useState(() => unixNanosOfMillis(Math.floor(Date.now() / 10e3) * 10e3));
-  const range = useMemo(() => ({ start: unixNanos(now - BigInt(length)), end: now }), [now, length]);
+  const range = useMemo(
+    () => ({ start: unixNanos(now - BigInt(length)), end: now }),
+    [now, length],
+  );
   return (
     <SessionRange range={range}>
       <section className={css.preview} aria-label="Preview">
         <Measured draft={draft} change={change} />
         <div className={css.fired}>
-          <Fired draft={draft} range={range} length={LENGTHS.find(([, nanos]) => nanos === length)?.[0] ?? ""} />
-          <div className={controls.segments} role="group" aria-label="Looks back">{LENGTHS.map(([name, nanos]) => <button key={name} type="button" aria-pressed={length === nanos} onClick={() => setLength(nanos)}>{name}</button>)}</div>
+          <Fired
+            draft={draft}
+            range={range}
+            length={LENGTHS.find(([, nanos]) => nanos === length)?.[0] ?? ""}
+          />
+          <div className={controls.segments} role="group" aria-label="Looks back">
+            {LENGTHS.map(([name, nanos]) => (
+              <button
+                key={name}
+                type="button"
+                aria-pressed={length === nanos}
+                onClick={() => setLength(nanos)}
+              >
+                {name}
+              </button>
+            ))}
+          </div>
         </div>
       </section>
     </SessionRange>
@@ -58,12 +80,23 @@ function Measured({ draft, change }: RulePreviewProps) {
   const grid = useMemo(() => gridUpTo(range), [range]);
   const text = useSettled(draft.expression.trim());
   const result = useQuery({
-    queryKey: ["series", draft.language, text, ...key], enabled: text !== "", structuralSharing: false, retry: false, placeholderData: keepPreviousData,
-    queryFn: ({ signal }) => askSeries(http.tenant, { language: draft.language, text, grid }, signal),
+    queryKey: ["series", draft.language, text, ...key],
+    enabled: text !== "",
+    structuralSharing: false,
+    retry: false,
+    placeholderData: keepPreviousData,
+    queryFn: ({ signal }) =>
+      askSeries(http.tenant, { language: draft.language, text, grid }, signal),
   });
   const set = result.data;
   // A rule that had no limit yet gets one as soon as there are values.
-  const suggested = useMemo(() => (set && draft.limit === "" && draft.unusual === undefined && !result.isPlaceholderData ? suggestedLimit(set.frame.values, set.frame.grid.steps) : undefined), [set, draft.limit, draft.unusual, result.isPlaceholderData]);
+  const suggested = useMemo(
+    () =>
+      set && draft.limit === "" && draft.unusual === undefined && !result.isPlaceholderData
+        ? suggestedLimit(set.frame.values, set.frame.grid.steps)
+        : undefined,
+    [set, draft.limit, draft.unusual, result.isPlaceholderData],
+  );
   const hasLimit = useRef(draft.limit !== "");
   useEffect(() => {
     if (!hasLimit.current && suggested !== undefined) {
@@ -73,51 +106,133 @@ function Measured({ draft, change }: RulePreviewProps) {
   }, [suggested, change]);
   return (
     <div className={css.chart}>
-      {set && set.names.length > 0 ? <Lines set={set} unit={unitOfQuery(text)} draft={draft} change={change} />
-        : <p className={result.error ? "errorText" : "text3"} role={result.error ? "alert" : undefined}>{result.error?.message ?? (result.isFetching ? "Loading" : "No value in this time")}</p>}
+      {set && set.names.length > 0 ? (
+        <Lines set={set} unit={unitOfQuery(text)} draft={draft} change={change} />
+      ) : (
+        <p
+          className={result.error ? "errorText" : "text3"}
+          role={result.error ? "alert" : undefined}
+        >
+          {result.error?.message ?? (result.isFetching ? "Loading" : "No value in this time")}
+        </p>
+      )}
     </div>
   );
 }
 
 const NONE: readonly string[] = [];
 
-function Lines({ set, unit, draft, change }: RulePreviewProps & { readonly set: SeriesSet; readonly unit: string }) {
+function Lines({
+  set,
+  unit,
+  draft,
+  change,
+}: RulePreviewProps & { readonly set: SeriesSet; readonly unit: string }) {
   const { range } = useSession();
   const { lines } = useSeriesChoice(set, set.names);
   const limit = limitOf(draft);
   const text = useSettled(draft.expression.trim());
   const { values, error } = useUsual(draft.unusual === undefined ? NONE : [text], set.frame.grid);
-  const ground = useMemo(() => usualGround(lines, set.frame.grid, [set], values) ?? { moments: [], limit }, [lines, set, values, limit]);
+  const ground = useMemo(
+    () => usualGround(lines, set.frame.grid, [set], values) ?? { moments: [], limit },
+    [lines, set, values, limit],
+  );
   if (error) {
-    return <p className="errorText" role="alert">{error.message}</p>;
+    return (
+      <p className="errorText" role="alert">
+        {error.message}
+      </p>
+    );
   }
-  return <TimeChart label="What the alert measures, with its limit" grid={set.frame.grid} range={range} lines={lines} unit={unit} ground={ground} moveLimit={(value) => change({ limit: String(value) })} />;
+  return (
+    <TimeChart
+      label="What the alert measures, with its limit"
+      grid={set.frame.grid}
+      range={range}
+      lines={lines}
+      unit={unit}
+      ground={ground}
+      moveLimit={(value) => change({ limit: String(value) })}
+    />
+  );
 }
 
 /** When the rule would have had alerts: a strip below the chart, and a sentence. */
-function Fired({ draft, range, length }: { readonly draft: RuleDraft; readonly range: ResolvedRange; readonly length: string }) {
+function Fired({
+  draft,
+  range,
+  length,
+}: {
+  readonly draft: RuleDraft;
+  readonly range: ResolvedRange;
+  readonly length: string;
+}) {
   const { http, key } = useSession();
   const asked = useSettled(JSON.stringify(ruleOf({ ...draft, title: "preview", summary: "" })));
   const result = useQuery({
-    queryKey: ["rule preview", asked, ...key], enabled: draft.expression.trim() !== "", placeholderData: keepPreviousData, retry: false, structuralSharing: false,
+    queryKey: ["rule preview", asked, ...key],
+    enabled: draft.expression.trim() !== "",
+    placeholderData: keepPreviousData,
+    retry: false,
+    structuralSharing: false,
     queryFn: ({ signal }) => previewRule(http, JSON.parse(asked), range, signal),
   });
   if (result.error) {
     // What is wrong with the query is said above; an older server previews nothing.
-    return <p className="text3">{result.error instanceof ApiError && result.error.isNotFound ? "This server cannot say when it would have fired" : result.error.message}</p>;
+    return (
+      <p className="text3">
+        {result.error instanceof ApiError && result.error.isNotFound
+          ? "This server cannot say when it would have fired"
+          : result.error.message}
+      </p>
+    );
   }
-  return result.data && !result.isPlaceholderData ? <FiredStrip preview={result.data} range={range} length={length} /> : <p className="text3">Looking when it would have fired</p>;
+  return result.data && !result.isPlaceholderData ? (
+    <FiredStrip preview={result.data} range={range} length={length} />
+  ) : (
+    <p className="text3">Looking when it would have fired</p>
+  );
 }
 
-function FiredStrip({ preview: { series, seriesCount, alertCount }, range, length }: { readonly preview: Preview; readonly range: ResolvedRange; readonly length: string }) {
+function FiredStrip({
+  preview: { series, seriesCount, alertCount },
+  range,
+  length,
+}: {
+  readonly preview: Preview;
+  readonly range: ResolvedRange;
+  readonly length: string;
+}) {
   const whole = Number(range.end - range.start);
-  const share = (time: bigint) => (100 * Math.min(whole, Math.max(0, Number(time - range.start)))) / whole;
+  const share = (time: bigint) =>
+    (100 * Math.min(whole, Math.max(0, Number(time - range.start)))) / whole;
   const firing = series.filter((one) => one.firing.length > 0);
-  const text = alertCount === 0 ? `It would not have fired in the last ${length}` : `It would have fired ${alertCount === 1 ? "once" : `${alertCount} times`} in the last ${length}`;
+  const text =
+    alertCount === 0
+      ? `It would not have fired in the last ${length}`
+      : `It would have fired ${alertCount === 1 ? "once" : `${alertCount} times`} in the last ${length}`;
   return (
     <>
-      <div className={css.strip} aria-hidden="true">{firing.flatMap((one, index) => one.firing.map(({ start, end }) => <i key={`${index} ${start}`} style={{ left: `${share(start)}%`, width: `${share(end) - share(start)}%` }} />))}</div>
-      <p role="status"><b className={alertCount > 0 ? "errorText" : "okText"}>{text}</b>{firing.length > 0 && seriesCount > 1 && <span className="text3">, {firing.length} of {seriesCount} series: {plainText(Object.values(firing[0].labels).join(" "))}{firing.length > 1 && " …"}</span>}</p>
+      <div className={css.strip} aria-hidden="true">
+        {firing.flatMap((one, index) =>
+          one.firing.map(({ start, end }) => (
+            <i
+              key={`${index} ${start}`}
+              style={{ left: `${share(start)}%`, width: `${share(end) - share(start)}%` }}
+            />
+          )),
+        )}
+      </div>
+      <p role="status">
+        <b className={alertCount > 0 ? "errorText" : "okText"}>{text}</b>
+        {firing.length > 0 && seriesCount > 1 && (
+          <span className="text3">
+            , {firing.length} of {seriesCount} series:{" "}
+            {plainText(Object.values(firing[0].labels).join(" "))}
+            {firing.length > 1 && " …"}
+          </span>
+        )}
+      </p>
     </>
   );
 }

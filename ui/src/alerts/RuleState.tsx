@@ -5,12 +5,31 @@ import controls from "../controls/controls.module.css";
 /** The state in a word, with a mark that does not need colour. */
 export function RuleState({ rule }: { readonly rule: Rule }) {
   if (rule.health === "err") {
-    return <span className="warnText"><CircleAlert size={12} aria-hidden="true" /> fails</span>;
+    return (
+      <span className="warnText">
+        <CircleAlert size={12} aria-hidden="true" /> fails
+      </span>
+    );
   }
   if (rule.kind === "recording") {
-    return <span className="text2"><i className={`${controls.dot} ${controls.dotHollow}`} /> records</span>;
+    return (
+      <span className="text2">
+        <i className={`${controls.dot} ${controls.dotHollow}`} /> records
+      </span>
+    );
   }
-  const tone = rule.state === "firing" ? controls.dotError : rule.state === "pending" ? controls.dotWarn : controls.dotHollow;
-  const text = rule.state === "firing" ? "errorText" : rule.state === "pending" ? "warnText" : "text2";
-  return <span className={text}><i className={`${controls.dot} ${tone}`} /> {rule.state === "inactive" ? "quiet" : rule.state === "unknown" ? "not run yet" : rule.state}</span>;
+  const tone =
+    rule.state === "firing"
+      ? controls.dotError
+      : rule.state === "pending"
+        ? controls.dotWarn
+        : controls.dotHollow;
+  const text =
+    rule.state === "firing" ? "errorText" : rule.state === "pending" ? "warnText" : "text2";
+  return (
+    <span className={text}>
+      <i className={`${controls.dot} ${tone}`} />{" "}
+      {rule.state === "inactive" ? "quiet" : rule.state === "unknown" ? "not run yet" : rule.state}
+    </span>
+  );
 }

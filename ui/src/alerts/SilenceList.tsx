@@ -19,15 +19,35 @@ export function SilenceList() {
   const silences = useKept("alert-silence");
   const refusal = useRefusal("write");
   if (!silences.data) {
-    return silences.error ? <Failure what="The silences are not known" error={silences.error} retry={() => void silences.refetch()} /> : <LoadingBar on />;
+    return silences.error ? (
+      <Failure
+        what="The silences are not known"
+        error={silences.error}
+        retry={() => void silences.refetch()}
+      />
+    ) : (
+      <LoadingBar on />
+    );
   }
   const now = unixNanosOfMillis(silences.dataUpdatedAt);
   const active = silences.data.filter((one) => BigInt(one.json.endUnixNano ?? "0") > now);
   return (
     <div className={css.page} tabIndex={0} role="region" aria-label="Silences">
-      <p>Incidents and alerts with all labels of a silence are in the list, but nobody is told of them. A learned incident has <code className="mono">alertname=Incident</code> and <code className="mono">service</code>.</p>
-      {refusal ? <p>You cannot make or end silences. {refusal}</p> : <div className={css.add}><SilenceForm /></div>}
-      {active.map((one) => <SilenceLine key={one.info.key.name} kept={one} />)}
+      <p>
+        Incidents and alerts with all labels of a silence are in the list, but nobody is told of
+        them. A learned incident has <code className="mono">alertname=Incident</code> and{" "}
+        <code className="mono">service</code>.
+      </p>
+      {refusal ? (
+        <p>You cannot make or end silences. {refusal}</p>
+      ) : (
+        <div className={css.add}>
+          <SilenceForm />
+        </div>
+      )}
+      {active.map((one) => (
+        <SilenceLine key={one.info.key.name} kept={one} />
+      ))}
       {active.length === 0 && <p>Nothing is silenced.</p>}
     </div>
   );
@@ -41,13 +61,35 @@ function SilenceLine({ kept: { info, json } }: { readonly kept: Kept<"alert-sile
       <b className="medium cut">{plainText(info.title)}</b>
       <span className="text3 cut">{plainText(info.principal)}</span>
       <span className="mono text2 cut">{plainText(matchersText(json.matchers ?? []))}</span>
-      <span><span className="text2">until {formatWall(unixNanos(BigInt(json.endUnixNano ?? "0"))).slice(0, 16)}</span><GuardedButton needs="write" look="ghost" disabled={end.isPending} onClick={() => end.mutate(undefined)}>End</GuardedButton></span>
-      {end.error && <p role="alert" className="errorText">{end.error.message}</p>}
+      <span>
+        <span className="text2">
+          until {formatWall(unixNanos(BigInt(json.endUnixNano ?? "0"))).slice(0, 16)}
+        </span>
+        <GuardedButton
+          needs="write"
+          look="ghost"
+          disabled={end.isPending}
+          onClick={() => end.mutate(undefined)}
+        >
+          End
+        </GuardedButton>
+      </span>
+      {end.error && (
+        <p role="alert" className="errorText">
+          {end.error.message}
+        </p>
+      )}
     </div>
   );
 }
 
-const LENGTHS = [["1 hour", HOUR], ["4 hours", 4 * HOUR], ["1 day", DAY], ["1 week", 7 * DAY], ["4 weeks", 28 * DAY]] as const;
+const LENGTHS = [
+  ["1 hour", HOUR],
+  ["4 hours", 4 * HOUR],
+  ["1 day", DAY],
+  ["1 week", 7 * DAY],
+  ["4 weeks", 28 * DAY],
+] as const;
 
 function SilenceForm() {
   const { http } = useSession();
@@ -56,18 +98,69 @@ function SilenceForm() {
   const [nanos, setNanos] = useState<number>(HOUR);
   const wrong = badLabel(text);
   const save = useChange(async () => {
-    await keep(http, "alert-silence", silenceOf(why.trim() || text.trim(), labelsOf(text), unixNanosOfMillis(Date.now()), nanos));
+    await keep(
+      http,
+      "alert-silence",
+      silenceOf(why.trim() || text.trim(), labelsOf(text), unixNanosOfMillis(Date.now()), nanos),
+    );
     setText("");
     setWhy("");
   });
   return (
-    <form className={css.form} onSubmit={(event) => { event.preventDefault(); save.mutate(undefined); }}>
-      <select className={controls.input} aria-label="For how long" value={nanos} onChange={(event) => setNanos(Number(event.target.value))}>{LENGTHS.map(([name, length]) => <option key={name} value={length}>{name}</option>)}</select>
-      <input className={controls.input} aria-label="Labels" value={text} onChange={(event) => setText(event.target.value)} placeholder="service=ledger, severity=warning" aria-invalid={wrong !== undefined} />
-      <input className={controls.input} aria-label="Why" value={why} onChange={(event) => setWhy(event.target.value)} placeholder="Why" maxLength={200} />
-      <span><Button type="submit" look="primary" disabled={text.trim() === "" || wrong !== undefined || save.isPending}>Silence</Button></span>
-      {wrong !== undefined && <p className="errorText" role="alert">label: {wrong} (expected: name=value)</p>}
-      {save.error && <p className="errorText" role="alert">{save.error.message}</p>}
+    <form
+      className={css.form}
+      onSubmit={(event) => {
+        event.preventDefault();
+        save.mutate(undefined);
+      }}
+    >
+      <select
+        className={controls.input}
+        aria-label="For how long"
+        value={nanos}
+        onChange={(event) => setNanos(Number(event.target.value))}
+      >
+        {LENGTHS.map(([name, length]) => (
+          <option key={name} value={length}>
+            {name}
+          </option>
+        ))}
+      </select>
+      <input
+        className={controls.input}
+        aria-label="Labels"
+        value={text}
+        onChange={(event) => setText(event.target.value)}
+        placeholder="service=ledger, severity=warning"
+        aria-invalid={wrong !== undefined}
+      />
+      <input
+        className={controls.input}
+        aria-label="Why"
+        value={why}
+        onChange={(event) => setWhy(event.target.value)}
+        placeholder="Why"
+        maxLength={200}
+      />
+      <span>
+        <Button
+          type="submit"
+          look="primary"
+          disabled={text.trim() === "" || wrong !== undefined || save.isPending}
+        >
+          Silence
+        </Button>
+      </span>
+      {wrong !== undefined && (
+        <p className="errorText" role="alert">
+          label: {wrong} (expected: name=value)
+        </p>
+      )}
+      {save.error && (
+        <p className="errorText" role="alert">
+          {save.error.message}
+        </p>
+      )}
     </form>
   );
 }

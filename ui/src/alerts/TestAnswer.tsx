@@ -3,12 +3,33 @@ import { plainText } from "../controls/plainText";
 import { formatRough } from "../time/format";
 
 /** What a receiver said to a test message. */
-export function TestAnswer({ trial: { data, error, isPending } }: { readonly trial: { readonly data: ReceiverAnswer | undefined; readonly error: Error | null; readonly isPending: boolean } }) {
+export function TestAnswer({
+  trial: { data, error, isPending },
+}: {
+  readonly trial: {
+    readonly data: ReceiverAnswer | undefined;
+    readonly error: Error | null;
+    readonly isPending: boolean;
+  };
+}) {
   if (isPending) {
-    return <p role="status" className="text3">Sending a test message</p>;
+    return (
+      <p role="status" className="text3">
+        Sending a test message
+      </p>
+    );
   }
   if (error) {
-    return <p role="alert" className="errorText">{error.message}</p>;
+    return (
+      <p role="alert" className="errorText">
+        {error.message}
+      </p>
+    );
   }
-  return data ? <p role="status" className={data.isDelivered ? "okText" : "errorText"}>{data.isDelivered ? "Delivered" : "Not delivered"} in {formatRough(data.elapsedNanos)}: {plainText(data.answer)}</p> : null;
+  return data ? (
+    <p role="status" className={data.isDelivered ? "okText" : "errorText"}>
+      {data.isDelivered ? "Delivered" : "Not delivered"} in {formatRough(data.elapsedNanos)}:{" "}
+      {plainText(data.answer)}
+    </p>
+  ) : null;
 }

@@ -11,10 +11,28 @@ interface TextFieldProps {
 }
 
 /** A field of a receiver's form under its label. Browsers put no login of their own into it. */
-export function TextField({ label, value, change, example, type = "text", isWide, isWrong }: TextFieldProps) {
+export function TextField({
+  label,
+  value,
+  change,
+  example,
+  type = "text",
+  isWide,
+  isWrong,
+}: TextFieldProps) {
   return (
-    <label data-wide={isWide}>{label}
-      <input className={controls.input} type={type} value={value} onChange={(event) => change(event.target.value)} placeholder={example} aria-invalid={isWrong} autoComplete={type === "password" ? "new-password" : "off"} spellCheck={false} />
+    <label data-wide={isWide}>
+      {label}
+      <input
+        className={controls.input}
+        type={type}
+        value={value}
+        onChange={(event) => change(event.target.value)}
+        placeholder={example}
+        aria-invalid={isWrong}
+        autoComplete={type === "password" ? "new-password" : "off"}
+        spellCheck={false}
+      />
     </label>
   );
 }

@@ -14,10 +14,33 @@ export function WhoIsTold() {
   return (
     <section className={css.told} aria-label="Who is told">
       <p>
-        {receivers.error ? <span className="errorText">{receivers.error.message}</span>
-          : active.length > 0 ? <>Told to {active.map((one) => plainText(routesText(one.json) ? `${one.info.title} (${routesText(one.json)})` : one.info.title)).join(", ")}</>
-          : receivers.data && <span className="warnText">Nobody is told yet, unless the server’s settings name somebody</span>}
-        {!isAdding && <GuardedButton needs="administer" look="ghost" onClick={() => setAdding(true)}>Add a receiver</GuardedButton>}
+        {receivers.error ? (
+          <span className="errorText">{receivers.error.message}</span>
+        ) : active.length > 0 ? (
+          <>
+            Told to{" "}
+            {active
+              .map((one) =>
+                plainText(
+                  routesText(one.json)
+                    ? `${one.info.title} (${routesText(one.json)})`
+                    : one.info.title,
+                ),
+              )
+              .join(", ")}
+          </>
+        ) : (
+          receivers.data && (
+            <span className="warnText">
+              Nobody is told yet, unless the server’s settings name somebody
+            </span>
+          )
+        )}
+        {!isAdding && (
+          <GuardedButton needs="administer" look="ghost" onClick={() => setAdding(true)}>
+            Add a receiver
+          </GuardedButton>
+        )}
       </p>
       {isAdding && <ReceiverForm done={() => setAdding(false)} />}
     </section>

@@ -2,11 +2,34 @@ import { expect, test } from "vitest";
 import type { Rule, RuleGroup } from "../api/prometheus";
 import { boardOf } from "./board";
 
-const rule = (name: string, state: Rule["state"], severity = "", activeMillis = 0, health: Rule["health"] = "ok") =>
-  ({ name, state, labels: { severity }, health, alerts: activeMillis > 0 ? [{ activeMillis }] : [] }) as unknown as Rule;
+const rule = (
+  name: string,
+  state: Rule["state"],
+  severity = "",
+  activeMillis = 0,
+  health: Rule["health"] = "ok",
+) =>
+  ({
+    name,
+    state,
+    labels: { severity },
+    health,
+    alerts: activeMillis > 0 ? [{ activeMillis }] : [],
+  }) as unknown as Rule;
 
 test("what burns comes first: by state, severity and age", () => {
-  const rules = [rule("quiet", "inactive"), rule("broken", "inactive", "", 0, "err"), rule("soon", "pending", "critical", 5), rule("young", "firing", "warning", 9), rule("old", "firing", "warning", 2), rule("worst", "firing", "critical", 8)];
-  expect(boardOf([{ name: "a b", rules } as unknown as RuleGroup]).map((one) => one.rule.name)).toEqual(["worst", "old", "young", "soon", "broken", "quiet"]);
-  expect(boardOf([{ name: "a b", rules: [rule("x/y", "inactive")] } as unknown as RuleGroup])[0].key).toBe("a%20b/x%2Fy");
+  const rules = [
+    rule("quiet", "inactive"),
+    rule("broken", "inactive", "", 0, "err"),
+    rule("soon", "pending", "critical", 5),
+    rule("young", "firing", "warning", 9),
+    rule("old", "firing", "warning", 2),
+    rule("worst", "firing", "critical", 8),
+  ];
+  expect(
+    boardOf([{ name: "a b", rules } as unknown as RuleGroup]).map((one) => one.rule.name),
+  ).toEqual(["worst", "old", "young", "soon", "broken", "quiet"]);
+  expect(
+    boardOf([{ name: "a b", rules: [rule("x/y", "inactive")] } as unknown as RuleGroup])[0].key,
+  ).toBe("a%20b/x%2Fy");
 });

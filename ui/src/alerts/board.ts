@@ -8,7 +8,17 @@ export interface PlacedRule {
   readonly key: string;
 }
 
-const SEVERITIES = ["critical", "page", "error", "high", "warning", "warn", "medium", "info", "low"];
+const SEVERITIES = [
+  "critical",
+  "page",
+  "error",
+  "high",
+  "warning",
+  "warn",
+  "medium",
+  "info",
+  "low",
+];
 
 /** What people call severe first; rules without the label last. */
 function severityRank(labels: Readonly<Record<string, string>>): number {
@@ -20,19 +30,38 @@ const STATES = ["firing", "pending", "unknown", "inactive"];
 
 /** Rules by what needs attention: firing, pending, then those that cannot be evaluated; the severest and oldest first. */
 export function boardOf(groups: readonly RuleGroup[]): PlacedRule[] {
-  const all = groups.flatMap((group) => group.rules.map((rule): PlacedRule => ({ group, rule, key: `${encodeURIComponent(group.name)}/${encodeURIComponent(rule.name)}` })));
-  const rank = ({ rule }: PlacedRule) => (rule.state === "inactive" && rule.health === "err" ? 1.5 : STATES.indexOf(rule.state));
-  return all.sort((a, b) => rank(a) - rank(b) || severityRank(a.rule.labels) - severityRank(b.rule.labels) || since(a.rule) - since(b.rule) || (a.rule.name < b.rule.name ? -1 : 1));
+  const all = groups.flatMap((group) =>
+    group.rules.map((rule): PlacedRule => ({
+      group,
+      rule,
+      key: `${encodeURIComponent(group.name)}/${encodeURIComponent(rule.name)}`,
+    })),
+  );
+  const rank = ({ rule }: PlacedRule) =>
+    rule.state === "inactive" && rule.health === "err" ? 1.5 : STATES.indexOf(rule.state);
+  return all.sort(
+    (a, b) =>
+      rank(a) - rank(b) ||
+      severityRank(a.rule.labels) - severityRank(b.rule.labels) ||
+      since(a.rule) - since(b.rule) ||
+      (a.rule.name < b.rule.name ? -1 : 1),
+  );
 }
 
 /** When the oldest of a rule's alerts became active. */
 export function since(rule: Rule): number {
-  return rule.alerts.reduce((oldest, one) => Math.min(oldest, one.activeMillis ?? Infinity), Infinity);
+  return rule.alerts.reduce(
+    (oldest, one) => Math.min(oldest, one.activeMillis ?? Infinity),
+    Infinity,
+  );
 }
 
 /** The labels that tell an alert from the others of its rule. */
 export function ownLabels(alert: Alert, rule: Rule): string {
-  return Object.entries(alert.labels).filter(([key, value]) => key !== "alertname" && rule.labels[key] !== value).map(([key, value]) => `${key}=${value}`).join(" ");
+  return Object.entries(alert.labels)
+    .filter(([key, value]) => key !== "alertname" && rule.labels[key] !== value)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(" ");
 }
 
 /** What a rule says of its first alert; as long as there is none, only what does not depend on one. */

@@ -2,13 +2,36 @@ import type { RuleQuery } from "./ruleDraft";
 
 /** What an alert on a service, or on one of its operations, can measure; the metrics are made of its spans. */
 export function operationQueries(service: string, operation = ""): readonly RuleQuery[] {
-  const own = [`service=${JSON.stringify(service)}`, operation === "" ? 'span_kind=~"SPAN_KIND_(SERVER|CONSUMER)"' : `span_name=${JSON.stringify(operation)}`].join(",");
+  const own = [
+    `service=${JSON.stringify(service)}`,
+    operation === ""
+      ? 'span_kind=~"SPAN_KIND_(SERVER|CONSUMER)"'
+      : `span_name=${JSON.stringify(operation)}`,
+  ].join(",");
   const calls = (labels: string) => `sum(rate(traces_spanmetrics_calls_total{${labels}}[5m]))`;
   const name = operation || service;
   const labels = service.includes(",") ? "" : `service=${service}`;
   return [
-    { name: `Errors of ${name}`, summary: "{{ $value | humanizePercentage }} of calls fail", labels, language: "promql", text: `(${calls(`${own},status_code="STATUS_CODE_ERROR"`)} or vector(0)) / ${calls(own)}` },
-    { name: `p99 of ${name}`, summary: "1 of 100 calls takes more than {{ $value | humanizeDuration }}", labels, language: "promql", text: `histogram_quantile(0.99, sum by (le) (rate(traces_spanmetrics_latency_bucket{${own}}[5m])))` },
-    { name: `Calls of ${name}`, summary: "{{ $value | humanize }} calls a second", labels, language: "promql", text: `${calls(own)} or vector(0)` },
+    {
+      name: `Errors of ${name}`,
+      summary: "{{ $value | humanizePercentage }} of calls fail",
+      labels,
+      language: "promql",
+      text: `(${calls(`${own},status_code="STATUS_CODE_ERROR"`)} or vector(0)) / ${calls(own)}`,
+    },
+    {
+      name: `p99 of ${name}`,
+      summary: "1 of 100 calls takes more than {{ $value | humanizeDuration }}",
+      labels,
+      language: "promql",
+      text: `histogram_quantile(0.99, sum by (le) (rate(traces_spanmetrics_latency_bucket{${own}}[5m])))`,
+    },
+    {
+      name: `Calls of ${name}`,
+      summary: "{{ $value | humanize }} calls a second",
+      labels,
+      language: "promql",
+      text: `${calls(own)} or vector(0)`,
+    },
   ];
 }

@@ -1,10 +1,17 @@
-import type { AlertEmailJson, AlertQuietHoursJson, AlertReceiverJson, AlertRouteJson } from "../api/generated/heliograph/v1/alert_pb";
+import type {
+  AlertEmailJson,
+  AlertQuietHoursJson,
+  AlertReceiverJson,
+  AlertRouteJson,
+} from "../api/generated/heliograph/v1/alert_pb";
 import { matchersOf, matchersText } from "./matchers";
 
 export type ReceiverKind = Exclude<AlertReceiverJson["type"], undefined | "TYPE_UNSPECIFIED">;
 
 /** What each kind is called, and what its address looks like. */
-export const KINDS: Readonly<Record<ReceiverKind, { readonly name: string; readonly example: string }>> = {
+export const KINDS: Readonly<
+  Record<ReceiverKind, { readonly name: string; readonly example: string }>
+> = {
   TYPE_WEBHOOK: { name: "Webhook", example: "https://hooks.example/…" },
   TYPE_SLACK: { name: "Slack", example: "https://hooks.slack.com/services/…" },
   TYPE_TEAMS: { name: "Microsoft Teams", example: "The URL of a Workflows webhook" },
@@ -45,23 +52,66 @@ export function kindOf({ type }: AlertReceiverJson): ReceiverKind {
   return type !== undefined && type in KINDS ? (type as ReceiverKind) : "TYPE_WEBHOOK";
 }
 
-export function routeDraftOf({ matchers = [], groupBy = [], groupWaitNanos = "0", repeatNanos = "0", quietHours = [] }: AlertRouteJson): RouteDraft {
-  return { matchers: matchersText(matchers), groupBy: groupBy.join(", "), waitNanos: String(groupWaitNanos), repeatNanos: String(repeatNanos), quietHours };
+export function routeDraftOf({
+  matchers = [],
+  groupBy = [],
+  groupWaitNanos = "0",
+  repeatNanos = "0",
+  quietHours = [],
+}: AlertRouteJson): RouteDraft {
+  return {
+    matchers: matchersText(matchers),
+    groupBy: groupBy.join(", "),
+    waitNanos: String(groupWaitNanos),
+    repeatNanos: String(repeatNanos),
+    quietHours,
+  };
 }
 
 export function receiverDraftOf(json: AlertReceiverJson): ReceiverDraft {
-  const { title = "", url = "", routingKey, email: { from = "", to = [], user = "", password = "", oauth2 = {} } = {}, routes = [], fallback = false, paused = false } = json;
+  const {
+    title = "",
+    url = "",
+    routingKey,
+    email: { from = "", to = [], user = "", password = "", oauth2 = {} } = {},
+    routes = [],
+    fallback = false,
+    paused = false,
+  } = json;
   const { tokenUrl = "", clientId = "", clientSecret, scope = "" } = oauth2;
-  return { kind: kindOf(json), title, url, key: routingKey ?? clientSecret ?? password, from, to: to.join(", "), user, tokenUrl, clientId, scope, routes: routes.map(routeDraftOf), isFallback: fallback, isPaused: paused };
+  return {
+    kind: kindOf(json),
+    title,
+    url,
+    key: routingKey ?? clientSecret ?? password,
+    from,
+    to: to.join(", "),
+    user,
+    tokenUrl,
+    clientId,
+    scope,
+    routes: routes.map(routeDraftOf),
+    isFallback: fallback,
+    isPaused: paused,
+  };
 }
 
 /** The document. It has no field that says nothing, and none of another kind. */
 export function receiverOf(draft: ReceiverDraft): AlertReceiverJson {
   const { kind, key } = draft;
   return {
-    title: titleOf(draft), type: kind, url: draft.url.trim(),
+    title: titleOf(draft),
+    type: kind,
+    url: draft.url.trim(),
     ...(kind === "TYPE_PAGERDUTY" && { routingKey: key.trim() }),
-    ...(kind === "TYPE_EMAIL" && { email: { from: draft.from.trim(), to: listOf(draft.to), user: draft.user.trim(), ...loginOf(draft) } }),
+    ...(kind === "TYPE_EMAIL" && {
+      email: {
+        from: draft.from.trim(),
+        to: listOf(draft.to),
+        user: draft.user.trim(),
+        ...loginOf(draft),
+      },
+    }),
     ...(draft.routes.length > 0 && { routes: draft.routes.map((route) => routeOf(route, kind)) }),
     ...(draft.isFallback && { fallback: true }),
     ...(draft.isPaused && { paused: true }),
@@ -69,14 +119,27 @@ export function receiverOf(draft: ReceiverDraft): AlertReceiverJson {
 }
 
 function loginOf({ key, tokenUrl, clientId, scope }: ReceiverDraft): AlertEmailJson {
-  return tokenUrl.trim() === "" ? { password: key }
-    : { oauth2: { tokenUrl: tokenUrl.trim(), clientId: clientId.trim(), clientSecret: key, ...(scope !== "" && { scope }) } };
+  return tokenUrl.trim() === ""
+    ? { password: key }
+    : {
+        oauth2: {
+          tokenUrl: tokenUrl.trim(),
+          clientId: clientId.trim(),
+          clientSecret: key,
+          ...(scope !== "" && { scope }),
+        },
+      };
 }
 
 function routeOf(route: RouteDraft, kind: ReceiverKind): AlertRouteJson {
   return {
-    matchers: matchersOf(route.matchers) ?? [], quietHours: [...route.quietHours],
-    ...(kind !== "TYPE_ALERTMANAGER" && { groupBy: listOf(route.groupBy), groupWaitNanos: route.waitNanos, repeatNanos: route.repeatNanos }),
+    matchers: matchersOf(route.matchers) ?? [],
+    quietHours: [...route.quietHours],
+    ...(kind !== "TYPE_ALERTMANAGER" && {
+      groupBy: listOf(route.groupBy),
+      groupWaitNanos: route.waitNanos,
+      repeatNanos: route.repeatNanos,
+    }),
   };
 }
 
@@ -85,15 +148,21 @@ function listOf(text: string): string[] {
 }
 
 function titleOf({ kind, title, url }: ReceiverDraft): string {
-  const host = kind === "TYPE_WEBHOOK" || kind === "TYPE_ALERTMANAGER" ? /^https?:\/\/(?:[^/?#]*@)?([^/:?#]+)/.exec(url.trim())?.[1] : undefined;
+  const host =
+    kind === "TYPE_WEBHOOK" || kind === "TYPE_ALERTMANAGER"
+      ? /^https?:\/\/(?:[^/?#]*@)?([^/:?#]+)/.exec(url.trim())?.[1]
+      : undefined;
   return title.trim() || (host ?? KINDS[kind].name);
 }
 
 /** Whether there is enough to ask the server, which says what else is wrong. */
 export function isWhole({ kind, url, key, from, to, routes }: ReceiverDraft): boolean {
-  const hasEnough = kind === "TYPE_PAGERDUTY" ? key.trim() !== ""
-    : kind === "TYPE_EMAIL" ? [url, from, to].every((one) => one.trim() !== "")
-    : /^(https?:\/\/.|\$\{secret:)/.test(url.trim());
+  const hasEnough =
+    kind === "TYPE_PAGERDUTY"
+      ? key.trim() !== ""
+      : kind === "TYPE_EMAIL"
+        ? [url, from, to].every((one) => one.trim() !== "")
+        : /^(https?:\/\/.|\$\{secret:)/.test(url.trim());
   return hasEnough && routes.every((route) => matchersOf(route.matchers) !== undefined);
 }
 
@@ -103,12 +172,23 @@ export function namesSecret(text: string): boolean {
 
 /** The field whose value must become a secret before the receiver is saved. */
 export function unnamedSecret(draft: ReceiverDraft): "url" | "key" | undefined {
-  const field = draft.kind === "TYPE_SLACK" || draft.kind === "TYPE_TEAMS" ? "url" : draft.kind === "TYPE_PAGERDUTY" || draft.kind === "TYPE_EMAIL" ? "key" : undefined;
+  const field =
+    draft.kind === "TYPE_SLACK" || draft.kind === "TYPE_TEAMS"
+      ? "url"
+      : draft.kind === "TYPE_PAGERDUTY" || draft.kind === "TYPE_EMAIL"
+        ? "key"
+        : undefined;
   return field && draft[field] !== "" && !namesSecret(draft[field]) ? field : undefined;
 }
 
 /** Which alerts a receiver gets, in a few words; empty if it gets all at any time. */
 export function routesText({ routes = [], fallback }: AlertReceiverJson): string {
-  const each = routes.map((route) => (matchersText(route.matchers ?? []) || "every alert") + (route.quietHours?.length ? " (quiet hours)" : ""));
-  return [fallback ? "what no other asks for" : "", each.join(" or ")].filter((one) => one !== "").join(": ");
+  const each = routes.map(
+    (route) =>
+      (matchersText(route.matchers ?? []) || "every alert") +
+      (route.quietHours?.length ? " (quiet hours)" : ""),
+  );
+  return [fallback ? "what no other asks for" : "", each.join(" or ")]
+    .filter((one) => one !== "")
+    .join(": ");
 }

@@ -3,7 +3,9 @@ import type { Rule } from "../api/prometheus";
 import type { PlacedRule } from "./board";
 
 /** A line of the list of alerts. */
-export type AlertRow = { readonly kind: "incident"; readonly incident: Incident } | { readonly kind: "rule"; readonly placed: PlacedRule };
+export type AlertRow =
+  | { readonly kind: "incident"; readonly incident: Incident }
+  | { readonly kind: "rule"; readonly placed: PlacedRule };
 
 /** Lines that belong together, under a title. */
 export interface AlertGroup {
@@ -26,10 +28,13 @@ export function servicesOfIncident({ findings, rule }: Incident): readonly strin
 
 /** The services that a rule has alerts of, or is about. */
 export function servicesOfRule({ labels, alerts }: Rule): readonly string[] {
-  return [...new Set([serviceOf(labels), ...alerts.map((one) => serviceOf(one.labels))])].filter((one) => one !== "");
+  return [...new Set([serviceOf(labels), ...alerts.map((one) => serviceOf(one.labels))])].filter(
+    (one) => one !== "",
+  );
 }
 
-const servicesOf = (row: AlertRow) => (row.kind === "incident" ? servicesOfIncident(row.incident) : servicesOfRule(row.placed.rule));
+const servicesOf = (row: AlertRow) =>
+  row.kind === "incident" ? servicesOfIncident(row.incident) : servicesOfRule(row.placed.rule);
 
 /** All services that the list can be narrowed to. */
 export function allServices(groups: readonly AlertGroup[]): readonly string[] {
@@ -37,8 +42,13 @@ export function allServices(groups: readonly AlertGroup[]): readonly string[] {
 }
 
 /** What is open, then the rules, then what is over; only what a service takes part in, if one is given. */
-export function groupsOf(open: readonly Incident[], recent: readonly Incident[], rules: readonly PlacedRule[]): AlertGroup[] {
-  const incidents = (list: readonly Incident[]) => list.map((incident): AlertRow => ({ kind: "incident", incident }));
+export function groupsOf(
+  open: readonly Incident[],
+  recent: readonly Incident[],
+  rules: readonly PlacedRule[],
+): AlertGroup[] {
+  const incidents = (list: readonly Incident[]) =>
+    list.map((incident): AlertRow => ({ kind: "incident", incident }));
   return [
     { title: "Open", rows: incidents(open) },
     { title: "Rules", rows: rules.map((placed): AlertRow => ({ kind: "rule", placed })) },
@@ -46,6 +56,16 @@ export function groupsOf(open: readonly Incident[], recent: readonly Incident[],
   ].filter((one) => one.rows.length > 0);
 }
 
-export function ofService(groups: readonly AlertGroup[], service: string | undefined): readonly AlertGroup[] {
-  return service === undefined ? groups : groups.map((one) => ({ ...one, rows: one.rows.filter((row) => servicesOf(row).includes(service)) })).filter((one) => one.rows.length > 0);
+export function ofService(
+  groups: readonly AlertGroup[],
+  service: string | undefined,
+): readonly AlertGroup[] {
+  return service === undefined
+    ? groups
+    : groups
+        .map((one) => ({
+          ...one,
+          rows: one.rows.filter((row) => servicesOf(row).includes(service)),
+        }))
+        .filter((one) => one.rows.length > 0);
 }

@@ -41,24 +41,46 @@ export interface RuleDraft {
 }
 
 /** A comparison at the end of an expression becomes the limit, which can be dragged. */
-export function draftOf({ language, text, name, summary = "", labels = "", isUsual }: RuleQuery): RuleDraft {
+export function draftOf({
+  language,
+  text,
+  name,
+  summary = "",
+  labels = "",
+  isUsual,
+}: RuleQuery): RuleDraft {
   const compared = language === "traceql" ? undefined : thresholdOf(text);
   const isSimple = compared?.operator === ">" || compared?.operator === "<";
   const unusual = isUsual && !isSimple ? "outside" : undefined;
   return {
-    title: name, language, expression: isSimple ? compared.measured : text, isBelow: compared?.operator === "<", limit: isSimple ? String(compared.value) : "", unusual,
+    title: name,
+    language,
+    expression: isSimple ? compared.measured : text,
+    isBelow: compared?.operator === "<",
+    limit: isSimple ? String(compared.value) : "",
+    unusual,
     // What is seen now is told at once; whoever wants more patience sees in the preview what it spares. A single odd value is worth a mark, no message.
-    holdSeconds: unusual ? 300 : 0, severity: "warning", labels, summary,
+    holdSeconds: unusual ? 300 : 0,
+    severity: "warning",
+    labels,
+    summary,
   };
 }
 
 /** The limit as a number; undefined where there is none. */
-export function limitOf({ limit, unusual }: Pick<RuleDraft, "limit" | "unusual">): number | undefined {
+export function limitOf({
+  limit,
+  unusual,
+}: Pick<RuleDraft, "limit" | "unusual">): number | undefined {
   const value = Number(limit);
   return unusual !== undefined || limit.trim() === "" || Number.isNaN(value) ? undefined : value;
 }
 
-const UNUSUAL_SIDES = { above: "SIDE_ABOVE", below: "SIDE_BELOW", outside: "SIDE_UNSPECIFIED" } as const;
+const UNUSUAL_SIDES = {
+  above: "SIDE_ABOVE",
+  below: "SIDE_BELOW",
+  outside: "SIDE_UNSPECIFIED",
+} as const;
 
 /** @param before the rule that is changed: what the form does not have stays */
 export function ruleOf(draft: RuleDraft, before: AlertRuleJson = {}): AlertRuleJson {
@@ -66,22 +88,56 @@ export function ruleOf(draft: RuleDraft, before: AlertRuleJson = {}): AlertRuleJ
   const { summary: _, ...annotations } = before.annotations ?? {};
   return {
     ...before,
-    title: draft.title.trim(), language: draft.language, expression: draft.expression.trim(),
-    threshold: limit === undefined ? undefined : { side: draft.isBelow ? "SIDE_BELOW" : "SIDE_ABOVE", value: limit },
+    title: draft.title.trim(),
+    language: draft.language,
+    expression: draft.expression.trim(),
+    threshold:
+      limit === undefined
+        ? undefined
+        : { side: draft.isBelow ? "SIDE_BELOW" : "SIDE_ABOVE", value: limit },
     unusual: draft.unusual && { side: UNUSUAL_SIDES[draft.unusual] },
     forNanos: String(BigInt(draft.holdSeconds) * BigInt(SECOND)),
-    labels: { ...labelsOf(draft.labels), ...(draft.severity !== "" && { severity: draft.severity }) },
-    annotations: { ...annotations, ...(draft.summary.trim() !== "" && { summary: draft.summary.trim() }) },
+    labels: {
+      ...labelsOf(draft.labels),
+      ...(draft.severity !== "" && { severity: draft.severity }),
+    },
+    annotations: {
+      ...annotations,
+      ...(draft.summary.trim() !== "" && { summary: draft.summary.trim() }),
+    },
   };
 }
 
-export function draftOfRule({ title = "", language, expression = "", threshold, unusual, forNanos = "0", labels = {}, annotations = {} }: AlertRuleJson): RuleDraft {
+export function draftOfRule({
+  title = "",
+  language,
+  expression = "",
+  threshold,
+  unusual,
+  forNanos = "0",
+  labels = {},
+  annotations = {},
+}: AlertRuleJson): RuleDraft {
   const { severity = "", ...others } = labels;
   return {
-    title, language: language === "logql" || language === "traceql" ? language : "promql", expression,
-    isBelow: threshold?.side === "SIDE_BELOW", limit: threshold === undefined ? "" : String(threshold.value ?? 0),
-    unusual: unusual && (unusual.side === "SIDE_ABOVE" ? "above" : unusual.side === "SIDE_BELOW" ? "below" : "outside"), holdSeconds: Number(forNanos) / SECOND,
-    severity, labels: Object.entries(others).map(([name, value]) => `${name}=${value}`).join(", "), summary: annotations.summary ?? "",
+    title,
+    language: language === "logql" || language === "traceql" ? language : "promql",
+    expression,
+    isBelow: threshold?.side === "SIDE_BELOW",
+    limit: threshold === undefined ? "" : String(threshold.value ?? 0),
+    unusual:
+      unusual &&
+      (unusual.side === "SIDE_ABOVE"
+        ? "above"
+        : unusual.side === "SIDE_BELOW"
+          ? "below"
+          : "outside"),
+    holdSeconds: Number(forNanos) / SECOND,
+    severity,
+    labels: Object.entries(others)
+      .map(([name, value]) => `${name}=${value}`)
+      .join(", "),
+    summary: annotations.summary ?? "",
   };
 }
 
@@ -89,15 +145,20 @@ const LABEL = /^([A-Za-z_]\w*)=(.+)$/;
 
 /** The labels in a text; what is none is left out. */
 export function labelsOf(text: string): Record<string, string> {
-  return Object.fromEntries(text.split(",").flatMap((one) => {
-    const [, name, value] = LABEL.exec(one.trim()) ?? [];
-    return name === undefined ? [] : [[name, value.trim()]];
-  }));
+  return Object.fromEntries(
+    text.split(",").flatMap((one) => {
+      const [, name, value] = LABEL.exec(one.trim()) ?? [];
+      return name === undefined ? [] : [[name, value.trim()]];
+    }),
+  );
 }
 
 /** The first part of a text that should be a label and is none. */
 export function badLabel(text: string): string | undefined {
-  return text.split(",").map((one) => one.trim()).find((one) => one !== "" && !LABEL.test(one));
+  return text
+    .split(",")
+    .map((one) => one.trim())
+    .find((one) => one !== "" && !LABEL.test(one));
 }
 
 /**
@@ -114,7 +175,9 @@ export function suggestedLimit(values: Float64Array, steps: number): number | un
   }
   const at = (share: number) => known[Math.floor((known.length - 1) * share)];
   const [middle, high, most] = [at(0.5), at(0.95), at(1)];
-  const latest = Math.max(...values.filter((one, index) => index % steps === steps - 1 && Number.isFinite(one)));
+  const latest = Math.max(
+    ...values.filter((one, index) => index % steps === steps - 1 && Number.isFinite(one)),
+  );
   const spike = latest > high * 1.2 ? latest : most;
   return Number((spike > middle * 1.2 ? (middle + spike) / 2 : spike * 1.5 || 1).toPrecision(2));
 }

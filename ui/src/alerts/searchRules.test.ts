@@ -6,15 +6,22 @@ import { draftOf } from "./ruleDraft";
 import { traceRule } from "./traceRule";
 
 test("searches become values over time; what already has some stays", () => {
-  expect(logRule("search", "service:ledger failed", false).text).toBe('sum(count_over_time({service_name="ledger"} |~ "(?i)failed" [5m]))');
-  expect(logRule("logql", "rate({a=\"b\"}[1m])", true).text).toBe('rate({a="b"}[1m])');
-  expect(logRule("search", "level:>=warn body.user:bob", false)).toMatchObject({ text: expect.stringContaining('detected_level=~"warn|error|fatal"'), leftOut: ["body.user:bob"] });
+  expect(logRule("search", "service:ledger failed", false).text).toBe(
+    'sum(count_over_time({service_name="ledger"} |~ "(?i)failed" [5m]))',
+  );
+  expect(logRule("logql", 'rate({a="b"}[1m])', true).text).toBe('rate({a="b"}[1m])');
+  expect(logRule("search", "level:>=warn body.user:bob", false)).toMatchObject({
+    text: expect.stringContaining('detected_level=~"warn|error|fatal"'),
+    leftOut: ["body.user:bob"],
+  });
   expect(traceRule("{ status = error }", false).text).toBe("{ status = error } | rate()");
   expect(traceRule("{} | rate()", true).text).toBe("{} | rate()");
 });
 
 test("names of operations are quoted", () => {
-  expect(operationQueries("shop", 'GET "/a"')[2].text).toBe('sum(rate(traces_spanmetrics_calls_total{service="shop",span_name="GET \\"/a\\""}[5m])) or vector(0)');
+  expect(operationQueries("shop", 'GET "/a"')[2].text).toBe(
+    'sum(rate(traces_spanmetrics_calls_total{service="shop",span_name="GET \\"/a\\""}[5m])) or vector(0)',
+  );
 });
 
 test("calls are a rate per second that is 0 when they stop", () => {
@@ -26,5 +33,8 @@ test("calls are a rate per second that is 0 when they stop", () => {
 test("where nothing fails, the share of errors is 0 and not unknown; the message says whose it is", () => {
   const [errors] = operationQueries("shop");
   expect(errors.text).toMatch(/^\(sum\(.*STATUS_CODE_ERROR.*\) or vector\(0\)\) \/ sum\(/);
-  expect(draftOf(errors)).toMatchObject({ labels: "service=shop", summary: "{{ $value | humanizePercentage }} of calls fail" });
+  expect(draftOf(errors)).toMatchObject({
+    labels: "service=shop",
+    summary: "{{ $value | humanizePercentage }} of calls fail",
+  });
 });

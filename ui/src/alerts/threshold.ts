@@ -11,7 +11,9 @@ const COMPARISON = /^([^]*\S)\s*(>=|<=|==|!=|>|<)\s*([+-]?(?:\d+\.?\d*|\.\d+)(?:
 /** Undefined where the expression is no such comparison, so that only its result can be drawn. */
 export function thresholdOf(query: string): Threshold | undefined {
   const match = COMPARISON.exec(query);
-  return match && isWhole(match[1]) ? { measured: match[1], operator: match[2] as Threshold["operator"], value: Number(match[3]) } : undefined;
+  return match && isWhole(match[1])
+    ? { measured: match[1], operator: match[2] as Threshold["operator"], value: Number(match[3]) }
+    : undefined;
 }
 
 /** Whether a text can stand alone: its brackets close, and no weaker operator parts it. */

@@ -1,7 +1,20 @@
 import type { ResolvedRange } from "../time/range";
 import { unixNanos, type UnixNanos } from "../time/units";
-import { deleteDocument, freeName, getDocument, listDocuments, putDocument, type DocumentVersion } from "./documents";
-import type { AlertReceiverJson, AlertRuleJson, AlertSilenceJson, PreviewRuleResponseJson, TestReceiverResponseJson } from "./generated/heliograph/v1/alert_pb";
+import {
+  deleteDocument,
+  freeName,
+  getDocument,
+  listDocuments,
+  putDocument,
+  type DocumentVersion,
+} from "./documents";
+import type {
+  AlertReceiverJson,
+  AlertRuleJson,
+  AlertSilenceJson,
+  PreviewRuleResponseJson,
+  TestReceiverResponseJson,
+} from "./generated/heliograph/v1/alert_pb";
 import type { ListSecretsResponseJson } from "./generated/heliograph/v1/secret_pb";
 import type { HttpClient } from "./http";
 import { timeRangeJson } from "./traces";
@@ -24,29 +37,53 @@ export interface Kept<K extends AlertKind> {
 }
 
 /** All of a kind with their contents, by title. */
-export async function listKept<K extends AlertKind>(http: HttpClient, kind: K, signal?: AbortSignal): Promise<Kept<K>[]> {
+export async function listKept<K extends AlertKind>(
+  http: HttpClient,
+  kind: K,
+  signal?: AbortSignal,
+): Promise<Kept<K>[]> {
   const { documents } = await listDocuments(http, kind, "", signal);
   const all = await Promise.all(documents.map((one) => getKept(http, kind, one.key.name, signal)));
   return all.sort((a, b) => a.info.title.localeCompare(b.info.title));
 }
 
-export async function getKept<K extends AlertKind>(http: HttpClient, kind: K, name: string, signal?: AbortSignal): Promise<Kept<K>> {
+export async function getKept<K extends AlertKind>(
+  http: HttpClient,
+  kind: K,
+  name: string,
+  signal?: AbortSignal,
+): Promise<Kept<K>> {
   return (await getDocument(http, { kind, name, owner: "" }, 0, signal)) as Kept<K>;
 }
 
 /** @param before what is changed; undefined for a new one, which gets a name that no other has */
-export async function keep<K extends AlertKind>(http: HttpClient, kind: K, json: JsonOf[K], before?: DocumentVersion): Promise<DocumentVersion> {
+export async function keep<K extends AlertKind>(
+  http: HttpClient,
+  kind: K,
+  json: JsonOf[K],
+  before?: DocumentVersion,
+): Promise<DocumentVersion> {
   if (before) {
     return putDocument(http, before.key, json, before.version);
   }
   const taken = new Set((await listDocuments(http, kind)).documents.map((one) => one.key.name));
-  return putDocument(http, { kind, name: freeName(json.title ?? "", (name) => taken.has(name)), owner: "" }, json, 0);
+  return putDocument(
+    http,
+    { kind, name: freeName(json.title ?? "", (name) => taken.has(name)), owner: "" },
+    json,
+    0,
+  );
 }
 
 /** Puts a new secret that is named after a title, and gives the text that stands for it. */
 export async function keepSecret(http: HttpClient, title: string, value: string): Promise<string> {
-  const { secrets = [] } = (await http.call("SecretService/ListSecrets", {})) as ListSecretsResponseJson;
-  const name = freeName(`receiver ${title}`, (one) => secrets.some((secret) => secret.key?.name === one));
+  const { secrets = [] } = (await http.call(
+    "SecretService/ListSecrets",
+    {},
+  )) as ListSecretsResponseJson;
+  const name = freeName(`receiver ${title}`, (one) =>
+    secrets.some((secret) => secret.key?.name === one),
+  );
   await http.call("SecretService/PutSecret", { name, value });
   return `\${secret:${name}}`;
 }
@@ -67,10 +104,25 @@ export interface RulePreview {
   readonly alertCount: number;
 }
 
-export async function previewRule(http: HttpClient, rule: AlertRuleJson, range: ResolvedRange, signal?: AbortSignal): Promise<RulePreview> {
-  const json = (await http.call("AlertService/PreviewRule", { rule, range: timeRangeJson(range) }, signal)) as PreviewRuleResponseJson;
+export async function previewRule(
+  http: HttpClient,
+  rule: AlertRuleJson,
+  range: ResolvedRange,
+  signal?: AbortSignal,
+): Promise<RulePreview> {
+  const json = (await http.call(
+    "AlertService/PreviewRule",
+    { rule, range: timeRangeJson(range) },
+    signal,
+  )) as PreviewRuleResponseJson;
   return {
-    series: (json.series ?? []).map((one) => ({ labels: one.labels ?? {}, firing: (one.firing ?? []).map((time) => ({ start: readTime(time.startUnixNano), end: readTime(time.endUnixNano) })) })),
+    series: (json.series ?? []).map((one) => ({
+      labels: one.labels ?? {},
+      firing: (one.firing ?? []).map((time) => ({
+        start: readTime(time.startUnixNano),
+        end: readTime(time.endUnixNano),
+      })),
+    })),
     seriesCount: readCount(json.seriesTotal),
     alertCount: readCount(json.alertCount),
   };
@@ -83,15 +135,33 @@ export interface ReceiverAnswer {
   readonly elapsedNanos: number;
 }
 
-export async function testReceiver(http: HttpClient, receiver: AlertReceiverJson): Promise<ReceiverAnswer> {
-  const json = (await http.call("AlertService/TestReceiver", { unsaved: receiver })) as TestReceiverResponseJson;
-  return { isDelivered: json.delivered ?? false, answer: readText(json.answer), elapsedNanos: readCount(json.elapsedNanos) };
+export async function testReceiver(
+  http: HttpClient,
+  receiver: AlertReceiverJson,
+): Promise<ReceiverAnswer> {
+  const json = (await http.call("AlertService/TestReceiver", {
+    unsaved: receiver,
+  })) as TestReceiverResponseJson;
+  return {
+    isDelivered: json.delivered ?? false,
+    answer: readText(json.answer),
+    elapsedNanos: readCount(json.elapsedNanos),
+  };
 }
 
 /** A silence of alerts and incidents with these labels, from now on. */
-export function silenceOf(title: string, labels: Readonly<Record<string, string>>, start: UnixNanos, nanos: number): AlertSilenceJson {
+export function silenceOf(
+  title: string,
+  labels: Readonly<Record<string, string>>,
+  start: UnixNanos,
+  nanos: number,
+): AlertSilenceJson {
   return {
-    title, startUnixNano: String(start), endUnixNano: String(unixNanos(start + BigInt(nanos))),
-    matchers: Object.entries(labels).filter(([, value]) => value !== "").map(([name, value]) => ({ name, comparison: "COMPARISON_EQUAL", value })),
+    title,
+    startUnixNano: String(start),
+    endUnixNano: String(unixNanos(start + BigInt(nanos))),
+    matchers: Object.entries(labels)
+      .filter(([, value]) => value !== "")
+      .map(([name, value]) => ({ name, comparison: "COMPARISON_EQUAL", value })),
   };
 }

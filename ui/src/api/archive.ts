@@ -31,7 +31,11 @@ export interface Archive {
   readonly log: { readonly waitingBytes: number; readonly oldestWaiting: UnixNanos } | undefined;
   readonly stored: Amount;
   readonly cacheBytes: number;
-  readonly month: { readonly measuredNanos: number; readonly writes: Amount; readonly reads: Amount };
+  readonly month: {
+    readonly measuredNanos: number;
+    readonly writes: Amount;
+    readonly reads: Amount;
+  };
   readonly troubles: readonly string[];
 }
 
@@ -58,7 +62,10 @@ function readArchive(json: ArchiveStatusJson): Archive {
       heldBackCount: one.heldBackCount ?? 0,
     })),
     snapshot: readTime(json.snapshotUnixNano),
-    log: json.log && { waitingBytes: readCount(json.log.waitingBytes), oldestWaiting: readTime(json.log.oldestWaitingUnixNano) },
+    log: json.log && {
+      waitingBytes: readCount(json.log.waitingBytes),
+      oldestWaiting: readTime(json.log.oldestWaitingUnixNano),
+    },
     stored: amount(json.objectCount, json.sizeBytes),
     cacheBytes: readCount(json.cacheSizeBytes),
     month: {

@@ -1,8 +1,21 @@
-import type { AnyValueJson, KeyValueJson } from "./generated/opentelemetry/proto/common/v1/common_pb";
+import type {
+  AnyValueJson,
+  KeyValueJson,
+} from "./generated/opentelemetry/proto/common/v1/common_pb";
 
 export type AttributeType =
-  | "str" | "bool" | "int" | "f64" | "bytes" | "array" | "map" | "empty"
-  | "str[]" | "bool[]" | "int[]" | "f64[]";
+  | "str"
+  | "bool"
+  | "int"
+  | "f64"
+  | "bytes"
+  | "array"
+  | "map"
+  | "empty"
+  | "str[]"
+  | "bool[]"
+  | "int[]"
+  | "f64[]";
 
 /** An attribute as it is shown: its type stays visible, its value is text. */
 export interface Attribute {
@@ -34,13 +47,19 @@ export function typeOf(value: AnyValueJson | undefined): AttributeType {
       ? (`${only}[]` as AttributeType)
       : "array";
   }
-  return value.stringValue !== undefined ? "str"
-    : value.boolValue !== undefined ? "bool"
-    : value.intValue !== undefined ? "int"
-    : value.doubleValue !== undefined ? "f64"
-    : value.bytesValue !== undefined ? "bytes"
-    : value.kvlistValue !== undefined ? "map"
-    : "empty";
+  return value.stringValue !== undefined
+    ? "str"
+    : value.boolValue !== undefined
+      ? "bool"
+      : value.intValue !== undefined
+        ? "int"
+        : value.doubleValue !== undefined
+          ? "f64"
+          : value.bytesValue !== undefined
+            ? "bytes"
+            : value.kvlistValue !== undefined
+              ? "map"
+              : "empty";
 }
 
 export function valueText(value: AnyValueJson | undefined): string {
@@ -55,7 +74,9 @@ function nested(value: AnyValueJson | undefined): string {
     return `[${(value.arrayValue.values ?? []).map(valueText).join(", ")}]`;
   }
   if (value.kvlistValue !== undefined) {
-    const members = (value.kvlistValue.values ?? []).map((one) => `${one.key}=${valueText(one.value)}`);
+    const members = (value.kvlistValue.values ?? []).map(
+      (one) => `${one.key}=${valueText(one.value)}`,
+    );
     return `{${members.join(", ")}}`;
   }
   const plain = value.boolValue ?? value.intValue ?? value.doubleValue ?? value.bytesValue ?? "";

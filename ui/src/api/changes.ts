@@ -1,7 +1,10 @@
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import { readAttributes, type Attribute } from "./attribute";
-import type { GetChangesRequestJson, GetChangesResponseJson } from "./generated/heliograph/v1/correlation_pb";
+import type {
+  GetChangesRequestJson,
+  GetChangesResponseJson,
+} from "./generated/heliograph/v1/correlation_pb";
 import type { HttpClient } from "./http";
 import { readLogBatch, type LogRecord } from "./logs";
 import { readFigures, readKind, type SpanFigures, type SpanKind } from "./red";
@@ -69,34 +72,62 @@ export interface ChangesRequest {
 
 const FIRST_ERROR_RANGE = 5;
 
-export async function getChanges(http: HttpClient, request: ChangesRequest, signal?: AbortSignal): Promise<Changes> {
+export async function getChanges(
+  http: HttpClient,
+  request: ChangesRequest,
+  signal?: AbortSignal,
+): Promise<Changes> {
   const body: GetChangesRequestJson = {
-    service: request.service, range: timeRangeJson(request.range), limit: request.limit,
-    ...(request.baseline ? { baseline: timeRangeJson(request.baseline) } : { healthyBaseline: true }),
+    service: request.service,
+    range: timeRangeJson(request.range),
+    limit: request.limit,
+    ...(request.baseline
+      ? { baseline: timeRangeJson(request.baseline) }
+      : { healthyBaseline: true }),
     ...(request.withoutOthers && { withoutTraces: true, withoutLogs: true, withoutMetrics: true }),
   };
-  const json = (await http.call("CorrelationService/GetChanges", body, signal)) as GetChangesResponseJson;
+  const json = (await http.call(
+    "CorrelationService/GetChanges",
+    body,
+    signal,
+  )) as GetChangesResponseJson;
   const examples = new Map(readLogBatch(json.examples).map((record) => [record.id, record]));
-  const range = (one: GetChangesResponseJson["range"]) => ({ start: readTime(one?.startUnixNano), end: readTime(one?.endUnixNano) });
+  const range = (one: GetChangesResponseJson["range"]) => ({
+    start: readTime(one?.startUnixNano),
+    end: readTime(one?.endUnixNano),
+  });
   return {
     range: range(json.range),
     baseline: range(json.baseline),
     now: readFigures(json.metrics),
     before: readFigures(json.baselineMetrics),
     operations: (json.operations ?? []).map((one) => ({
-      service: readText(one.service), name: readText(one.name), kind: readKind(one.kind), now: readFigures(one.metrics), before: readFigures(one.baselineMetrics),
+      service: readText(one.service),
+      name: readText(one.name),
+      kind: readKind(one.kind),
+      now: readFigures(one.metrics),
+      before: readFigures(one.baselineMetrics),
       worseSince: readTime(one.worseSinceUnixNano) || undefined,
     })),
     slowest: (json.slowestTraces ?? []).map(readSummary),
     failed: (json.failedTraces ?? []).map(readSummary),
     patterns: (json.patterns ?? []).map(({ pattern, baselineCount }) => ({
-      template: readText(pattern?.template), count: readCount(pattern?.count), countBefore: readCount(baselineCount),
-      isError: (pattern?.severityCounts ?? []).slice(FIRST_ERROR_RANGE).some((count) => readCount(count) > 0),
+      template: readText(pattern?.template),
+      count: readCount(pattern?.count),
+      countBefore: readCount(baselineCount),
+      isError: (pattern?.severityCounts ?? [])
+        .slice(FIRST_ERROR_RANGE)
+        .some((count) => readCount(count) > 0),
       example: examples.get(readText(pattern?.exampleId)),
     })),
     series: (json.series ?? []).map((one) => ({
-      metric: readText(one.metric), unit: readText(one.unit), resource: readAttributes(one.resource?.attributes), attributes: readAttributes(one.attributes),
-      mean: Number(one.mean ?? 0), meanBefore: Number(one.baselineMean ?? 0), score: Number(one.score ?? 0),
+      metric: readText(one.metric),
+      unit: readText(one.unit),
+      resource: readAttributes(one.resource?.attributes),
+      attributes: readAttributes(one.attributes),
+      mean: Number(one.mean ?? 0),
+      meanBefore: Number(one.baselineMean ?? 0),
+      score: Number(one.score ?? 0),
     })),
     statistics: readStatistics(json.statistics),
   };

@@ -1,5 +1,9 @@
 import type { UnixNanos } from "../time/units";
-import type { ClusterServerJson, ClusterStatusJson, KafkaStatusJson } from "./generated/heliograph/v1/admin_pb";
+import type {
+  ClusterServerJson,
+  ClusterStatusJson,
+  KafkaStatusJson,
+} from "./generated/heliograph/v1/admin_pb";
 import { readCount, readEnum, readText, readTime } from "./wire";
 
 /** In the order of their numbers. */
@@ -10,7 +14,8 @@ export type ServerState = (typeof STATES)[number];
 export interface Cluster {
   readonly servers: readonly ClusterServer[];
   /** Absent while no server holds it. */
-  readonly lease: { readonly holder: string; readonly epoch: number; readonly since: UnixNanos } | undefined;
+  readonly lease:
+    { readonly holder: string; readonly epoch: number; readonly since: UnixNanos } | undefined;
   readonly kafka: Kafka;
 }
 
@@ -68,7 +73,13 @@ export function backlogOf(distance: bigint): Backlog {
 export function readCluster(json: ClusterStatusJson): Cluster {
   return {
     servers: (json.servers ?? []).map(readServer),
-    lease: json.leaseHolder ? { holder: json.leaseHolder, epoch: readCount(json.leaseEpoch), since: readTime(json.leaseUnixNano) } : undefined,
+    lease: json.leaseHolder
+      ? {
+          holder: json.leaseHolder,
+          epoch: readCount(json.leaseEpoch),
+          since: readTime(json.leaseUnixNano),
+        }
+      : undefined,
     kafka: readKafka(json.kafka ?? {}),
   };
 }
@@ -80,7 +91,14 @@ function readServer(json: ClusterServerJson): ClusterServer {
     version: readText(json.version),
     started: readTime(json.startUnixNano),
     heard: readTime(json.heardUnixNano),
-    state: STATES[readEnum(json.state, STATES.map((state) => state.toUpperCase()), "STATE_")] ?? "unknown",
+    state:
+      STATES[
+        readEnum(
+          json.state,
+          STATES.map((state) => state.toUpperCase()),
+          "STATE_",
+        )
+      ] ?? "unknown",
     isSelf: json.isSelf ?? false,
     lagNanos: readCount(json.lagNanos),
     trouble: readText(json.trouble),

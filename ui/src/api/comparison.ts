@@ -1,4 +1,9 @@
-import type { CallTotalsJson, ComparedCallJson, CompareTracesRequestJson, CompareTracesResponseJson } from "./generated/heliograph/v1/trace_pb";
+import type {
+  CallTotalsJson,
+  ComparedCallJson,
+  CompareTracesRequestJson,
+  CompareTracesResponseJson,
+} from "./generated/heliograph/v1/trace_pb";
 import type { HttpClient } from "./http";
 import { readStatistics, type Statistics } from "./statistics";
 import { readCount, readEnum, readText } from "./wire";
@@ -37,9 +42,17 @@ export interface Comparison {
 }
 
 /** Compares a trace with the newest ones of its kind around its time. */
-export async function compareWithTypical(http: HttpClient, traceId: string, signal?: AbortSignal): Promise<Comparison> {
+export async function compareWithTypical(
+  http: HttpClient,
+  traceId: string,
+  signal?: AbortSignal,
+): Promise<Comparison> {
   const request: CompareTracesRequestJson = { traceId, cohort: {} };
-  const json = (await http.call("TraceService/CompareTraces", request, signal)) as CompareTracesResponseJson;
+  const json = (await http.call(
+    "TraceService/CompareTraces",
+    request,
+    signal,
+  )) as CompareTracesResponseJson;
   return {
     calls: (json.calls ?? []).map(readCall),
     traceCount: readCount(json.traceCount),

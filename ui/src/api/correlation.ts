@@ -28,13 +28,20 @@ export interface Correlated {
   readonly statistics: Statistics;
 }
 
-export async function correlate(http: HttpClient, traceId: string, signal?: AbortSignal): Promise<Correlated> {
+export async function correlate(
+  http: HttpClient,
+  traceId: string,
+  signal?: AbortSignal,
+): Promise<Correlated> {
   const logs: LogRecord[] = [];
   const exemplars: Exemplar[] = [];
   const series: Series[] = [];
   let seriesLeftOut = 0;
   let statistics = readStatistics(undefined);
-  for await (const line of http.getStream(`/traces/${traceId}/correlated?without_spans=true`, signal)) {
+  for await (const line of http.getStream(
+    `/traces/${traceId}/correlated?without_spans=true`,
+    signal,
+  )) {
     const part = line as CorrelateResponseJson;
     logs.push(...readLogBatch(part.logs));
     exemplars.push(...(part.exemplars?.exemplars ?? []).map(readExemplar));

@@ -1,5 +1,9 @@
 import type { UnixNanos } from "../time/units";
-import type { GetDetectionHealthResponseJson, ModelScoreJson, ServiceHealthJson } from "./generated/heliograph/v1/detection_pb";
+import type {
+  GetDetectionHealthResponseJson,
+  ModelScoreJson,
+  ServiceHealthJson,
+} from "./generated/heliograph/v1/detection_pb";
 import type { HttpClient } from "./http";
 import { readCount, readText, readTime } from "./wire";
 
@@ -55,16 +59,27 @@ export interface DetectionHealth {
   readonly warnings: readonly string[];
 }
 
-export async function getDetectionHealth(http: HttpClient, signal?: AbortSignal): Promise<DetectionHealth> {
-  const json = (await http.call("DetectionService/GetDetectionHealth", {}, signal)) as GetDetectionHealthResponseJson;
+export async function getDetectionHealth(
+  http: HttpClient,
+  signal?: AbortSignal,
+): Promise<DetectionHealth> {
+  const json = (await http.call(
+    "DetectionService/GetDetectionHealth",
+    {},
+    signal,
+  )) as GetDetectionHealthResponseJson;
   return {
     services: (json.services ?? []).map(readService),
     scored: readTime(json.scoredUnixNano),
     operationsLeftOut: readCount(json.operationsLeftOut),
     stopped: readText(json.stopped),
     trial: json.trial && {
-      name: readText(json.trial.name), isSplit: json.trial.stage === "split", start: readTime(json.trial.startUnixNano),
-      present: readScore(json.trial.present), candidate: readScore(json.trial.candidate), serviceWeeksNeeded: Number(json.trial.serviceWeeksNeeded ?? 0),
+      name: readText(json.trial.name),
+      isSplit: json.trial.stage === "split",
+      start: readTime(json.trial.startUnixNano),
+      present: readScore(json.trial.present),
+      candidate: readScore(json.trial.candidate),
+      serviceWeeksNeeded: Number(json.trial.serviceWeeksNeeded ?? 0),
     },
     warnings: json.warnings ?? [],
   };
@@ -72,14 +87,28 @@ export async function getDetectionHealth(http: HttpClient, signal?: AbortSignal)
 
 function readService(json: ServiceHealthJson): ServiceHealth {
   return {
-    service: readText(json.service), operationCount: readCount(json.operationCount), callsPerSecond: Number(json.callsPerSecond ?? 0),
-    limit: Number(json.limit ?? 1), limitReason: readText(json.limitReason), learnedSince: readTime(json.learnedSinceUnixNano),
-    smallestErrorShare: Number(json.smallestErrorShare ?? 0), smallestSlowdown: Number(json.smallestSlowdown ?? 0),
-    incidentCount: readCount(json.incidentCount), confirmedCount: readCount(json.confirmedCount), noiseCount: readCount(json.noiseCount),
-    loss: Number(json.loss ?? 0), earlierLoss: Number(json.earlierLoss ?? 0), relearning: readText(json.relearning),
+    service: readText(json.service),
+    operationCount: readCount(json.operationCount),
+    callsPerSecond: Number(json.callsPerSecond ?? 0),
+    limit: Number(json.limit ?? 1),
+    limitReason: readText(json.limitReason),
+    learnedSince: readTime(json.learnedSinceUnixNano),
+    smallestErrorShare: Number(json.smallestErrorShare ?? 0),
+    smallestSlowdown: Number(json.smallestSlowdown ?? 0),
+    incidentCount: readCount(json.incidentCount),
+    confirmedCount: readCount(json.confirmedCount),
+    noiseCount: readCount(json.noiseCount),
+    loss: Number(json.loss ?? 0),
+    earlierLoss: Number(json.earlierLoss ?? 0),
+    relearning: readText(json.relearning),
   };
 }
 
 function readScore(json: ModelScoreJson | undefined): ModelScore {
-  return { serviceWeeks: Number(json?.serviceWeeks ?? 0), incidentCount: readCount(json?.incidentCount), confirmedCount: readCount(json?.confirmedCount), noiseCount: readCount(json?.noiseCount) };
+  return {
+    serviceWeeks: Number(json?.serviceWeeks ?? 0),
+    incidentCount: readCount(json?.incidentCount),
+    confirmedCount: readCount(json?.confirmedCount),
+    noiseCount: readCount(json?.noiseCount),
+  };
 }

@@ -5,10 +5,20 @@ import { HttpClient } from "./http";
 afterEach(() => vi.unstubAllGlobals());
 
 test("a change whose answer was lost is asked for again under the same ID", async () => {
-  const answers = [() => { throw new TypeError("connection lost"); }, () => new Response('{"info":{"version":"4"}}')];
+  const answers = [
+    () => {
+      throw new TypeError("connection lost");
+    },
+    () => new Response('{"info":{"version":"4"}}'),
+  ];
   const fetched = vi.fn(async (_path: string, _init: RequestInit) => answers.shift()!());
   vi.stubGlobal("fetch", fetched);
-  const { version } = await putDocument(new HttpClient(""), { kind: "dashboard", name: "a", owner: "" }, {}, 3);
+  const { version } = await putDocument(
+    new HttpClient(""),
+    { kind: "dashboard", name: "a", owner: "" },
+    {},
+    3,
+  );
   expect(version).toBe(4);
   const ids = fetched.mock.calls.map(([, { body }]) => JSON.parse(String(body)).requestId);
   expect(ids[0]).toMatch(/^[0-9a-f]{32}$/);
@@ -16,11 +26,19 @@ test("a change whose answer was lost is asked for again under the same ID", asyn
 });
 
 test("a refused change is not repeated", async () => {
-  const fetched = vi.fn(async () => new Response('{"error":{"message":"base_version: 3 (expected: 4)"}}', { status: 409 }));
+  const fetched = vi.fn(
+    async () =>
+      new Response('{"error":{"message":"base_version: 3 (expected: 4)"}}', { status: 409 }),
+  );
   vi.stubGlobal("fetch", fetched);
-  await expect(putDocument(new HttpClient(""), { kind: "dashboard", name: "a", owner: "" }, {}, 3)).rejects.toMatchObject({ isConflict: true });
+  await expect(
+    putDocument(new HttpClient(""), { kind: "dashboard", name: "a", owner: "" }, {}, 3),
+  ).rejects.toMatchObject({ isConflict: true });
   expect(fetched).toHaveBeenCalledOnce();
 });
 
-test.each([["Orders / Übersicht", "orders-ubersicht"], ["日本", "untitled"], ["Taken", "taken-2"]])("%s is named %s", (title, name) =>
-  expect(freeName(title, (one) => one === "taken")).toBe(name));
+test.each([
+  ["Orders / Übersicht", "orders-ubersicht"],
+  ["日本", "untitled"],
+  ["Taken", "taken-2"],
+])("%s is named %s", (title, name) => expect(freeName(title, (one) => one === "taken")).toBe(name));

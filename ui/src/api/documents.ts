@@ -1,6 +1,11 @@
 import type { UnixNanos } from "../time/units";
 import type {
-  DeleteDocumentResponseJson, DocumentInfoJson, GetDocumentResponseJson, ListDocumentsResponseJson, ListDocumentVersionsResponseJson, PutDocumentResponseJson,
+  DeleteDocumentResponseJson,
+  DocumentInfoJson,
+  GetDocumentResponseJson,
+  ListDocumentsResponseJson,
+  ListDocumentVersionsResponseJson,
+  PutDocumentResponseJson,
 } from "./generated/heliograph/v1/document_pb";
 import { ApiError, type HttpClient } from "./http";
 import { readCount, readText, readTime } from "./wire";
@@ -33,8 +38,17 @@ export interface Document {
 }
 
 /** @param version 0 for the newest */
-export async function getDocument(http: HttpClient, key: DocumentKey, version = 0, signal?: AbortSignal): Promise<Document> {
-  const { info, json } = (await http.call("DocumentService/GetDocument", { key, version: String(version) }, signal)) as GetDocumentResponseJson;
+export async function getDocument(
+  http: HttpClient,
+  key: DocumentKey,
+  version = 0,
+  signal?: AbortSignal,
+): Promise<Document> {
+  const { info, json } = (await http.call(
+    "DocumentService/GetDocument",
+    { key, version: String(version) },
+    signal,
+  )) as GetDocumentResponseJson;
   return { info: readInfo(info), json: JSON.parse(json || "null") };
 }
 
@@ -47,15 +61,32 @@ export interface Documents {
 }
 
 /** The documents of a kind: those of the whole tenant, and those of an owner if there is one. */
-export async function listDocuments(http: HttpClient, kind: string, owner = "", signal?: AbortSignal): Promise<Documents> {
-  const { documents, warnings } = (await http.call("DocumentService/ListDocuments", { kind, owner, limit: LISTED_MAX }, signal)) as ListDocumentsResponseJson;
+export async function listDocuments(
+  http: HttpClient,
+  kind: string,
+  owner = "",
+  signal?: AbortSignal,
+): Promise<Documents> {
+  const { documents, warnings } = (await http.call(
+    "DocumentService/ListDocuments",
+    { kind, owner, limit: LISTED_MAX },
+    signal,
+  )) as ListDocumentsResponseJson;
   return { documents: (documents ?? []).map(readInfo), warnings: warnings ?? [] };
 }
 
 /** The versions of a document that are kept, newest first; none where there never was one. */
-export async function listVersions(http: HttpClient, key: DocumentKey, signal?: AbortSignal): Promise<DocumentVersion[]> {
+export async function listVersions(
+  http: HttpClient,
+  key: DocumentKey,
+  signal?: AbortSignal,
+): Promise<DocumentVersion[]> {
   try {
-    const { versions } = (await http.call("DocumentService/ListDocumentVersions", { key }, signal)) as ListDocumentVersionsResponseJson;
+    const { versions } = (await http.call(
+      "DocumentService/ListDocumentVersions",
+      { key },
+      signal,
+    )) as ListDocumentVersionsResponseJson;
     return (versions ?? []).map(readInfo);
   } catch (error) {
     if (error instanceof ApiError && error.isNotFound) {
@@ -66,26 +97,47 @@ export async function listVersions(http: HttpClient, key: DocumentKey, signal?: 
 }
 
 /** @param base the version that is changed, 0 for a new document: if there is a later one, the call fails as a conflict */
-export async function putDocument(http: HttpClient, key: DocumentKey, json: object, base: number): Promise<DocumentVersion> {
+export async function putDocument(
+  http: HttpClient,
+  key: DocumentKey,
+  json: object,
+  base: number,
+): Promise<DocumentVersion> {
   const request = { key, json: JSON.stringify(json), baseVersion: String(base) };
-  return readInfo(((await change(http, "DocumentService/PutDocument", request)) as PutDocumentResponseJson).info);
+  return readInfo(
+    ((await change(http, "DocumentService/PutDocument", request)) as PutDocumentResponseJson).info,
+  );
 }
 
 /** @returns the version that says so, from which the document can be put back */
-export async function deleteDocument(http: HttpClient, key: DocumentKey, base: number): Promise<DocumentVersion> {
-  return readInfo(((await change(http, "DocumentService/DeleteDocument", { key, baseVersion: String(base) })) as DeleteDocumentResponseJson).info);
+export async function deleteDocument(
+  http: HttpClient,
+  key: DocumentKey,
+  base: number,
+): Promise<DocumentVersion> {
+  return readInfo(
+    (
+      (await change(http, "DocumentService/DeleteDocument", {
+        key,
+        baseVersion: String(base),
+      })) as DeleteDocumentResponseJson
+    ).info,
+  );
 }
 
 const TRIES = 3;
 
 /** Asks again where the answer was lost. The server knows the change by its ID and makes it once. */
 export async function change(http: HttpClient, method: string, request: object): Promise<unknown> {
-  const requestId = Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
+  const requestId = Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) =>
+    byte.toString(16).padStart(2, "0"),
+  ).join("");
   for (let tries = 1; ; tries++) {
     try {
       return await http.call(method, { ...request, requestId });
     } catch (error) {
-      const isLost = error instanceof ApiError && (error.httpStatus === 0 || error.httpStatus >= 502);
+      const isLost =
+        error instanceof ApiError && (error.httpStatus === 0 || error.httpStatus >= 502);
       if (!isLost || tries === TRIES) {
         throw error;
       }
@@ -96,7 +148,11 @@ export async function change(http: HttpClient, method: string, request: object):
 
 function readInfo(json: DocumentInfoJson | undefined): DocumentVersion {
   return {
-    key: { kind: readText(json?.key?.kind), name: readText(json?.key?.name), owner: readText(json?.key?.owner) },
+    key: {
+      kind: readText(json?.key?.kind),
+      name: readText(json?.key?.name),
+      owner: readText(json?.key?.owner),
+    },
     version: readCount(json?.version),
     changed: readTime(json?.changedUnixNano),
     principal: readText(json?.principal),
@@ -110,7 +166,14 @@ const NAME_MAX = 100;
 
 /** A name for a document that no other has: its title as far as names take it. */
 export function freeName(title: string, isTaken: (name: string) => boolean): string {
-  const plain = title.normalize("NFKD").toLowerCase().replace(/\p{M}/gu, "").replace(/[^a-z0-9]+/g, "-").slice(0, NAME_MAX).replace(/^-|-$/g, "") || "untitled";
+  const plain =
+    title
+      .normalize("NFKD")
+      .toLowerCase()
+      .replace(/\p{M}/gu, "")
+      .replace(/[^a-z0-9]+/g, "-")
+      .slice(0, NAME_MAX)
+      .replace(/^-|-$/g, "") || "untitled";
   for (let number = 1; ; number++) {
     const name = number === 1 ? plain : `${plain}-${number}`;
     if (!isTaken(name)) {

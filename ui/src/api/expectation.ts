@@ -1,6 +1,10 @@
 import type { ResolvedRange } from "../time/range";
 import { unixNanos } from "../time/units";
-import type { ExpectedSeriesJson, GetExpectationResponseJson, GetSeriesExpectationResponseJson } from "./generated/heliograph/v1/detection_pb";
+import type {
+  ExpectedSeriesJson,
+  GetExpectationResponseJson,
+  GetSeriesExpectationResponseJson,
+} from "./generated/heliograph/v1/detection_pb";
 import { ApiError, type HttpClient } from "./http";
 import type { Labels, TimeGrid } from "./queried";
 import type { SpanKind } from "./red";
@@ -35,10 +39,25 @@ export interface ExpectationRequest {
 }
 
 /** Null where nothing is learned yet, or the server learns nothing. */
-export async function getExpectation(http: HttpClient, { service, operation, kind, range }: ExpectationRequest, signal?: AbortSignal): Promise<Expectation | null> {
-  const request = { service, operation, ...(kind && { kind: `SPAN_KIND_${kind.toUpperCase()}` }), range: timeRangeJson(range) };
+export async function getExpectation(
+  http: HttpClient,
+  { service, operation, kind, range }: ExpectationRequest,
+  signal?: AbortSignal,
+): Promise<Expectation | null> {
+  const request = {
+    service,
+    operation,
+    ...(kind && { kind: `SPAN_KIND_${kind.toUpperCase()}` }),
+    range: timeRangeJson(range),
+  };
   try {
-    return readExpectation((await http.call("DetectionService/GetExpectation", request, signal)) as GetExpectationResponseJson);
+    return readExpectation(
+      (await http.call(
+        "DetectionService/GetExpectation",
+        request,
+        signal,
+      )) as GetExpectationResponseJson,
+    );
   } catch (error) {
     if (error instanceof ApiError && error.isNotFound) {
       return null;
@@ -59,25 +78,64 @@ function readExpectation(json: GetExpectationResponseJson): Expectation | null {
   const steps = Number((end - start) / BigInt(stepNanos)) + 1;
   const column = (values: readonly (number | string)[] | undefined) => {
     const all = new Float64Array(steps).fill(NaN);
-    values?.forEach((value, index) => { all[places[index]] = Number(value); });
+    values?.forEach((value, index) => {
+      all[places[index]] = Number(value);
+    });
     return all;
   };
-  const series = (one: ExpectedSeriesJson | undefined): ExpectedSeries => ({ seen: column(one?.seen), low: column(one?.low), high: column(one?.high), score: column(one?.score) });
-  const signals = { traffic: series(json.traffic), errors: series(json.errors), duration: series(json.duration) };
-  return { grid: { start: unixNanos(start), stepNanos, steps }, ...signals, isLearned: Object.values(signals).some((one) => one.high.some((value) => !Number.isNaN(value))) };
+  const series = (one: ExpectedSeriesJson | undefined): ExpectedSeries => ({
+    seen: column(one?.seen),
+    low: column(one?.low),
+    high: column(one?.high),
+    score: column(one?.score),
+  });
+  const signals = {
+    traffic: series(json.traffic),
+    errors: series(json.errors),
+    duration: series(json.duration),
+  };
+  return {
+    grid: { start: unixNanos(start), stepNanos, steps },
+    ...signals,
+    isLearned: Object.values(signals).some((one) => one.high.some((value) => !Number.isNaN(value))),
+  };
 }
 
 /** Between which values each series of an expression usually is, one a time of the grid; NaN where it is not known. */
 export interface UsualValues {
   readonly grid: TimeGrid;
-  readonly series: readonly { readonly labels: Labels; readonly low: Float64Array; readonly high: Float64Array }[];
+  readonly series: readonly {
+    readonly labels: Labels;
+    readonly low: Float64Array;
+    readonly high: Float64Array;
+  }[];
 }
 
 /** What is usual for the series of a PromQL expression; the grid may reach into the future. */
-export async function getUsualValues(http: HttpClient, query: string, grid: TimeGrid, signal?: AbortSignal): Promise<UsualValues> {
-  const range = { start: grid.start, end: unixNanos(grid.start + BigInt(grid.steps) * BigInt(grid.stepNanos) - 1n) };
+export async function getUsualValues(
+  http: HttpClient,
+  query: string,
+  grid: TimeGrid,
+  signal?: AbortSignal,
+): Promise<UsualValues> {
+  const range = {
+    start: grid.start,
+    end: unixNanos(grid.start + BigInt(grid.steps) * BigInt(grid.stepNanos) - 1n),
+  };
   const request = { query, range: timeRangeJson(range), stepNanos: String(grid.stepNanos) };
-  const json = (await http.call("DetectionService/GetSeriesExpectation", request, signal)) as GetSeriesExpectationResponseJson;
-  const column = (values: readonly (number | string)[] | undefined) => Float64Array.from({ length: grid.steps }, (_, step) => Number(values?.[step] ?? NaN));
-  return { grid, series: (json.series ?? []).map(({ labels = {}, values }) => ({ labels, low: column(values?.low), high: column(values?.high) })) };
+  const json = (await http.call(
+    "DetectionService/GetSeriesExpectation",
+    request,
+    signal,
+  )) as GetSeriesExpectationResponseJson;
+  const column = (values: readonly (number | string)[] | undefined) =>
+    Float64Array.from({ length: grid.steps }, (_, step) => Number(values?.[step] ?? NaN));
+  return {
+    grid,
+    series: (json.series ?? []).map(({ labels = {}, values }) => ({
+      labels,
+      low: column(values?.low),
+      high: column(values?.high),
+    })),
+  };
 }

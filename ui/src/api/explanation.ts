@@ -1,6 +1,10 @@
 import { typeOf, valueText, type AttributeType } from "./attribute";
 import type { AttributeLevelJson } from "./generated/heliograph/v1/common_pb";
-import type { ExplainRequestJson, ExplainResponseJson, ValueDifferenceJson } from "./generated/heliograph/v1/correlation_pb";
+import type {
+  ExplainRequestJson,
+  ExplainResponseJson,
+  ValueDifferenceJson,
+} from "./generated/heliograph/v1/correlation_pb";
 import type { HttpClient } from "./http";
 import { readStatistics, type Statistics } from "./statistics";
 import { readCount, readText } from "./wire";
@@ -43,8 +47,17 @@ export interface Explanation {
   readonly statistics: Statistics;
 }
 
-export async function explain(http: HttpClient, sets: ComparedSets, limits: { limit: number; valueLimit: number }, signal?: AbortSignal): Promise<Explanation> {
-  const json = (await http.call("CorrelationService/Explain", { ...sets, ...limits }, signal)) as ExplainResponseJson;
+export async function explain(
+  http: HttpClient,
+  sets: ComparedSets,
+  limits: { limit: number; valueLimit: number },
+  signal?: AbortSignal,
+): Promise<Explanation> {
+  const json = (await http.call(
+    "CorrelationService/Explain",
+    { ...sets, ...limits },
+    signal,
+  )) as ExplainResponseJson;
   return {
     attributes: (json.attributes ?? []).map((one) => ({
       key: one.intrinsic ?? readText(one.attribute),
@@ -64,7 +77,11 @@ export async function explain(http: HttpClient, sets: ComparedSets, limits: { li
 function readValue(json: ValueDifferenceJson): ValueDifference {
   return {
     value: json.range
-      ? { kind: "range", lower: Number(json.range.lower ?? 0), upper: Number(json.range.upper ?? 0) }
+      ? {
+          kind: "range",
+          lower: Number(json.range.lower ?? 0),
+          upper: Number(json.range.upper ?? 0),
+        }
       : { kind: "value", type: typeOf(json.value), text: valueText(json.value) },
     selectionCount: readCount(json.selectionCount),
     baselineCount: readCount(json.baselineCount),

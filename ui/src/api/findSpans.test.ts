@@ -11,7 +11,15 @@ test.each([
   ["urgent", "true", '.urgent = "true" || .urgent = true'],
   ['odd "key"', 'x" || true', '."odd \\"key\\"" = "x\\" || true"'],
 ])("%s=%s is asked for with every type that it may have", async (key, value, condition) => {
-  const call = vi.fn(async () => ({ traces: [{ spansets: [{ spans: [{ spanId: "E5D07A41C93B2F60" }] }] }] }));
-  expect(await findSpans({ call } as unknown as HttpClient, "ab", { key, value }, RANGE)).toEqual(["e5d07a41c93b2f60"]);
-  expect(call).toHaveBeenCalledWith("TraceService/SearchTraces", expect.objectContaining({ query: `{ trace:id = "ab" && (${condition}) }` }), undefined);
+  const call = vi.fn(async () => ({
+    traces: [{ spansets: [{ spans: [{ spanId: "E5D07A41C93B2F60" }] }] }],
+  }));
+  expect(await findSpans({ call } as unknown as HttpClient, "ab", { key, value }, RANGE)).toEqual([
+    "e5d07a41c93b2f60",
+  ]);
+  expect(call).toHaveBeenCalledWith(
+    "TraceService/SearchTraces",
+    expect.objectContaining({ query: `{ trace:id = "ab" && (${condition}) }` }),
+    undefined,
+  );
 });

@@ -1,5 +1,8 @@
 import type { ResolvedRange } from "../time/range";
-import type { SearchTracesRequestJson, SearchTracesResponseJson } from "./generated/heliograph/v1/trace_pb";
+import type {
+  SearchTracesRequestJson,
+  SearchTracesResponseJson,
+} from "./generated/heliograph/v1/trace_pb";
 import type { HttpClient } from "./http";
 import { timeRangeJson } from "./traces";
 import { readId } from "./wire";
@@ -14,20 +17,35 @@ export interface WantedAttribute {
 }
 
 /** IDs of a trace's spans that have an attribute on any level, the first ones by start. */
-export async function findSpans(http: HttpClient, traceId: string, wanted: WantedAttribute, range: ResolvedRange, signal?: AbortSignal): Promise<string[]> {
+export async function findSpans(
+  http: HttpClient,
+  traceId: string,
+  wanted: WantedAttribute,
+  range: ResolvedRange,
+  signal?: AbortSignal,
+): Promise<string[]> {
   const request: SearchTracesRequestJson = {
     range: timeRangeJson(range),
     query: `{ trace:id = "${traceId}" && (${conditionsOf(wanted).join(" || ")}) }`,
     spansPerSpanset: FOUND_SPANS_MAX,
     limit: 1,
   };
-  const json = (await http.call("TraceService/SearchTraces", request, signal)) as SearchTracesResponseJson;
-  return (json.traces ?? []).flatMap((trace) => (trace.spansets ?? []).flatMap((set) => (set.spans ?? []).map((span) => readId(span.spanId))));
+  const json = (await http.call(
+    "TraceService/SearchTraces",
+    request,
+    signal,
+  )) as SearchTracesResponseJson;
+  return (json.traces ?? []).flatMap((trace) =>
+    (trace.spansets ?? []).flatMap((set) => (set.spans ?? []).map((span) => readId(span.spanId))),
+  );
 }
 
 /** The type counts in TraceQL: a value that could be a number is looked for as text and as that. */
 function conditionsOf({ key, value }: WantedAttribute): string[] {
   const field = /^[\w./-]+$/.test(key) ? `.${key}` : `.${JSON.stringify(key)}`;
-  const literals = [JSON.stringify(value), ...(/^(-?\d+(\.\d+)?|true|false)$/.test(value) ? [value] : [])];
+  const literals = [
+    JSON.stringify(value),
+    ...(/^(-?\d+(\.\d+)?|true|false)$/.test(value) ? [value] : []),
+  ];
   return literals.map((literal) => `${field} = ${literal}`);
 }

@@ -16,8 +16,18 @@ export interface FoundTrace {
 }
 
 /** The newest traces that a TraceQL query matches. */
-export async function findTraces(http: HttpClient, query: string, range: ResolvedRange, limit: number, signal?: AbortSignal): Promise<FoundTrace[]> {
-  const json = (await http.call("TraceService/SearchTraces", { query, range: timeRangeJson(range), limit }, signal)) as SearchTracesResponseJson;
+export async function findTraces(
+  http: HttpClient,
+  query: string,
+  range: ResolvedRange,
+  limit: number,
+  signal?: AbortSignal,
+): Promise<FoundTrace[]> {
+  const json = (await http.call(
+    "TraceService/SearchTraces",
+    { query, range: timeRangeJson(range), limit },
+    signal,
+  )) as SearchTracesResponseJson;
   return (json.traces ?? []).map((one) => ({
     traceId: readId(one.traceId),
     service: readText(one.rootService),

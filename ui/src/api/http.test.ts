@@ -10,8 +10,17 @@ function answer(body: string | ReadableStream, init: ResponseInit = {}) {
 }
 
 test("a stream of lines is cut right wherever the chunks end", async () => {
-  const chunks = ['{"a":', '1}\n{"a":2}', "\n\n", '{"a":3}'].map((text) => new TextEncoder().encode(text));
-  answer(new ReadableStream({ start: (controller) => { chunks.forEach((chunk) => controller.enqueue(chunk)); controller.close(); } }));
+  const chunks = ['{"a":', '1}\n{"a":2}', "\n\n", '{"a":3}'].map((text) =>
+    new TextEncoder().encode(text),
+  );
+  answer(
+    new ReadableStream({
+      start: (controller) => {
+        chunks.forEach((chunk) => controller.enqueue(chunk));
+        controller.close();
+      },
+    }),
+  );
   const seen: unknown[] = [];
   for await (const message of new HttpClient("").callStream("LogService/SearchLogs", {})) {
     seen.push(message);
@@ -30,15 +39,29 @@ test("the tenant goes with every request, the default one is not named", async (
 test("who asks is said in ASCII, as headers want it", async () => {
   const fetched = answer("{}");
   await new HttpClient("", "Zoë O'Neil 100 %").getJson("/status");
-  expect(new Headers(fetched.mock.calls[0][1].headers).get("x-heliograph-principal")).toBe("Zo%C3%AB O'Neil 100 %25");
+  expect(new Headers(fetched.mock.calls[0][1].headers).get("x-heliograph-principal")).toBe(
+    "Zo%C3%AB O'Neil 100 %25",
+  );
 });
 
 test("an error carries what the server said about the field", async () => {
-  const error = { code: 400, status: "INVALID_ARGUMENT", message: "bad query", fieldViolations: [{ field: "query:7", description: "expected a value" }] };
+  const error = {
+    code: 400,
+    status: "INVALID_ARGUMENT",
+    message: "bad query",
+    fieldViolations: [{ field: "query:7", description: "expected a value" }],
+  };
   answer(JSON.stringify({ error }), { status: 400, headers: { "x-request-id": "r1" } });
-  const thrown = await new HttpClient("").call("LogService/SearchLogs", {}).catch((one: unknown) => one);
+  const thrown = await new HttpClient("")
+    .call("LogService/SearchLogs", {})
+    .catch((one: unknown) => one);
   expect(thrown).toBeInstanceOf(ApiError);
-  expect(thrown).toMatchObject({ httpStatus: 400, message: "bad query", requestId: "r1", violations: [{ field: "query:7", description: "expected a value" }] });
+  expect(thrown).toMatchObject({
+    httpStatus: 400,
+    message: "bad query",
+    requestId: "r1",
+    violations: [{ field: "query:7", description: "expected a value" }],
+  });
 });
 
 test("an answer that is no JSON still says what happened", async () => {
@@ -59,18 +82,46 @@ test("a stream that breaks off says why", async () => {
 });
 
 test.each([
-  [403, '{"error":{"message":"right: read (expected: write)"}}', {}, "You are not allowed to do this. The server says: right: read (expected: write)."],
-  [403, '{"code":7,"message":"no ingest"}', {}, "You are not allowed to do this. The server says: no ingest."],
-  [429, '{"error":{"message":"queries: 9."}}', { "retry-after": "3" }, "A limit is reached. Try again in 3 s. The server says: queries: 9."],
-  [429, '{"status":"error","error":"queries: 9"}', {}, "A limit is reached. The server says: queries: 9."],
+  [
+    403,
+    '{"error":{"message":"right: read (expected: write)"}}',
+    {},
+    "You are not allowed to do this. The server says: right: read (expected: write).",
+  ],
+  [
+    403,
+    '{"code":7,"message":"no ingest"}',
+    {},
+    "You are not allowed to do this. The server says: no ingest.",
+  ],
+  [
+    429,
+    '{"error":{"message":"queries: 9."}}',
+    { "retry-after": "3" },
+    "A limit is reached. Try again in 3 s. The server says: queries: 9.",
+  ],
+  [
+    429,
+    '{"status":"error","error":"queries: 9"}',
+    {},
+    "A limit is reached. The server says: queries: 9.",
+  ],
 ])("a refusal with %i is a sentence: %s", async (status, body, headers, sentence) => {
   answer(body, { status, headers });
-  await expect(new HttpClient("").getJson("/status")).rejects.toThrow(new ApiError(status, sentence, undefined, []));
+  await expect(new HttpClient("").getJson("/status")).rejects.toThrow(
+    new ApiError(status, sentence, undefined, []),
+  );
 });
 
 test("a call or a stream that is refused for want of a session tells of it; a wrong token does not", async () => {
   const postMessage = vi.fn();
-  vi.stubGlobal("BroadcastChannel", class { postMessage = postMessage; close = vi.fn(); });
+  vi.stubGlobal(
+    "BroadcastChannel",
+    class {
+      postMessage = postMessage;
+      close = vi.fn();
+    },
+  );
   const http = new HttpClient("");
   answer("{}", { status: 401 });
   await expect(http.postEmpty("/auth/token")).rejects.toThrow("not logged in");

@@ -42,7 +42,10 @@ export interface FieldViolation {
 /** Sends requests to the server the page came from. Immutable. */
 export class HttpClient {
   /** @param principal who asks, as far as anybody said */
-  constructor(readonly tenant: string, readonly principal = "") {}
+  constructor(
+    readonly tenant: string,
+    readonly principal = "",
+  ) {}
 
   async getJson(path: string, signal?: AbortSignal): Promise<unknown> {
     return (await this.send(`${ROOT}${path}`, { signal })).json();
@@ -58,11 +61,17 @@ export class HttpClient {
 
   /** A call that the server answers when every store has what was acknowledged before it. */
   async callStrongly(method: string, request: object): Promise<unknown> {
-    return (await this.post(`${ROOT}/${method}`, request, undefined, { [CONSISTENCY_HEADER]: "strong" })).json();
+    return (
+      await this.post(`${ROOT}/${method}`, request, undefined, { [CONSISTENCY_HEADER]: "strong" })
+    ).json();
   }
 
   /** A call whose answer is newline-delimited JSON, one message a line. */
-  async *callStream(method: string, request: object, signal?: AbortSignal): AsyncGenerator<unknown> {
+  async *callStream(
+    method: string,
+    request: object,
+    signal?: AbortSignal,
+  ): AsyncGenerator<unknown> {
     const response = await this.post(`${ROOT}/${method}`, request, signal);
     yield* jsonLines(response);
   }
@@ -83,7 +92,9 @@ export class HttpClient {
 
   /** The `data` of an answer of Prometheus's API. */
   async getPrometheus(path: string, signal?: AbortSignal): Promise<unknown> {
-    const answer = (await (await this.send(`/prometheus/api/v1${path}`, { signal })).json()) as { readonly data?: unknown };
+    const answer = (await (await this.send(`/prometheus/api/v1${path}`, { signal })).json()) as {
+      readonly data?: unknown;
+    };
     return answer.data;
   }
 
@@ -149,31 +160,42 @@ async function errorOf(response: Response): Promise<ApiError> {
   try {
     // Prometheus's API has the text itself under `error`, and OTLP has nothing around the message.
     const json = JSON.parse(text) ?? {};
-    error = typeof json.error === "string" ? { message: json.error } : json.error ?? json;
+    error = typeof json.error === "string" ? { message: json.error } : (json.error ?? json);
   } catch {
     error = { message: text.length > 0 && text.length < 300 ? text : undefined };
   }
   const fallback = `HTTP ${response.status} ${response.statusText}`.trim();
   const message = typeof error.message === "string" ? error.message : fallback;
-  return new ApiError(response.status, sentenceOf(response.status, message, response.headers.get("retry-after")), requestId, violationsOf(error.fieldViolations));
+  return new ApiError(
+    response.status,
+    sentenceOf(response.status, message, response.headers.get("retry-after")),
+    requestId,
+    violationsOf(error.fieldViolations),
+  );
 }
 
 /** What a refusal means, before what the server says of it. */
 function sentenceOf(httpStatus: number, message: string, retryAfter: string | null): string {
   const said = message.replace(/\.$/, "");
   switch (httpStatus) {
-    case 401: return "You are not logged in, or your session has ended.";
-    case 403: return `You are not allowed to do this. The server says: ${said}.`;
-    case 429: return `A limit is reached. ${/^\d+$/.test(retryAfter ?? "") ? `Try again in ${retryAfter} s. ` : ""}The server says: ${said}.`;
-    default: return message;
+    case 401:
+      return "You are not logged in, or your session has ended.";
+    case 403:
+      return `You are not allowed to do this. The server says: ${said}.`;
+    case 429:
+      return `A limit is reached. ${/^\d+$/.test(retryAfter ?? "") ? `Try again in ${retryAfter} s. ` : ""}The server says: ${said}.`;
+    default:
+      return message;
   }
 }
 
 function violationsOf(list: unknown): FieldViolation[] {
-  return !Array.isArray(list) ? [] : list.map((one: Partial<FieldViolation> | undefined) => ({
-    field: String(one?.field ?? ""),
-    description: String(one?.description ?? ""),
-  }));
+  return !Array.isArray(list)
+    ? []
+    : list.map((one: Partial<FieldViolation> | undefined) => ({
+        field: String(one?.field ?? ""),
+        description: String(one?.description ?? ""),
+      }));
 }
 
 /** A stream that fails half-way ends with a line that has the error. */
@@ -186,7 +208,12 @@ async function* jsonLines(response: Response): AsyncGenerator<unknown> {
         if (code === 401) {
           tellOfSession();
         }
-        throw new ApiError(response.status, sentenceOf(code, String(message.error.message ?? "The answer broke off."), null), undefined, violationsOf(message.error.fieldViolations));
+        throw new ApiError(
+          response.status,
+          sentenceOf(code, String(message.error.message ?? "The answer broke off."), null),
+          undefined,
+          violationsOf(message.error.fieldViolations),
+        );
       }
       yield message;
     }

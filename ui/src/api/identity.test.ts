@@ -1,14 +1,25 @@
 import { afterEach, expect, test, vi } from "vitest";
 import type { GrantJson } from "./generated/heliograph/v1/access_pb";
-import { administersAll, firstTenant, hasRight, knownIdentity, readableTenants, readIdentity, refreshIdentity, RIGHTS } from "./identity";
+import {
+  administersAll,
+  firstTenant,
+  hasRight,
+  knownIdentity,
+  readableTenants,
+  readIdentity,
+  refreshIdentity,
+  RIGHTS,
+} from "./identity";
 
 afterEach(() => {
   vi.unstubAllGlobals();
   vi.useRealTimers();
 });
 
-const granted = (...grants: GrantJson[]) => readIdentity({ requiresAuthentication: true, principal: "token:a", grants });
-const rightsIn = (tenant: string, ...grants: GrantJson[]) => RIGHTS.filter((right) => hasRight(granted(...grants), right, tenant));
+const granted = (...grants: GrantJson[]) =>
+  readIdentity({ requiresAuthentication: true, principal: "token:a", grants });
+const rightsIn = (tenant: string, ...grants: GrantJson[]) =>
+  RIGHTS.filter((right) => hasRight(granted(...grants), right, tenant));
 
 test("to write includes to read, and to administer includes all", () => {
   expect(rightsIn("a", { rights: ["RIGHT_INGEST"], tenants: ["a"] })).toEqual(["ingest"]);
@@ -18,7 +29,10 @@ test("to write includes to read, and to administer includes all", () => {
 });
 
 test("a right holds only in the tenants of its own grant", () => {
-  const grants: GrantJson[] = [{ rights: ["RIGHT_WRITE"], tenants: ["a"] }, { rights: ["RIGHT_READ"], tenants: ["default"] }];
+  const grants: GrantJson[] = [
+    { rights: ["RIGHT_WRITE"], tenants: ["a"] },
+    { rights: ["RIGHT_READ"], tenants: ["default"] },
+  ];
   expect(rightsIn("", ...grants)).toEqual(["read"]);
   expect(rightsIn("b", ...grants)).toEqual([]);
 });
@@ -31,18 +45,35 @@ test("the audit log is read by who administers all or has it by name, and change
 
 test("without authentication all is offered, and there is nobody to administer", () => {
   const anybody = readIdentity({ grants: [{ rights: ["RIGHT_ADMINISTER"], allTenants: true }] });
-  expect([hasRight(anybody, "administer", "x"), hasRight(undefined, "write", ""), administersAll(anybody)]).toEqual([true, true, false]);
+  expect([
+    hasRight(anybody, "administer", "x"),
+    hasRight(undefined, "write", ""),
+    administersAll(anybody),
+  ]).toEqual([true, true, false]);
   expect([readableTenants(anybody), firstTenant(anybody)]).toEqual([[], ""]);
 });
 
 test("pages begin with the default tenant if it can be read, else with the first that can", () => {
   expect(firstTenant(granted({ rights: ["RIGHT_READ"], tenants: ["a", "default"] }))).toBe("");
-  expect(firstTenant(granted({ rights: ["RIGHT_INGEST"], tenants: ["default", "a"] }, { rights: ["RIGHT_READ"], tenants: ["c", "b"] }))).toBe("b");
+  expect(
+    firstTenant(
+      granted(
+        { rights: ["RIGHT_INGEST"], tenants: ["default", "a"] },
+        { rights: ["RIGHT_READ"], tenants: ["c", "b"] },
+      ),
+    ),
+  ).toBe("b");
 });
 
 test("the identity is asked for until the server answers", async () => {
   vi.useFakeTimers({ toFake: ["setTimeout"] });
-  vi.stubGlobal("fetch", vi.fn().mockResolvedValueOnce(new Response("", { status: 503 })).mockResolvedValue(Response.json({ principal: "token:a" })));
+  vi.stubGlobal(
+    "fetch",
+    vi
+      .fn()
+      .mockResolvedValueOnce(new Response("", { status: 503 }))
+      .mockResolvedValue(Response.json({ principal: "token:a" })),
+  );
   await refreshIdentity();
   expect(knownIdentity()).toBeUndefined();
   vi.runOnlyPendingTimers();
@@ -52,8 +83,16 @@ test("the identity is asked for until the server answers", async () => {
 
 test("an answer from before a login does not undo it", async () => {
   let answerLate!: (response: Response) => void;
-  const late = new Promise<Response>((resolve) => { answerLate = resolve; });
-  vi.stubGlobal("fetch", vi.fn().mockReturnValueOnce(late).mockResolvedValue(Response.json({ principal: "token:b" })));
+  const late = new Promise<Response>((resolve) => {
+    answerLate = resolve;
+  });
+  vi.stubGlobal(
+    "fetch",
+    vi
+      .fn()
+      .mockReturnValueOnce(late)
+      .mockResolvedValue(Response.json({ principal: "token:b" })),
+  );
   const first = refreshIdentity();
   await refreshIdentity();
   answerLate(Response.json({}));

@@ -50,13 +50,25 @@ export function readIdentity(json: GetIdentityResponseJson): Identity {
 }
 
 export function readGrant(json: GrantJson | undefined): Grant {
-  const numbers = new Set((json?.rights ?? []).map((one) => readEnum(one, ["", ...RIGHTS.map((right) => right.toUpperCase())], "RIGHT_")));
-  return { rights: RIGHTS.filter((_, index) => numbers.has(index + 1)), tenants: json?.tenants ?? [], allTenants: json?.allTenants ?? false };
+  const numbers = new Set(
+    (json?.rights ?? []).map((one) =>
+      readEnum(one, ["", ...RIGHTS.map((right) => right.toUpperCase())], "RIGHT_"),
+    ),
+  );
+  return {
+    rights: RIGHTS.filter((_, index) => numbers.has(index + 1)),
+    tenants: json?.tenants ?? [],
+    allTenants: json?.allTenants ?? false,
+  };
 }
 
 /** Whether a grant has a right, or one that includes it. */
 function includes({ rights }: Grant, right: Right): boolean {
-  return rights.includes(right) || rights.includes("administer") || (right === "read" && rights.includes("write"));
+  return (
+    rights.includes(right) ||
+    rights.includes("administer") ||
+    (right === "read" && rights.includes("write"))
+  );
 }
 
 /**
@@ -67,24 +79,36 @@ export function hasRight(identity: Identity | undefined, right: Right, tenant: s
   if (!identity?.requiresAuthentication) {
     return true;
   }
-  return tenant === AUDIT_TENANT ? right === "read" && (administersAll(identity) || readableTenants(identity).includes(tenant))
-    : identity.grants.some((grant) => includes(grant, right) && (grant.allTenants || grant.tenants.includes(tenant || DEFAULT_TENANT)));
+  return tenant === AUDIT_TENANT
+    ? right === "read" && (administersAll(identity) || readableTenants(identity).includes(tenant))
+    : identity.grants.some(
+        (grant) =>
+          includes(grant, right) &&
+          (grant.allTenants || grant.tenants.includes(tenant || DEFAULT_TENANT)),
+      );
 }
 
 /** False where nobody logs in: there is then nobody to administer. */
 export function administersAll(identity: Identity | undefined): boolean {
-  return identity?.requiresAuthentication === true && identity.grants.some((grant) => grant.allTenants && includes(grant, "administer"));
+  return (
+    identity?.requiresAuthentication === true &&
+    identity.grants.some((grant) => grant.allTenants && includes(grant, "administer"))
+  );
 }
 
 /** Those that the grants name, in order; a grant for all tenants stands for the default one. */
 export function readableTenants(identity: Identity | undefined): string[] {
-  const grants = identity?.requiresAuthentication ? identity.grants.filter((grant) => includes(grant, "read")) : [];
-  return [...new Set(grants.flatMap((grant) => (grant.allTenants ? [DEFAULT_TENANT] : grant.tenants)))].sort();
+  const grants = identity?.requiresAuthentication
+    ? identity.grants.filter((grant) => includes(grant, "read"))
+    : [];
+  return [
+    ...new Set(grants.flatMap((grant) => (grant.allTenants ? [DEFAULT_TENANT] : grant.tenants))),
+  ].sort();
 }
 
 /** The tenant of an address that names none: the default one, which is empty, unless only others can be read. */
 export function firstTenant(identity: Identity | undefined): string {
-  return hasRight(identity, "read", "") ? "" : readableTenants(identity)[0] ?? "";
+  return hasRight(identity, "read", "") ? "" : (readableTenants(identity)[0] ?? "");
 }
 
 let known: Identity | undefined;
@@ -99,11 +123,16 @@ const RETRY_MILLIS = 2_000;
 export async function refreshIdentity(): Promise<void> {
   const asked = ++lastAsked;
   try {
-    const answer = readIdentity((await new HttpClient("").getJson("/identity")) as GetIdentityResponseJson);
+    const answer = readIdentity(
+      (await new HttpClient("").getJson("/identity")) as GetIdentityResponseJson,
+    );
     if (asked > lastAnswered) {
       lastAnswered = asked;
       known = answer;
-      shown = answer.requiresAuthentication && answer.principal === "" && shown?.principal ? shown : answer;
+      shown =
+        answer.requiresAuthentication && answer.principal === "" && shown?.principal
+          ? shown
+          : answer;
       listeners.forEach((listener) => listener());
     }
   } catch {

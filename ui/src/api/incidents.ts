@@ -1,7 +1,13 @@
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import type {
-  FiredRuleJson, GetIncidentResponseJson, IncidentFindingJson, IncidentJson, IncidentLabelJson, LabelIncidentResponseJson, ListIncidentsResponseJson,
+  FiredRuleJson,
+  GetIncidentResponseJson,
+  IncidentFindingJson,
+  IncidentJson,
+  IncidentLabelJson,
+  LabelIncidentResponseJson,
+  ListIncidentsResponseJson,
 } from "./generated/heliograph/v1/detection_pb";
 import { ApiError, type HttpClient } from "./http";
 import { readKind, type SpanKind } from "./red";
@@ -79,11 +85,25 @@ export interface Incidents {
 const NONE: Incidents = { incidents: [], total: 0, warnings: [], areKept: false };
 
 /** @param range undefined: those that are open now */
-export async function listIncidents(http: HttpClient, range: ResolvedRange | undefined, limit: number, signal?: AbortSignal): Promise<Incidents> {
+export async function listIncidents(
+  http: HttpClient,
+  range: ResolvedRange | undefined,
+  limit: number,
+  signal?: AbortSignal,
+): Promise<Incidents> {
   const request = { ...(range ? { range: timeRangeJson(range) } : { open: true }), limit };
   try {
-    const json = (await http.call("DetectionService/ListIncidents", request, signal)) as ListIncidentsResponseJson;
-    return { incidents: (json.incidents ?? []).map(readIncident), total: readCount(json.total), warnings: json.warnings ?? [], areKept: true };
+    const json = (await http.call(
+      "DetectionService/ListIncidents",
+      request,
+      signal,
+    )) as ListIncidentsResponseJson;
+    return {
+      incidents: (json.incidents ?? []).map(readIncident),
+      total: readCount(json.total),
+      warnings: json.warnings ?? [],
+      areKept: true,
+    };
   } catch (error) {
     if (error instanceof ApiError && error.isNotFound) {
       return NONE;
@@ -105,11 +125,23 @@ export interface IncidentHistory {
   readonly events: readonly IncidentEvent[];
 }
 
-export async function getIncident(http: HttpClient, id: string, signal?: AbortSignal): Promise<IncidentHistory> {
-  const json = (await http.call("DetectionService/GetIncident", { id }, signal)) as GetIncidentResponseJson;
+export async function getIncident(
+  http: HttpClient,
+  id: string,
+  signal?: AbortSignal,
+): Promise<IncidentHistory> {
+  const json = (await http.call(
+    "DetectionService/GetIncident",
+    { id },
+    signal,
+  )) as GetIncidentResponseJson;
   return {
     incident: readIncident(json.incident ?? {}),
-    events: (json.events ?? []).map((one) => ({ time: readTime(one.timeUnixNano), text: readText(one.text), principal: readText(one.principal) })),
+    events: (json.events ?? []).map((one) => ({
+      time: readTime(one.timeUnixNano),
+      text: readText(one.text),
+      principal: readText(one.principal),
+    })),
   };
 }
 
@@ -119,9 +151,17 @@ export async function getIncident(http: HttpClient, id: string, signal?: AbortSi
  * @param verdict undefined: takes back what was said
  * @returns what the detection does differently from now on; empty if nothing
  */
-export async function labelIncident(http: HttpClient, id: string, verdict: IncidentVerdict | undefined, reason: string): Promise<string> {
+export async function labelIncident(
+  http: HttpClient,
+  id: string,
+  verdict: IncidentVerdict | undefined,
+  reason: string,
+): Promise<string> {
   const request = { id, verdict: `VERDICT_${(verdict ?? "unspecified").toUpperCase()}`, reason };
-  return readText(((await http.call("DetectionService/LabelIncident", request)) as LabelIncidentResponseJson).effect);
+  return readText(
+    ((await http.call("DetectionService/LabelIncident", request)) as LabelIncidentResponseJson)
+      .effect,
+  );
 }
 
 function readIncident(json: IncidentJson): Incident {
@@ -143,7 +183,14 @@ function readFinding(json: IncidentFindingJson): IncidentFinding {
     service: readText(json.service),
     operation: readText(json.operation),
     kind: readKind(json.kind),
-    signal: SIGNALS[readEnum(json.signal, SIGNALS.map((one) => one.toUpperCase()), "DETECTED_SIGNAL_")] ?? "unspecified",
+    signal:
+      SIGNALS[
+        readEnum(
+          json.signal,
+          SIGNALS.map((one) => one.toUpperCase()),
+          "DETECTED_SIGNAL_",
+        )
+      ] ?? "unspecified",
     seen: Number(json.seen ?? 0),
     usualLow: Number(json.usualLow ?? 0),
     usualHigh: Number(json.usualHigh ?? 0),
@@ -156,11 +203,33 @@ function readFinding(json: IncidentFindingJson): IncidentFinding {
 }
 
 function readRule(json: FiredRuleJson): FiredRule {
-  const language = json.language === "logql" || json.language === "traceql" ? json.language : "promql";
-  return { group: readText(json.group), name: readText(json.name), labels: json.labels ?? {}, annotations: json.annotations ?? {}, expression: readText(json.expression), language };
+  const language =
+    json.language === "logql" || json.language === "traceql" ? json.language : "promql";
+  return {
+    group: readText(json.group),
+    name: readText(json.name),
+    labels: json.labels ?? {},
+    annotations: json.annotations ?? {},
+    expression: readText(json.expression),
+    language,
+  };
 }
 
 function readLabel(json: IncidentLabelJson | undefined): IncidentLabel | undefined {
-  const verdict = VERDICTS[readEnum(json?.verdict, VERDICTS.map((one) => one.toUpperCase()), "VERDICT_")] ?? "unspecified";
-  return verdict === "unspecified" ? undefined : { verdict, reason: readText(json?.reason), principal: readText(json?.principal), time: readTime(json?.timeUnixNano) };
+  const verdict =
+    VERDICTS[
+      readEnum(
+        json?.verdict,
+        VERDICTS.map((one) => one.toUpperCase()),
+        "VERDICT_",
+      )
+    ] ?? "unspecified";
+  return verdict === "unspecified"
+    ? undefined
+    : {
+        verdict,
+        reason: readText(json?.reason),
+        principal: readText(json?.principal),
+        time: readTime(json?.timeUnixNano),
+      };
 }

@@ -2,7 +2,11 @@ import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import { typeOf, valueText, type AttributeType } from "./attribute";
 import type { AttributeLevelJson } from "./generated/heliograph/v1/common_pb";
-import type { GetLogFacetsResponseJson, GetLogPatternsResponseJson, LogFacetJson } from "./generated/heliograph/v1/log_pb";
+import type {
+  GetLogFacetsResponseJson,
+  GetLogPatternsResponseJson,
+  LogFacetJson,
+} from "./generated/heliograph/v1/log_pb";
 import type { HttpClient } from "./http";
 import { readLogBatch, type LogRecord } from "./logs";
 import { readStatistics, type Statistics } from "./statistics";
@@ -41,11 +45,23 @@ interface LogSelection {
 
 /** @param fields by their names in the search box; none for all */
 export async function getLogFacets(
-  http: HttpClient, selection: LogSelection, fields: readonly string[], limit: number, signal?: AbortSignal,
+  http: HttpClient,
+  selection: LogSelection,
+  fields: readonly string[],
+  limit: number,
+  signal?: AbortSignal,
 ): Promise<LogFacets> {
   const request = { range: timeRangeJson(selection.range), query: selection.query, fields, limit };
-  const json = (await http.call("LogService/GetLogFacets", request, signal)) as GetLogFacetsResponseJson;
-  return { facets: (json.facets ?? []).map(readFacet), total: readCount(json.total), statistics: readStatistics(json.statistics) };
+  const json = (await http.call(
+    "LogService/GetLogFacets",
+    request,
+    signal,
+  )) as GetLogFacetsResponseJson;
+  return {
+    facets: (json.facets ?? []).map(readFacet),
+    total: readCount(json.total),
+    statistics: readStatistics(json.statistics),
+  };
 }
 
 function readFacet(json: LogFacetJson): LogFacet {
@@ -55,7 +71,11 @@ function readFacet(json: LogFacetJson): LogFacet {
     records: readCount(json.records),
     distinct: readCount(json.distinct),
     isAtLeast: readCount(json.undercount) > 0,
-    values: (json.values ?? []).map((one) => ({ text: valueText(one.value), type: typeOf(one.value), count: readCount(one.count) })),
+    values: (json.values ?? []).map((one) => ({
+      text: valueText(one.value),
+      type: typeOf(one.value),
+      count: readCount(one.count),
+    })),
   };
 }
 
@@ -83,11 +103,19 @@ export interface LogPatterns {
 
 /** @param selection its query is for the search box, or in LogQL if `isLogql` */
 export async function getLogPatterns(
-  http: HttpClient, selection: LogSelection & { readonly isLogql: boolean }, limit: number, buckets: number, signal?: AbortSignal,
+  http: HttpClient,
+  selection: LogSelection & { readonly isLogql: boolean },
+  limit: number,
+  buckets: number,
+  signal?: AbortSignal,
 ): Promise<LogPatterns> {
   const query = selection.isLogql ? { logql: selection.query } : { query: selection.query };
   const request = { range: timeRangeJson(selection.range), ...query, limit, buckets };
-  const json = (await http.call("LogService/GetLogPatterns", request, signal)) as GetLogPatternsResponseJson;
+  const json = (await http.call(
+    "LogService/GetLogPatterns",
+    request,
+    signal,
+  )) as GetLogPatternsResponseJson;
   const examples = new Map(readLogBatch(json.examples).map((one) => [one.id, one]));
   return {
     patterns: (json.patterns ?? []).map((one) => ({

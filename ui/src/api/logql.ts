@@ -2,7 +2,11 @@ import type { ResolvedRange } from "../time/range";
 import type { Attribute } from "./attribute";
 import type { QueryResponseJson } from "./generated/heliograph/v1/metric_pb";
 import type {
-  ListLogStreamsResponseJson, LogLabelsJson, QueriedLineJson, QueryLogsResponseJson, TailLogLinesResponseJson,
+  ListLogStreamsResponseJson,
+  LogLabelsJson,
+  QueriedLineJson,
+  QueryLogsResponseJson,
+  TailLogLinesResponseJson,
 } from "./generated/heliograph/v1/log_pb";
 import type { HttpClient } from "./http";
 import type { LogRecord, TailPart } from "./logs";
@@ -20,7 +24,12 @@ export interface LogqlAnswer {
 
 /** @param stepNanos from one value of a series to the next */
 export async function queryLogs(
-  http: HttpClient, query: string, range: ResolvedRange, stepNanos: number, limit: number, signal?: AbortSignal,
+  http: HttpClient,
+  query: string,
+  range: ResolvedRange,
+  stepNanos: number,
+  limit: number,
+  signal?: AbortSignal,
 ): Promise<LogqlAnswer> {
   const request = { query, range: timeRangeJson(range), stepNanos: String(stepNanos), limit };
   const lines: LogRecord[] = [];
@@ -36,25 +45,53 @@ export async function queryLogs(
 const GATHER_NANOS = 200_000_000;
 
 /** The lines of a LogQL query as they arrive. Ends when aborted. @param cursor of an earlier tail; empty for from now on */
-export async function* tailLogLines(http: HttpClient, query: string, cursor: string, signal: AbortSignal): AsyncGenerator<TailPart> {
+export async function* tailLogLines(
+  http: HttpClient,
+  query: string,
+  cursor: string,
+  signal: AbortSignal,
+): AsyncGenerator<TailPart> {
   const request = { query, cursor, heartbeats: true, gatherNanos: String(GATHER_NANOS) };
   for await (const part of http.callStream("LogService/TailLogLines", request, signal)) {
     const json = part as TailLogLinesResponseJson;
-    yield { records: readLines(json.lines, json.streams), dropped: readCount(json.dropped), warning: json.warnings?.at(-1), cursor: readText(json.cursor) };
+    yield {
+      records: readLines(json.lines, json.streams),
+      dropped: readCount(json.dropped),
+      warning: json.warnings?.at(-1),
+      cursor: readText(json.cursor),
+    };
   }
 }
 
 /** Labels of lines that say what a record has fields for. */
 const FIELDS: ReadonlySet<string> = new Set([
-  "trace_id", "span_id", "severity_text", "severity_number", "detected_level", "event_name", "scope_name", "scope_version",
+  "trace_id",
+  "span_id",
+  "severity_text",
+  "severity_number",
+  "detected_level",
+  "event_name",
+  "scope_name",
+  "scope_version",
 ]);
 
 /** OTLP's numbers for the levels that lines without a severity number are found to have. */
 const LEVEL_NUMBERS: Readonly<Record<string, number>> = {
-  trace: 1, debug: 5, info: 9, notice: 10, warn: 13, warning: 13, error: 17, critical: 18, fatal: 21,
+  trace: 1,
+  debug: 5,
+  info: 9,
+  notice: 10,
+  warn: 13,
+  warning: 13,
+  error: 17,
+  critical: 18,
+  fatal: 21,
 };
 
-function readLines(lines: readonly QueriedLineJson[] | undefined, streams: readonly LogLabelsJson[] | undefined): LogRecord[] {
+function readLines(
+  lines: readonly QueriedLineJson[] | undefined,
+  streams: readonly LogLabelsJson[] | undefined,
+): LogRecord[] {
   const resources = (streams ?? []).map((one) => attributesOf(one.labels));
   const services = (streams ?? []).map((one) => one.labels?.service_name ?? "");
   return (lines ?? []).map((line) => {
@@ -68,7 +105,10 @@ function readLines(lines: readonly QueriedLineJson[] | undefined, streams: reado
       body: readText(line.line),
       bodyType: "str",
       eventName: readText(metadata.event_name),
-      attributes: [...attributesOf(line.parsed), ...attributesOf(metadata).filter((one) => !FIELDS.has(one.key))],
+      attributes: [
+        ...attributesOf(line.parsed),
+        ...attributesOf(metadata).filter((one) => !FIELDS.has(one.key)),
+      ],
       resource: resources[line.streamIndex ?? 0] ?? [],
       service: services[line.streamIndex ?? 0] ?? "",
       scopeName: readText(metadata.scope_name),
@@ -90,8 +130,20 @@ export interface LogStream {
 }
 
 /** @param selector in LogQL, perhaps with line filters behind it; empty for all */
-export async function listLogStreams(http: HttpClient, selector: string, range: ResolvedRange, signal?: AbortSignal): Promise<LogStream[]> {
+export async function listLogStreams(
+  http: HttpClient,
+  selector: string,
+  range: ResolvedRange,
+  signal?: AbortSignal,
+): Promise<LogStream[]> {
   const request = { query: selector, range: timeRangeJson(range) };
-  const json = (await http.call("LogService/ListLogStreams", request, signal)) as ListLogStreamsResponseJson;
-  return (json.streams ?? []).map((one) => ({ labels: one.labels ?? {}, lineCount: readCount(one.lineCount) }));
+  const json = (await http.call(
+    "LogService/ListLogStreams",
+    request,
+    signal,
+  )) as ListLogStreamsResponseJson;
+  return (json.streams ?? []).map((one) => ({
+    labels: one.labels ?? {},
+    lineCount: readCount(one.lineCount),
+  }));
 }

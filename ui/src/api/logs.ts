@@ -3,7 +3,13 @@ import type { UnixNanos } from "../time/units";
 import { attributeText, readAttributes, typeOf, valueText, type Attribute } from "./attribute";
 import type { FilterJson } from "./generated/heliograph/v1/common_pb";
 import type {
-  GetLogContextResponseJson, GetLogHistogramResponseJson, LogBatchJson, LogEntryJson, QueryReadingJson, SearchLogsRequestJson, SearchLogsResponseJson,
+  GetLogContextResponseJson,
+  GetLogHistogramResponseJson,
+  LogBatchJson,
+  LogEntryJson,
+  QueryReadingJson,
+  SearchLogsRequestJson,
+  SearchLogsResponseJson,
   TailLogsResponseJson,
 } from "./generated/heliograph/v1/log_pb";
 import type { HttpClient } from "./http";
@@ -36,11 +42,21 @@ export function readLogBatch(batch: LogBatchJson | undefined): LogRecord[] {
   const scopes = batch?.scopes ?? [];
   return (batch?.entries ?? []).map((entry) => {
     const scope = scopes[entry.scopeIndex ?? 0]?.scope;
-    return readEntry(entry, resources[entry.resourceIndex ?? 0] ?? [], readText(scope?.name), readText(scope?.version));
+    return readEntry(
+      entry,
+      resources[entry.resourceIndex ?? 0] ?? [],
+      readText(scope?.name),
+      readText(scope?.version),
+    );
   });
 }
 
-function readEntry(json: LogEntryJson, resource: Attribute[], scopeName: string, scopeVersion: string): LogRecord {
+function readEntry(
+  json: LogEntryJson,
+  resource: Attribute[],
+  scopeName: string,
+  scopeVersion: string,
+): LogRecord {
   return {
     id: readText(json.id),
     time: readTime(json.orderUnixNano ?? json.timeUnixNano),
@@ -86,7 +102,10 @@ export interface LogPageOfResults {
 }
 
 export async function searchLogs(
-  http: HttpClient, search: LogSearch, cursor: string, signal?: AbortSignal,
+  http: HttpClient,
+  search: LogSearch,
+  cursor: string,
+  signal?: AbortSignal,
 ): Promise<LogPageOfResults> {
   const request: SearchLogsRequestJson = {
     range: timeRangeJson(search.range),
@@ -102,11 +121,23 @@ export async function searchLogs(
     last = part as SearchLogsResponseJson;
     records.push(...readLogBatch(last.batch));
   }
-  return { records, nextCursor: readText(last.nextCursor), reading: readReading(last.reading), statistics: readStatistics(last.statistics) };
+  return {
+    records,
+    nextCursor: readText(last.nextCursor),
+    reading: readReading(last.reading),
+    statistics: readStatistics(last.statistics),
+  };
 }
 
 function readReading(json: QueryReadingJson | undefined): QueryReading | undefined {
-  return json && { part: readText(json.part), name: readText(json.name), isText: json.isText ?? false, otherQuery: readText(json.otherQuery) };
+  return (
+    json && {
+      part: readText(json.part),
+      name: readText(json.name),
+      isText: json.isText ?? false,
+      otherQuery: readText(json.otherQuery),
+    }
+  );
 }
 
 /** Records as they arrived since the last part, oldest first. */
@@ -125,10 +156,24 @@ export interface TailPart extends Arrived {
 }
 
 /** Matching records as they arrive. Ends when aborted. @param cursor of an earlier tail; empty for from now on */
-export async function* tailLogs(http: HttpClient, query: string, cursor: string, signal: AbortSignal): AsyncGenerator<TailPart> {
-  for await (const part of http.callStream("LogService/TailLogs", { query, cursor, heartbeats: true }, signal)) {
+export async function* tailLogs(
+  http: HttpClient,
+  query: string,
+  cursor: string,
+  signal: AbortSignal,
+): AsyncGenerator<TailPart> {
+  for await (const part of http.callStream(
+    "LogService/TailLogs",
+    { query, cursor, heartbeats: true },
+    signal,
+  )) {
     const json = part as TailLogsResponseJson;
-    yield { records: readLogBatch(json.batch), dropped: readCount(json.dropped), warning: json.warnings?.at(-1), cursor: readText(json.cursor) };
+    yield {
+      records: readLogBatch(json.batch),
+      dropped: readCount(json.dropped),
+      warning: json.warnings?.at(-1),
+      cursor: readText(json.cursor),
+    };
   }
 }
 
@@ -140,17 +185,36 @@ export interface LogContext {
 }
 
 /** The records of the same resource around a record. */
-export async function getLogContext(http: HttpClient, id: string, around: number, signal?: AbortSignal): Promise<LogContext> {
-  const json = (await http.call("LogService/GetLogContext", { id, before: around, after: around }, signal)) as GetLogContextResponseJson;
+export async function getLogContext(
+  http: HttpClient,
+  id: string,
+  around: number,
+  signal?: AbortSignal,
+): Promise<LogContext> {
+  const json = (await http.call(
+    "LogService/GetLogContext",
+    { id, before: around, after: around },
+    signal,
+  )) as GetLogContextResponseJson;
   return { records: readLogBatch(json.batch), position: json.position ?? 0 };
 }
 
-export const SEVERITY_RANGES = ["unspecified", "trace", "debug", "info", "warn", "error", "fatal"] as const;
+export const SEVERITY_RANGES = [
+  "unspecified",
+  "trace",
+  "debug",
+  "info",
+  "warn",
+  "error",
+  "fatal",
+] as const;
 export type SeverityRange = (typeof SEVERITY_RANGES)[number];
 
 /** The range that a severity number (0 to 24) falls into. */
 export function severityRange(severityNumber: number): SeverityRange {
-  return severityNumber <= 0 ? "unspecified" : SEVERITY_RANGES[Math.min(6, Math.floor((severityNumber + 3) / 4))];
+  return severityNumber <= 0
+    ? "unspecified"
+    : SEVERITY_RANGES[Math.min(6, Math.floor((severityNumber + 3) / 4))];
 }
 
 export interface LogHistogramBucket {
@@ -167,10 +231,22 @@ export interface LogHistogram {
 }
 
 export async function getLogHistogram(
-  http: HttpClient, search: Omit<LogSearch, "limit">, buckets: number, signal?: AbortSignal,
+  http: HttpClient,
+  search: Omit<LogSearch, "limit">,
+  buckets: number,
+  signal?: AbortSignal,
 ): Promise<LogHistogram> {
-  const request = { range: timeRangeJson(search.range), query: search.query, filter: search.filter, buckets };
-  const json = (await http.call("LogService/GetLogHistogram", request, signal)) as GetLogHistogramResponseJson;
+  const request = {
+    range: timeRangeJson(search.range),
+    query: search.query,
+    filter: search.filter,
+    buckets,
+  };
+  const json = (await http.call(
+    "LogService/GetLogHistogram",
+    request,
+    signal,
+  )) as GetLogHistogramResponseJson;
   return {
     buckets: (json.buckets ?? []).map((one) => ({
       start: readTime(one.startUnixNano),

@@ -3,8 +3,14 @@ import type { UnixNanos } from "../time/units";
 import { valueText } from "./attribute";
 import type { AttributeLevelJson } from "./generated/heliograph/v1/common_pb";
 import type {
-  GetCardinalityResponseJson, ListLabelNamesResponseJson, ListLabelValuesResponseJson, ListMetricsResponseJson, ListSeriesResponseJson,
-  MetricJson, QueryExemplarsResponseJson, QueryResponseJson,
+  GetCardinalityResponseJson,
+  ListLabelNamesResponseJson,
+  ListLabelValuesResponseJson,
+  ListMetricsResponseJson,
+  ListSeriesResponseJson,
+  MetricJson,
+  QueryExemplarsResponseJson,
+  QueryResponseJson,
 } from "./generated/heliograph/v1/metric_pb";
 import type { HttpClient } from "./http";
 import { gridEnd, readFrame, type Labels, type SeriesFrame, type TimeGrid } from "./queried";
@@ -31,9 +37,20 @@ export interface Metrics {
 
 const METRICS_MAX = 10_000;
 
-export async function listMetrics(http: HttpClient, range: ResolvedRange, signal?: AbortSignal): Promise<Metrics> {
-  const json = (await http.call("MetricService/ListMetrics", { range: timeRangeJson(range), limit: METRICS_MAX }, signal)) as ListMetricsResponseJson;
-  return { metrics: (json.metrics ?? []).map(readMetric), statistics: readStatistics(json.statistics) };
+export async function listMetrics(
+  http: HttpClient,
+  range: ResolvedRange,
+  signal?: AbortSignal,
+): Promise<Metrics> {
+  const json = (await http.call(
+    "MetricService/ListMetrics",
+    { range: timeRangeJson(range), limit: METRICS_MAX },
+    signal,
+  )) as ListMetricsResponseJson;
+  return {
+    metrics: (json.metrics ?? []).map(readMetric),
+    statistics: readStatistics(json.statistics),
+  };
 }
 
 function readMetric(json: MetricJson): Metric {
@@ -49,17 +66,35 @@ function readMetric(json: MetricJson): Metric {
 
 function readType({ type, monotonic }: MetricJson): MetricType {
   switch (type) {
-    case "sum": return monotonic ? "counter" : "sum";
-    case "histogram": case "exponential_histogram": return "histogram";
-    case "summary": return "summary";
-    default: return "gauge";
+    case "sum":
+      return monotonic ? "counter" : "sum";
+    case "histogram":
+    case "exponential_histogram":
+      return "histogram";
+    case "summary":
+      return "summary";
+    default:
+      return "gauge";
   }
 }
 
 /** The values of a PromQL expression at the times of a grid. */
-export async function queryMetrics(http: HttpClient, query: string, grid: TimeGrid, signal?: AbortSignal): Promise<SeriesFrame> {
-  const request = { query, startUnixNano: String(grid.start), endUnixNano: String(gridEnd(grid)), stepNanos: String(grid.stepNanos) };
-  return readFrame((await http.call("MetricService/Query", request, signal)) as QueryResponseJson, grid);
+export async function queryMetrics(
+  http: HttpClient,
+  query: string,
+  grid: TimeGrid,
+  signal?: AbortSignal,
+): Promise<SeriesFrame> {
+  const request = {
+    query,
+    startUnixNano: String(grid.start),
+    endUnixNano: String(gridEnd(grid)),
+    stepNanos: String(grid.stepNanos),
+  };
+  return readFrame(
+    (await http.call("MetricService/Query", request, signal)) as QueryResponseJson,
+    grid,
+  );
 }
 
 /** A measured value that names a trace. */
@@ -74,15 +109,30 @@ export interface MetricExemplar {
 const EXEMPLARS_MAX = 1_000;
 
 /** Exemplars of the series that an expression selects, from all of the range, each once, oldest first. */
-export async function queryExemplars(http: HttpClient, query: string, range: ResolvedRange, signal?: AbortSignal): Promise<MetricExemplar[]> {
+export async function queryExemplars(
+  http: HttpClient,
+  query: string,
+  range: ResolvedRange,
+  signal?: AbortSignal,
+): Promise<MetricExemplar[]> {
   const request = { query, range: timeRangeJson(range), limit: EXEMPLARS_MAX, spread: true };
-  const json = (await http.call("MetricService/QueryExemplars", request, signal)) as QueryExemplarsResponseJson;
+  const json = (await http.call(
+    "MetricService/QueryExemplars",
+    request,
+    signal,
+  )) as QueryExemplarsResponseJson;
   const found = new Map<string, MetricExemplar>();
   for (const series of json.series ?? []) {
     for (const one of series.exemplars ?? []) {
       const traceId = readId(one.labels?.trace_id);
       if (traceId !== "") {
-        const exemplar = { labels: series.labels ?? {}, time: readTime(one.timeUnixNano), value: Number(one.value ?? 0), traceId, spanId: readId(one.labels?.span_id) };
+        const exemplar = {
+          labels: series.labels ?? {},
+          time: readTime(one.timeUnixNano),
+          value: Number(one.value ?? 0),
+          traceId,
+          spanId: readId(one.labels?.span_id),
+        };
         // A histogram's exemplars are in the series of their bucket and in the native histogram.
         found.set(`${exemplar.time} ${exemplar.spanId} ${exemplar.value}`, exemplar);
       }
@@ -94,20 +144,47 @@ export async function queryExemplars(http: HttpClient, query: string, range: Res
 const LABELS_MAX = 10_000;
 
 /** The labels of series that any of the selectors selects; of all series without selectors. */
-export async function listSeries(http: HttpClient, selectors: readonly string[], range: ResolvedRange, limit: number, signal?: AbortSignal): Promise<Labels[]> {
-  const json = (await http.call("MetricService/ListSeries", { selectors, range: timeRangeJson(range), limit }, signal)) as ListSeriesResponseJson;
+export async function listSeries(
+  http: HttpClient,
+  selectors: readonly string[],
+  range: ResolvedRange,
+  limit: number,
+  signal?: AbortSignal,
+): Promise<Labels[]> {
+  const json = (await http.call(
+    "MetricService/ListSeries",
+    { selectors, range: timeRangeJson(range), limit },
+    signal,
+  )) as ListSeriesResponseJson;
   return (json.series ?? []).map((one) => one.labels ?? {});
 }
 
-export async function listLabelNames(http: HttpClient, selectors: readonly string[], range: ResolvedRange, signal?: AbortSignal): Promise<readonly string[]> {
-  const json = (await http.call("MetricService/ListLabelNames", { selectors, range: timeRangeJson(range), limit: LABELS_MAX }, signal)) as ListLabelNamesResponseJson;
+export async function listLabelNames(
+  http: HttpClient,
+  selectors: readonly string[],
+  range: ResolvedRange,
+  signal?: AbortSignal,
+): Promise<readonly string[]> {
+  const json = (await http.call(
+    "MetricService/ListLabelNames",
+    { selectors, range: timeRangeJson(range), limit: LABELS_MAX },
+    signal,
+  )) as ListLabelNamesResponseJson;
   return json.names ?? [];
 }
 
 export async function listLabelValues(
-  http: HttpClient, label: string, selectors: readonly string[], range: ResolvedRange, signal?: AbortSignal,
+  http: HttpClient,
+  label: string,
+  selectors: readonly string[],
+  range: ResolvedRange,
+  signal?: AbortSignal,
 ): Promise<readonly string[]> {
-  const json = (await http.call("MetricService/ListLabelValues", { label, selectors, range: timeRangeJson(range), limit: LABELS_MAX }, signal)) as ListLabelValuesResponseJson;
+  const json = (await http.call(
+    "MetricService/ListLabelValues",
+    { label, selectors, range: timeRangeJson(range), limit: LABELS_MAX },
+    signal,
+  )) as ListLabelValuesResponseJson;
   return json.values ?? [];
 }
 
@@ -139,15 +216,40 @@ export interface LimitedMetric {
   readonly refusedPointCount: number;
 }
 
-export async function getCardinality(http: HttpClient, range: ResolvedRange, limit: number, signal?: AbortSignal): Promise<Cardinality> {
-  const json = (await http.call("MetricService/GetCardinality", { range: timeRangeJson(range), limit }, signal)) as GetCardinalityResponseJson;
+export async function getCardinality(
+  http: HttpClient,
+  range: ResolvedRange,
+  limit: number,
+  signal?: AbortSignal,
+): Promise<Cardinality> {
+  const json = (await http.call(
+    "MetricService/GetCardinality",
+    { range: timeRangeJson(range), limit },
+    signal,
+  )) as GetCardinalityResponseJson;
   return {
     seriesCount: readCount(json.seriesCount),
     attributeCount: readCount(json.attributeCount),
-    metrics: (json.metrics ?? []).map((one) => ({ name: readText(one.name), level: undefined, count: readCount(one.seriesCount) })),
-    keysByValues: (json.keysByValues ?? []).map((one) => ({ name: readText(one.key), level: one.level, count: readCount(one.valueCount) })),
-    keysBySeries: (json.keysBySeries ?? []).map((one) => ({ name: readText(one.key), level: one.level, count: readCount(one.seriesCount) })),
-    attributes: (json.attributes ?? []).map((one) => ({ name: `${readText(one.key)}=${valueText(one.value)}`, level: one.level, count: readCount(one.seriesCount) })),
+    metrics: (json.metrics ?? []).map((one) => ({
+      name: readText(one.name),
+      level: undefined,
+      count: readCount(one.seriesCount),
+    })),
+    keysByValues: (json.keysByValues ?? []).map((one) => ({
+      name: readText(one.key),
+      level: one.level,
+      count: readCount(one.valueCount),
+    })),
+    keysBySeries: (json.keysBySeries ?? []).map((one) => ({
+      name: readText(one.key),
+      level: one.level,
+      count: readCount(one.seriesCount),
+    })),
+    attributes: (json.attributes ?? []).map((one) => ({
+      name: `${readText(one.key)}=${valueText(one.value)}`,
+      level: one.level,
+      count: readCount(one.seriesCount),
+    })),
     limited: readLimited(json.limitedMetrics),
     statistics: readStatistics(json.statistics),
   };
@@ -155,6 +257,8 @@ export async function getCardinality(http: HttpClient, range: ResolvedRange, lim
 
 export function readLimited(list: GetCardinalityResponseJson["limitedMetrics"]): LimitedMetric[] {
   return (list ?? []).map((one) => ({
-    name: readText(one.name), overflowPointCount: readCount(one.overflowPointCount), refusedPointCount: readCount(one.refusedPointCount),
+    name: readText(one.name),
+    overflowPointCount: readCount(one.overflowPointCount),
+    refusedPointCount: readCount(one.refusedPointCount),
   }));
 }

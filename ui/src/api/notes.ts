@@ -32,15 +32,38 @@ export interface Notes {
 }
 
 /** The notes that overlap a range and are about one of the services or about all; every one without services. */
-export async function listNotes(http: HttpClient, range: ResolvedRange, services: readonly string[], signal?: AbortSignal): Promise<Notes> {
-  const json = (await http.call("NoteService/ListNotes", { range: timeRangeJson(range), services }, signal)) as ListNotesResponseJson;
-  return { notes: (json.notes ?? []).map(readNote), total: readCount(json.total), warnings: json.warnings ?? [] };
+export async function listNotes(
+  http: HttpClient,
+  range: ResolvedRange,
+  services: readonly string[],
+  signal?: AbortSignal,
+): Promise<Notes> {
+  const json = (await http.call(
+    "NoteService/ListNotes",
+    { range: timeRangeJson(range), services },
+    signal,
+  )) as ListNotesResponseJson;
+  return {
+    notes: (json.notes ?? []).map(readNote),
+    total: readCount(json.total),
+    warnings: json.warnings ?? [],
+  };
 }
 
 /** @param before the note that is changed, if it is no new one: if there is a later version, the call fails as a conflict */
-export async function saveNote(http: HttpClient, { text, service, start, end }: NoteContent, before: Note | undefined): Promise<void> {
+export async function saveNote(
+  http: HttpClient,
+  { text, service, start, end }: NoteContent,
+  before: Note | undefined,
+): Promise<void> {
   const fields = { text, service, startUnixNano: String(start), endUnixNano: String(end ?? 0) };
-  await (before ? http.call("NoteService/UpdateNote", { ...fields, id: before.id, baseVersion: String(before.version) }) : change(http, "NoteService/CreateNote", fields));
+  await (before
+    ? http.call("NoteService/UpdateNote", {
+        ...fields,
+        id: before.id,
+        baseVersion: String(before.version),
+      })
+    : change(http, "NoteService/CreateNote", fields));
 }
 
 export async function deleteNote(http: HttpClient, { id, version }: Note): Promise<void> {

@@ -1,6 +1,11 @@
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
-import type { GetQueryPlanResponseJson, ListSlowQueriesResponseJson, PlanStepJson, QueryLanguageJson } from "./generated/heliograph/v1/admin_pb";
+import type {
+  GetQueryPlanResponseJson,
+  ListSlowQueriesResponseJson,
+  PlanStepJson,
+  QueryLanguageJson,
+} from "./generated/heliograph/v1/admin_pb";
 import type { HttpClient } from "./http";
 import { readStatistics, type Statistics } from "./statistics";
 import { timeRangeJson } from "./traces";
@@ -26,14 +31,34 @@ export interface QueryPlan {
 }
 
 /** How a query would be answered; nothing is read for it. */
-export async function getQueryPlan(http: HttpClient, language: PlannedLanguage, query: string, range: ResolvedRange, signal?: AbortSignal): Promise<QueryPlan> {
-  const request = { language: `QUERY_LANGUAGE_${language.toUpperCase()}` as QueryLanguageJson, query, range: timeRangeJson(range) };
-  const json = (await http.call("AdminService/GetQueryPlan", request, signal)) as GetQueryPlanResponseJson;
+export async function getQueryPlan(
+  http: HttpClient,
+  language: PlannedLanguage,
+  query: string,
+  range: ResolvedRange,
+  signal?: AbortSignal,
+): Promise<QueryPlan> {
+  const request = {
+    language: `QUERY_LANGUAGE_${language.toUpperCase()}` as QueryLanguageJson,
+    query,
+    range: timeRangeJson(range),
+  };
+  const json = (await http.call(
+    "AdminService/GetQueryPlan",
+    request,
+    signal,
+  )) as GetQueryPlanResponseJson;
   return { query: readText(json.query), steps: (json.steps ?? []).map(readStep) };
 }
 
 function readStep(json: PlanStepJson): PlanStep {
-  return { depth: json.depth ?? 0, operation: readText(json.operation), detail: readText(json.detail), units: readCount(json.units), candidates: readCount(json.unitsCandidate) };
+  return {
+    depth: json.depth ?? 0,
+    operation: readText(json.operation),
+    detail: readText(json.detail),
+    units: readCount(json.units),
+    candidates: readCount(json.unitsCandidate),
+  };
 }
 
 /** A query that took long or was cut short. */
@@ -51,8 +76,16 @@ export interface SlowQuery {
 }
 
 /** The latest first. */
-export async function listSlowQueries(http: HttpClient, limit: number, signal?: AbortSignal): Promise<SlowQuery[]> {
-  const json = (await http.call("AdminService/ListSlowQueries", { limit }, signal)) as ListSlowQueriesResponseJson;
+export async function listSlowQueries(
+  http: HttpClient,
+  limit: number,
+  signal?: AbortSignal,
+): Promise<SlowQuery[]> {
+  const json = (await http.call(
+    "AdminService/ListSlowQueries",
+    { limit },
+    signal,
+  )) as ListSlowQueriesResponseJson;
   return (json.queries ?? []).map((one) => ({
     start: readTime(one.startUnixNano),
     method: readText(one.method).replace(/^heliograph\.v1\./, ""),

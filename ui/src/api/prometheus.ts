@@ -9,7 +9,10 @@ interface MetadataJson {
 }
 
 /** Metrics by the names that PromQL knows them by. */
-export async function listMetadata(http: HttpClient, signal?: AbortSignal): Promise<Record<string, MetadataJson[]>> {
+export async function listMetadata(
+  http: HttpClient,
+  signal?: AbortSignal,
+): Promise<Record<string, MetadataJson[]>> {
   return ((await http.getPrometheus("/metadata", signal)) ?? {}) as Record<string, MetadataJson[]>;
 }
 
@@ -91,7 +94,8 @@ interface GroupJson {
 }
 
 export async function listRules(http: HttpClient, signal?: AbortSignal): Promise<RuleGroup[]> {
-  const json = (await http.getPrometheus("/rules", signal)) as { readonly groups?: readonly GroupJson[] } | undefined;
+  const json = (await http.getPrometheus("/rules", signal)) as
+    { readonly groups?: readonly GroupJson[] } | undefined;
   return (json?.groups ?? []).map((group) => ({
     name: group.name ?? "",
     file: group.file ?? "",
@@ -104,7 +108,8 @@ export async function listRules(http: HttpClient, signal?: AbortSignal): Promise
 
 /** Alerts that are pending or firing. */
 export async function listAlerts(http: HttpClient, signal?: AbortSignal): Promise<Alert[]> {
-  const json = (await http.getPrometheus("/alerts", signal)) as { readonly alerts?: readonly AlertJson[] } | undefined;
+  const json = (await http.getPrometheus("/alerts", signal)) as
+    { readonly alerts?: readonly AlertJson[] } | undefined;
   return (json?.alerts ?? []).map(readAlert);
 }
 
@@ -128,7 +133,11 @@ function readRule(json: RuleJson): Rule {
 
 function readAlert(json: AlertJson): Alert {
   return {
-    labels: json.labels ?? {}, annotations: json.annotations ?? {}, state: readState(json.state), activeMillis: readDate(json.activeAt), value: Number(json.value ?? NaN),
+    labels: json.labels ?? {},
+    annotations: json.annotations ?? {},
+    state: readState(json.state),
+    activeMillis: readDate(json.activeAt),
+    value: Number(json.value ?? NaN),
   };
 }
 

@@ -55,7 +55,11 @@ export interface SeriesFrame {
 export function gridOf(range: ResolvedRange, stepNanos: number): TimeGrid {
   const step = BigInt(stepNanos);
   const start = ((range.start + step - 1n) / step) * step;
-  return { start: unixNanos(start), stepNanos, steps: Math.max(1, Number((range.end - start) / step) + 1) };
+  return {
+    start: unixNanos(start),
+    stepNanos,
+    steps: Math.max(1, Number((range.end - start) / step) + 1),
+  };
 }
 
 export function gridEnd(grid: TimeGrid): UnixNanos {
@@ -94,9 +98,18 @@ function stepOf(grid: TimeGrid, time: string): number {
   return Math.min(Math.max(0, step), grid.steps - 1);
 }
 
-function readHistograms(series: NonNullable<QueryResponseJson["series"]>, grid: TimeGrid): HistogramCells | undefined {
-  const cells = series.flatMap((one) => (one.histograms ?? []).flatMap((histogram) =>
-    (histogram.buckets ?? []).map((bucket) => ({ step: stepOf(grid, histogram.timeUnixNano ?? "0"), bucket }))));
+function readHistograms(
+  series: NonNullable<QueryResponseJson["series"]>,
+  grid: TimeGrid,
+): HistogramCells | undefined {
+  const cells = series.flatMap((one) =>
+    (one.histograms ?? []).flatMap((histogram) =>
+      (histogram.buckets ?? []).map((bucket) => ({
+        step: stepOf(grid, histogram.timeUnixNano ?? "0"),
+        bucket,
+      })),
+    ),
+  );
   if (cells.length === 0) {
     return undefined;
   }
@@ -115,7 +128,10 @@ function readEvaluation(json: QueryResponseJson["statistics"]): Evaluation {
     seriesCount: readCount(json?.seriesCount),
     nanos: readCount(json?.evaluationNanos),
     parts: (json?.parts ?? []).map((one) => ({
-      depth: one.depth ?? 0, expression: readText(one.expression), seriesCount: readCount(one.seriesCount), nanos: readCount(one.nanos),
+      depth: one.depth ?? 0,
+      expression: readText(one.expression),
+      seriesCount: readCount(one.seriesCount),
+      nanos: readCount(one.nanos),
     })),
   };
 }

@@ -1,4 +1,8 @@
-import type { RankSpansRequestJson, RankSpansResponseJson, RankedSpanJson } from "./generated/heliograph/v1/trace_pb";
+import type {
+  RankSpansRequestJson,
+  RankSpansResponseJson,
+  RankedSpanJson,
+} from "./generated/heliograph/v1/trace_pb";
 import type { HttpClient } from "./http";
 import { readCount, readId, readText } from "./wire";
 
@@ -28,9 +32,18 @@ export interface RankedSpan {
 }
 
 /** Ranks the given spans; without any, the most unusual ones of the trace, the most unusual first. */
-export async function rankSpans(http: HttpClient, traceId: string, spanIds: readonly string[], signal?: AbortSignal): Promise<RankedSpan[]> {
+export async function rankSpans(
+  http: HttpClient,
+  traceId: string,
+  spanIds: readonly string[],
+  signal?: AbortSignal,
+): Promise<RankedSpan[]> {
   const request: RankSpansRequestJson = { traceId, spanIds: [...spanIds] };
-  const json = (await http.call("TraceService/RankSpans", request, signal)) as RankSpansResponseJson;
+  const json = (await http.call(
+    "TraceService/RankSpans",
+    request,
+    signal,
+  )) as RankSpansResponseJson;
   return (json.spans ?? []).map(readRanked);
 }
 

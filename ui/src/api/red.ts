@@ -1,7 +1,10 @@
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import type {
-  GetOperationMetricsResponseJson, GetServiceGraphResponseJson, GraphNodeJson, SpanMetricsJson,
+  GetOperationMetricsResponseJson,
+  GetServiceGraphResponseJson,
+  GraphNodeJson,
+  SpanMetricsJson,
 } from "./generated/heliograph/v1/trace_pb";
 import type { HttpClient } from "./http";
 import { readStatistics, type Statistics } from "./statistics";
@@ -35,7 +38,11 @@ export function readFigures(json: SpanMetricsJson | undefined): SpanFigures {
     p50: readCount(json?.p50Nanos),
     p90: readCount(json?.p90Nanos),
     p99: readCount(json?.p99Nanos),
-    histogram: histogram && { zeroCount: readCount(histogram.zeroCount), offset: histogram.offset ?? 0, counts: (histogram.counts ?? []).map(readCount) },
+    histogram: histogram && {
+      zeroCount: readCount(histogram.zeroCount),
+      offset: histogram.offset ?? 0,
+      counts: (histogram.counts ?? []).map(readCount),
+    },
   };
 }
 
@@ -43,7 +50,15 @@ const KINDS = ["unspecified", "internal", "server", "client", "producer", "consu
 export type SpanKind = (typeof KINDS)[number];
 
 export function readKind(kind: string | number | undefined): SpanKind {
-  return KINDS[readEnum(kind, KINDS.map((one) => one.toUpperCase()), "SPAN_KIND_")] ?? "unspecified";
+  return (
+    KINDS[
+      readEnum(
+        kind,
+        KINDS.map((one) => one.toUpperCase()),
+        "SPAN_KIND_",
+      )
+    ] ?? "unspecified"
+  );
 }
 
 export interface OperationFigures {
@@ -69,15 +84,32 @@ export interface Operations {
   readonly statistics: Statistics;
 }
 
-export async function getOperationFigures(http: HttpClient, request: OperationsRequest, signal?: AbortSignal): Promise<Operations> {
-  const body = { service: request.service, range: timeRangeJson(request.range), stepNanos: String(request.stepNanos), limit: request.limit, withHistograms: true };
-  const json = (await http.call("TraceService/GetOperationMetrics", body, signal)) as GetOperationMetricsResponseJson;
+export async function getOperationFigures(
+  http: HttpClient,
+  request: OperationsRequest,
+  signal?: AbortSignal,
+): Promise<Operations> {
+  const body = {
+    service: request.service,
+    range: timeRangeJson(request.range),
+    stepNanos: String(request.stepNanos),
+    limit: request.limit,
+    withHistograms: true,
+  };
+  const json = (await http.call(
+    "TraceService/GetOperationMetrics",
+    body,
+    signal,
+  )) as GetOperationMetricsResponseJson;
   return {
     operations: (json.operations ?? []).map((one) => ({
       service: readText(one.service),
       name: readText(one.name),
       kind: readKind(one.kind),
-      steps: (one.steps ?? []).map((step) => ({ start: readTime(step.startUnixNano), figures: readFigures(step.metrics) })),
+      steps: (one.steps ?? []).map((step) => ({
+        start: readTime(step.startUnixNano),
+        figures: readFigures(step.metrics),
+      })),
     })),
     statistics: readStatistics(json.statistics),
   };
@@ -102,14 +134,36 @@ export interface ServiceGraph {
   readonly statistics: Statistics;
 }
 
-export async function getServiceGraph(http: HttpClient, range: ResolvedRange, signal?: AbortSignal): Promise<ServiceGraph> {
-  const json = (await http.call("TraceService/GetServiceGraph", { range: timeRangeJson(range) }, signal)) as GetServiceGraphResponseJson;
+export async function getServiceGraph(
+  http: HttpClient,
+  range: ResolvedRange,
+  signal?: AbortSignal,
+): Promise<ServiceGraph> {
+  const json = (await http.call(
+    "TraceService/GetServiceGraph",
+    { range: timeRangeJson(range) },
+    signal,
+  )) as GetServiceGraphResponseJson;
   return {
-    calls: (json.calls ?? []).map((one) => ({ from: readNode(one.from), to: readNode(one.to), figures: readFigures(one.metrics) })),
+    calls: (json.calls ?? []).map((one) => ({
+      from: readNode(one.from),
+      to: readNode(one.to),
+      figures: readFigures(one.metrics),
+    })),
     statistics: readStatistics(json.statistics),
   };
 }
 
 function readNode(json: GraphNodeJson | undefined): GraphNode {
-  return { type: NODE_TYPES[readEnum(json?.type, NODE_TYPES.map((one) => one.toUpperCase()), "TYPE_")] ?? "unspecified", name: readText(json?.name) };
+  return {
+    type:
+      NODE_TYPES[
+        readEnum(
+          json?.type,
+          NODE_TYPES.map((one) => one.toUpperCase()),
+          "TYPE_",
+        )
+      ] ?? "unspecified",
+    name: readText(json?.name),
+  };
 }

@@ -1,5 +1,8 @@
 import { MINUTE, unixNanos, type UnixNanos } from "../time/units";
-import type { SearchTracesRequestJson, SearchTracesResponseJson } from "./generated/heliograph/v1/trace_pb";
+import type {
+  SearchTracesRequestJson,
+  SearchTracesResponseJson,
+} from "./generated/heliograph/v1/trace_pb";
 import type { HttpClient } from "./http";
 import { timeRangeJson } from "./traces";
 import { readCount, readId, readTime } from "./wire";
@@ -17,7 +20,10 @@ export interface SameOperation {
 
 /** The last spans of an operation before a time, one a trace, the latest first. */
 export async function lastOfOperation(
-  http: HttpClient, operation: { readonly service: string; readonly name: string }, before: UnixNanos, signal?: AbortSignal,
+  http: HttpClient,
+  operation: { readonly service: string; readonly name: string },
+  before: UnixNanos,
+  signal?: AbortSignal,
 ): Promise<SameOperation[]> {
   const request: SearchTracesRequestJson = {
     range: timeRangeJson({ start: unixNanos(before - LOOK_BACK_NANOS), end: before }),
@@ -25,11 +31,20 @@ export async function lastOfOperation(
     spansPerSpanset: 1,
     limit: TRACES,
   };
-  const json = (await http.call("TraceService/SearchTraces", request, signal)) as SearchTracesResponseJson;
-  return (json.traces ?? []).flatMap((trace) => (trace.spansets ?? []).flatMap((set) => (set.spans ?? []).slice(0, 1)).slice(0, 1).map((span) => ({
-    traceId: readId(trace.traceId),
-    spanId: readId(span.spanId),
-    start: readTime(span.startUnixNano),
-    durationNanos: readCount(span.durationNanos),
-  })));
+  const json = (await http.call(
+    "TraceService/SearchTraces",
+    request,
+    signal,
+  )) as SearchTracesResponseJson;
+  return (json.traces ?? []).flatMap((trace) =>
+    (trace.spansets ?? [])
+      .flatMap((set) => (set.spans ?? []).slice(0, 1))
+      .slice(0, 1)
+      .map((span) => ({
+        traceId: readId(trace.traceId),
+        spanId: readId(span.spanId),
+        start: readTime(span.startUnixNano),
+        durationNanos: readCount(span.durationNanos),
+      })),
+  );
 }

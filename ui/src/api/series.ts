@@ -1,6 +1,11 @@
 import { readAttributes, type Attribute } from "./attribute";
 import type {
-  HistogramDataPointJson, HistogramJson, MetricJson, NumberDataPointJson, ResourceMetricsJson, SumJson,
+  HistogramDataPointJson,
+  HistogramJson,
+  MetricJson,
+  NumberDataPointJson,
+  ResourceMetricsJson,
+  SumJson,
 } from "./generated/opentelemetry/proto/metrics/v1/metrics_pb";
 import { readCount, readEnum, readText, readTime } from "./wire";
 import type { UnixNanos } from "../time/units";
@@ -37,7 +42,11 @@ type UnplacedSeries = Omit<Series, "resource">;
 function seriesOf(metric: MetricJson): UnplacedSeries[] {
   const name = { metric: readText(metric.name), unit: readText(metric.unit) };
   if (metric.gauge) {
-    return byAttributes(metric.gauge.dataPoints, (points) => ({ ...name, shown: "value", points: points.map(numberPoint) }));
+    return byAttributes(metric.gauge.dataPoints, (points) => ({
+      ...name,
+      shown: "value",
+      points: points.map(numberPoint),
+    }));
   }
   if (metric.sum) {
     return sumSeries(name, metric.sum);
@@ -46,10 +55,14 @@ function seriesOf(metric: MetricJson): UnplacedSeries[] {
   return histogram ? histogramSeries(name, histogram) : [];
 }
 
-interface MetricName { readonly metric: string; readonly unit: string }
+interface MetricName {
+  readonly metric: string;
+  readonly unit: string;
+}
 
 function sumSeries(name: MetricName, sum: SumJson): UnplacedSeries[] {
-  const cumulative = readEnum(sum.aggregationTemporality, TEMPORALITIES, "AGGREGATION_TEMPORALITY_") === CUMULATIVE;
+  const cumulative =
+    readEnum(sum.aggregationTemporality, TEMPORALITIES, "AGGREGATION_TEMPORALITY_") === CUMULATIVE;
   return byAttributes(sum.dataPoints, (points) => {
     const values = points.map(numberPoint);
     return sum.isMonotonic && cumulative
@@ -58,16 +71,28 @@ function sumSeries(name: MetricName, sum: SumJson): UnplacedSeries[] {
   });
 }
 
-function histogramSeries(name: MetricName, histogram: Pick<HistogramJson, "aggregationTemporality"> & { dataPoints?: readonly HistogramPoint[] }): UnplacedSeries[] {
-  const cumulative = readEnum(histogram.aggregationTemporality, TEMPORALITIES, "AGGREGATION_TEMPORALITY_") === CUMULATIVE;
-  return byAttributes(histogram.dataPoints, (points) => ({ ...name, shown: "mean", points: means(points, cumulative) }));
+function histogramSeries(
+  name: MetricName,
+  histogram: Pick<HistogramJson, "aggregationTemporality"> & {
+    dataPoints?: readonly HistogramPoint[];
+  },
+): UnplacedSeries[] {
+  const cumulative =
+    readEnum(histogram.aggregationTemporality, TEMPORALITIES, "AGGREGATION_TEMPORALITY_") ===
+    CUMULATIVE;
+  return byAttributes(histogram.dataPoints, (points) => ({
+    ...name,
+    shown: "mean",
+    points: means(points, cumulative),
+  }));
 }
 
 type HistogramPoint = Pick<HistogramDataPointJson, "attributes" | "timeUnixNano" | "count" | "sum">;
 type AnyPoint = Pick<NumberDataPointJson, "attributes" | "timeUnixNano">;
 
 function byAttributes<P extends AnyPoint>(
-  points: readonly P[] | undefined, make: (points: P[]) => Omit<UnplacedSeries, "attributes">,
+  points: readonly P[] | undefined,
+  make: (points: P[]) => Omit<UnplacedSeries, "attributes">,
 ): UnplacedSeries[] {
   const groups = new Map<string, P[]>();
   for (const point of points ?? []) {

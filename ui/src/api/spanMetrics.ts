@@ -6,11 +6,25 @@ import type { HttpClient } from "./http";
 import { gridEnd, readFrame, type SeriesFrame, type TimeGrid } from "./queried";
 
 /** The series that a TraceQL query makes of spans. Each value is of the step that ends at its time. */
-export async function querySpanMetrics(http: HttpClient, query: string, grid: TimeGrid, signal?: AbortSignal): Promise<SeriesFrame> {
-  const range = { startUnixNano: String(unixNanos(grid.start - BigInt(grid.stepNanos))), endUnixNano: String(gridEnd(grid)) };
-  const json = (await http.call("TraceService/QueryTraceMetrics", { query, range, stepNanos: String(grid.stepNanos) }, signal)) as QueryTraceMetricsResponseJson;
+export async function querySpanMetrics(
+  http: HttpClient,
+  query: string,
+  grid: TimeGrid,
+  signal?: AbortSignal,
+): Promise<SeriesFrame> {
+  const range = {
+    startUnixNano: String(unixNanos(grid.start - BigInt(grid.stepNanos))),
+    endUnixNano: String(gridEnd(grid)),
+  };
+  const json = (await http.call(
+    "TraceService/QueryTraceMetrics",
+    { query, range, stepNanos: String(grid.stepNanos) },
+    signal,
+  )) as QueryTraceMetricsResponseJson;
   const series: QueryResponseJson["series"] = (json.series ?? []).map((one) => ({
-    labels: Object.fromEntries((one.labels ?? []).map((label) => [label.key ?? "", valueText(label.value)])),
+    labels: Object.fromEntries(
+      (one.labels ?? []).map((label) => [label.key ?? "", valueText(label.value)]),
+    ),
     timesUnixNano: one.timesUnixNano,
     values: one.values,
   }));

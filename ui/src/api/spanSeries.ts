@@ -1,7 +1,10 @@
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import { readAttributes, type Attribute } from "./attribute";
-import type { QueryTraceMetricsResponseJson, TraceMetricSeriesJson } from "./generated/heliograph/v1/trace_pb";
+import type {
+  QueryTraceMetricsResponseJson,
+  TraceMetricSeriesJson,
+} from "./generated/heliograph/v1/trace_pb";
 import type { HttpClient } from "./http";
 import { readStatistics, type Statistics } from "./statistics";
 import { timeRangeJson } from "./traces";
@@ -39,14 +42,22 @@ export interface SpanSeriesRequest {
   readonly exemplars?: number;
 }
 
-export async function querySpanSeries(http: HttpClient, request: SpanSeriesRequest, signal?: AbortSignal): Promise<SpanSeriesAnswer> {
+export async function querySpanSeries(
+  http: HttpClient,
+  request: SpanSeriesRequest,
+  signal?: AbortSignal,
+): Promise<SpanSeriesAnswer> {
   const body = {
     query: request.query,
     range: timeRangeJson(request.range),
     stepNanos: String(request.stepNanos),
     exemplars: request.exemplars ?? 0,
   };
-  const json = (await http.call("TraceService/QueryTraceMetrics", body, signal)) as QueryTraceMetricsResponseJson;
+  const json = (await http.call(
+    "TraceService/QueryTraceMetrics",
+    body,
+    signal,
+  )) as QueryTraceMetricsResponseJson;
   return { series: (json.series ?? []).map(readOne), statistics: readStatistics(json.statistics) };
 }
 

@@ -1,8 +1,16 @@
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import { readAttributes, type Attribute } from "./attribute";
-import type { GetSpansResponseJson, SearchTracesRequestJson, SearchTracesResponseJson } from "./generated/heliograph/v1/trace_pb";
-import type { ResourceSpansJson, ScopeSpansJson, SpanJson } from "./generated/opentelemetry/proto/trace/v1/trace_pb";
+import type {
+  GetSpansResponseJson,
+  SearchTracesRequestJson,
+  SearchTracesResponseJson,
+} from "./generated/heliograph/v1/trace_pb";
+import type {
+  ResourceSpansJson,
+  ScopeSpansJson,
+  SpanJson,
+} from "./generated/opentelemetry/proto/trace/v1/trace_pb";
 import type { HttpClient } from "./http";
 import { timeRangeJson } from "./traces";
 import { readCount, readEnum, readId, readText, readTime } from "./wire";
@@ -47,9 +55,16 @@ export interface SpanDetails {
 }
 
 export async function getSpans(
-  http: HttpClient, traceId: string, spanIds: readonly string[], signal?: AbortSignal,
+  http: HttpClient,
+  traceId: string,
+  spanIds: readonly string[],
+  signal?: AbortSignal,
 ): Promise<SpanDetails[]> {
-  const json = (await http.call("TraceService/GetSpans", { traceId, spanIds }, signal)) as GetSpansResponseJson;
+  const json = (await http.call(
+    "TraceService/GetSpans",
+    { traceId, spanIds },
+    signal,
+  )) as GetSpansResponseJson;
   return readResourceSpans(json.resourceSpans);
 }
 
@@ -59,13 +74,28 @@ export async function awaitSpan(http: HttpClient, traceId: string, spanId: strin
 }
 
 /** How many spans of a trace have arrived, by a search around its time; 0 where the search does not find it. */
-export async function countSpans(http: HttpClient, traceId: string, range: ResolvedRange, signal?: AbortSignal): Promise<number> {
+export async function countSpans(
+  http: HttpClient,
+  traceId: string,
+  range: ResolvedRange,
+  signal?: AbortSignal,
+): Promise<number> {
   const request: SearchTracesRequestJson = {
     range: timeRangeJson(range),
-    filter: { condition: { intrinsic: "trace_id", comparison: "COMPARISON_EQUAL", value: { stringValue: traceId } } },
+    filter: {
+      condition: {
+        intrinsic: "trace_id",
+        comparison: "COMPARISON_EQUAL",
+        value: { stringValue: traceId },
+      },
+    },
     limit: 1,
   };
-  const json = (await http.call("TraceService/SearchTraces", request, signal)) as SearchTracesResponseJson;
+  const json = (await http.call(
+    "TraceService/SearchTraces",
+    request,
+    signal,
+  )) as SearchTracesResponseJson;
   return readCount(json.traces?.[0]?.spanCount);
 }
 

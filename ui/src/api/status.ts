@@ -1,6 +1,11 @@
 import type { UnixNanos } from "../time/units";
 import { backlogOf, readCluster, type Backlog, type Cluster } from "./cluster";
-import type { GetStatusResponseJson, GetWatermarkResponseJson, IngestEventJson, LogPositionJson } from "./generated/heliograph/v1/admin_pb";
+import type {
+  GetStatusResponseJson,
+  GetWatermarkResponseJson,
+  IngestEventJson,
+  LogPositionJson,
+} from "./generated/heliograph/v1/admin_pb";
 import type { HttpClient } from "./http";
 import { readLimited, type LimitedMetric } from "./metrics";
 import { readCount, readId, readText, readTime } from "./wire";
@@ -66,8 +71,12 @@ export async function getStatus(http: HttpClient, signal?: AbortSignal): Promise
     started: readTime(json.startUnixNano),
     ingestLogBytes: readCount(json.ingestLog?.sizeBytes),
     ingestLogBytesMax: readCount(json.ingestLog?.budgetBytes),
-    limitedMetrics: readLimited(json.stores?.find((one) => one.signal === "metrics")?.limitedMetrics),
-    lastLimitDrop: readTime(json.stores?.find((one) => one.signal === "metrics")?.lastLimitDropUnixNano),
+    limitedMetrics: readLimited(
+      json.stores?.find((one) => one.signal === "metrics")?.limitedMetrics,
+    ),
+    lastLimitDrop: readTime(
+      json.stores?.find((one) => one.signal === "metrics")?.lastLimitDropUnixNano,
+    ),
     cluster: json.cluster && readCluster(json.cluster),
   };
 }
@@ -92,8 +101,13 @@ export interface StoreLag {
 }
 
 export async function getStoreLags(http: HttpClient, signal?: AbortSignal): Promise<StoreLag[]> {
-  const json = (await http.call("AdminService/GetWatermark", {}, signal)) as GetWatermarkResponseJson;
-  const sum = (positions: readonly LogPositionJson[] | undefined) => (positions ?? []).reduce((all, one) => all + BigInt(one.offset ?? 0), 0n);
+  const json = (await http.call(
+    "AdminService/GetWatermark",
+    {},
+    signal,
+  )) as GetWatermarkResponseJson;
+  const sum = (positions: readonly LogPositionJson[] | undefined) =>
+    (positions ?? []).reduce((all, one) => all + BigInt(one.offset ?? 0), 0n);
   const acknowledged = sum(json.acknowledged);
   return (json.stores ?? []).map((one) => ({
     signal: readText(one.signal),
@@ -118,7 +132,10 @@ export interface IngestEvent {
 const RECENT = 200;
 
 /** The recent requests, then each one as it arrives. */
-export async function* watchIngest(http: HttpClient, abort: AbortSignal): AsyncGenerator<IngestEvent> {
+export async function* watchIngest(
+  http: HttpClient,
+  abort: AbortSignal,
+): AsyncGenerator<IngestEvent> {
   for await (const event of http.getEvents(`/ingest-feed?recent=${RECENT}`, abort)) {
     yield readIngestEvent(event as IngestEventJson);
   }
@@ -133,7 +150,8 @@ function readIngestEvent(json: IngestEventJson): IngestEvent {
     signal: readText(json.signal),
     accepted: readCount(json.accepted),
     rejected: readCount(json.rejected),
-    outcome: outcome === "partial" || outcome === "refused" || outcome === "failed" ? outcome : "ok",
+    outcome:
+      outcome === "partial" || outcome === "refused" || outcome === "failed" ? outcome : "ok",
     reason: readText(json.reason),
     sampleTraceId: readId(json.sampleTraceId),
   };

@@ -1,4 +1,8 @@
-import type { FindTextRequestJson, FindTextResponseJson, TextPlace_SignalJson } from "./generated/heliograph/v1/correlation_pb";
+import type {
+  FindTextRequestJson,
+  FindTextResponseJson,
+  TextPlace_SignalJson,
+} from "./generated/heliograph/v1/correlation_pb";
 import type { HttpClient } from "./http";
 import type { UnixNanos } from "../time/units";
 import { readCount, readText, readTime } from "./wire";
@@ -20,12 +24,24 @@ export interface TextPlace {
   readonly spanId: string;
 }
 
-const SIGNALS: Partial<Record<TextPlace_SignalJson, TextPlace["signal"]>> = { SIGNAL_TRACES: "traces", SIGNAL_LOGS: "logs", SIGNAL_METRICS: "metrics" };
+const SIGNALS: Partial<Record<TextPlace_SignalJson, TextPlace["signal"]>> = {
+  SIGNAL_TRACES: "traces",
+  SIGNAL_LOGS: "logs",
+  SIGNAL_METRICS: "metrics",
+};
 
 /** Where a pasted text is, in all that is kept. */
-export async function findText(http: HttpClient, text: string, signal?: AbortSignal): Promise<TextPlace[]> {
+export async function findText(
+  http: HttpClient,
+  text: string,
+  signal?: AbortSignal,
+): Promise<TextPlace[]> {
   const request: FindTextRequestJson = { text };
-  const json = (await http.call("CorrelationService/FindText", request, signal)) as FindTextResponseJson;
+  const json = (await http.call(
+    "CorrelationService/FindText",
+    request,
+    signal,
+  )) as FindTextResponseJson;
   return (json.places ?? []).map((one) => ({
     signal: SIGNALS[one.signal ?? "SIGNAL_LOGS"] ?? "logs",
     attribute: one.attribute,

@@ -1,5 +1,9 @@
 import type { UnixNanos } from "../time/units";
-import type { CreateTokenResponseJson, ListTokensResponseJson, TokenJson } from "./generated/heliograph/v1/access_pb";
+import type {
+  CreateTokenResponseJson,
+  ListTokensResponseJson,
+  TokenJson,
+} from "./generated/heliograph/v1/access_pb";
 import type { HttpClient } from "./http";
 import { readGrant, type Grant } from "./identity";
 import { readText, readTime } from "./wire";
@@ -25,13 +29,27 @@ export interface MadeToken {
 
 /** Those whose tenants the caller administers, by name. */
 export async function listTokens(http: HttpClient, signal?: AbortSignal): Promise<Token[]> {
-  const { tokens } = (await http.call("AccessService/ListTokens", {}, signal)) as ListTokensResponseJson;
+  const { tokens } = (await http.call(
+    "AccessService/ListTokens",
+    {},
+    signal,
+  )) as ListTokensResponseJson;
   return (tokens ?? []).map(readToken);
 }
 
-export async function createToken(http: HttpClient, { name, grant, end }: WantedToken): Promise<MadeToken> {
-  const request = { name, grant: { ...grant, rights: grant.rights.map((right) => `RIGHT_${right.toUpperCase()}`) }, endUnixNano: String(end) };
-  const { token, secret } = (await http.call("AccessService/CreateToken", request)) as CreateTokenResponseJson;
+export async function createToken(
+  http: HttpClient,
+  { name, grant, end }: WantedToken,
+): Promise<MadeToken> {
+  const request = {
+    name,
+    grant: { ...grant, rights: grant.rights.map((right) => `RIGHT_${right.toUpperCase()}`) },
+    endUnixNano: String(end),
+  };
+  const { token, secret } = (await http.call(
+    "AccessService/CreateToken",
+    request,
+  )) as CreateTokenResponseJson;
   return { token: readToken(token), secret: readText(secret) };
 }
 
@@ -41,7 +59,11 @@ export async function revokeToken(http: HttpClient, id: string): Promise<void> {
 
 function readToken(json: TokenJson | undefined): Token {
   return {
-    id: readText(json?.id), name: readText(json?.name), grant: readGrant(json?.grant),
-    created: readTime(json?.createdUnixNano), creator: readText(json?.creator), end: readTime(json?.endUnixNano),
+    id: readText(json?.id),
+    name: readText(json?.name),
+    grant: readGrant(json?.grant),
+    created: readTime(json?.createdUnixNano),
+    creator: readText(json?.creator),
+    end: readTime(json?.endUnixNano),
   };
 }

@@ -2,10 +2,19 @@ import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import { typeOf, valueText, type AttributeType } from "./attribute";
 import type {
-  AttributeLevelJson, AttributeKeyJson, AttributeValueJson, FilterJson, TimeRangeJson,
+  AttributeLevelJson,
+  AttributeKeyJson,
+  AttributeValueJson,
+  FilterJson,
+  TimeRangeJson,
 } from "./generated/heliograph/v1/common_pb";
 import type {
-  ListAttributeKeysResponseJson, ListAttributeValuesResponseJson, ListServicesResponseJson, SearchTracesRequestJson, SearchTracesResponseJson, TraceSummaryJson,
+  ListAttributeKeysResponseJson,
+  ListAttributeValuesResponseJson,
+  ListServicesResponseJson,
+  SearchTracesRequestJson,
+  SearchTracesResponseJson,
+  TraceSummaryJson,
 } from "./generated/heliograph/v1/trace_pb";
 import type { HttpClient } from "./http";
 import { readStatistics, type Statistics } from "./statistics";
@@ -54,7 +63,10 @@ export function timeRangeJson(range: ResolvedRange): TimeRangeJson {
 }
 
 export async function searchTraces(
-  http: HttpClient, search: TraceSearch, cursor: string, signal?: AbortSignal,
+  http: HttpClient,
+  search: TraceSearch,
+  cursor: string,
+  signal?: AbortSignal,
 ): Promise<TracePageOfResults> {
   const request: SearchTracesRequestJson = {
     range: timeRangeJson(search.range),
@@ -64,7 +76,11 @@ export async function searchTraces(
     limit: search.limit,
     cursor: cursor === "" ? undefined : cursor,
   };
-  const json = (await http.call("TraceService/SearchTraces", request, signal)) as SearchTracesResponseJson;
+  const json = (await http.call(
+    "TraceService/SearchTraces",
+    request,
+    signal,
+  )) as SearchTracesResponseJson;
   return {
     traces: (json.traces ?? []).map(readSummary),
     nextCursor: readText(json.nextCursor),
@@ -74,7 +90,9 @@ export async function searchTraces(
 
 export function readSummary(json: TraceSummaryJson): TraceSummary {
   const start = readTime(json.startUnixNano);
-  const found = (json.spansets ?? []).flatMap((one) => (one.spans ?? []).map((span) => readId(span.spanId)));
+  const found = (json.spansets ?? []).flatMap((one) =>
+    (one.spans ?? []).map((span) => readId(span.spanId)),
+  );
   return {
     traceId: readId(json.traceId),
     rootService: readText(json.rootService),
@@ -106,8 +124,16 @@ export interface Services {
   readonly statistics: Statistics;
 }
 
-export async function listServices(http: HttpClient, range: ResolvedRange, signal?: AbortSignal): Promise<Services> {
-  const json = (await http.call("TraceService/ListServices", { range: timeRangeJson(range) }, signal)) as ListServicesResponseJson;
+export async function listServices(
+  http: HttpClient,
+  range: ResolvedRange,
+  signal?: AbortSignal,
+): Promise<Services> {
+  const json = (await http.call(
+    "TraceService/ListServices",
+    { range: timeRangeJson(range) },
+    signal,
+  )) as ListServicesResponseJson;
   return {
     services: (json.services ?? []).map((one) => ({
       name: readText(one.name),
@@ -124,8 +150,16 @@ export interface KnownKey {
   readonly types: readonly string[];
 }
 
-export async function listAttributeKeys(http: HttpClient, range: ResolvedRange, signal?: AbortSignal): Promise<KnownKey[]> {
-  const json = (await http.call("TraceService/ListAttributeKeys", { range: timeRangeJson(range) }, signal)) as ListAttributeKeysResponseJson;
+export async function listAttributeKeys(
+  http: HttpClient,
+  range: ResolvedRange,
+  signal?: AbortSignal,
+): Promise<KnownKey[]> {
+  const json = (await http.call(
+    "TraceService/ListAttributeKeys",
+    { range: timeRangeJson(range) },
+    signal,
+  )) as ListAttributeKeysResponseJson;
   return (json.keys ?? []).map((one: AttributeKeyJson) => ({
     key: readText(one.key),
     level: one.level ?? "ATTRIBUTE_LEVEL_UNSPECIFIED",
@@ -140,7 +174,8 @@ export interface KnownValue {
 }
 
 /** An attribute, or a field of the span itself. */
-export type ValueSource = { readonly key: string; readonly level: AttributeLevelJson } | { readonly intrinsic: string };
+export type ValueSource =
+  { readonly key: string; readonly level: AttributeLevelJson } | { readonly intrinsic: string };
 
 export interface ValueRequest {
   readonly source: ValueSource;
@@ -152,10 +187,18 @@ export interface ValueRequest {
 }
 
 /** The most frequent values first. */
-export async function listAttributeValues(http: HttpClient, request: ValueRequest, signal?: AbortSignal): Promise<KnownValue[]> {
+export async function listAttributeValues(
+  http: HttpClient,
+  request: ValueRequest,
+  signal?: AbortSignal,
+): Promise<KnownValue[]> {
   const { source, range, ...rest } = request;
   const body = { ...rest, ...source, range: timeRangeJson(range), limit: 50 };
-  const json = (await http.call("TraceService/ListAttributeValues", body, signal)) as ListAttributeValuesResponseJson;
+  const json = (await http.call(
+    "TraceService/ListAttributeValues",
+    body,
+    signal,
+  )) as ListAttributeValuesResponseJson;
   return (json.values ?? []).map((one: AttributeValueJson) => ({
     text: valueText(one.value),
     type: typeOf(one.value),

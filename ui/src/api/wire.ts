@@ -21,7 +21,11 @@ export function readText(value: string | undefined): string {
 }
 
 /** The number of an enum value that may come as a number or as a name with a common prefix. */
-export function readEnum(value: string | number | undefined, names: readonly string[], prefix: string): number {
+export function readEnum(
+  value: string | number | undefined,
+  names: readonly string[],
+  prefix: string,
+): number {
   if (typeof value === "number") {
     return value;
   }

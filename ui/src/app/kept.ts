@@ -10,7 +10,10 @@ export class Kept<T> {
   private value: T | undefined;
   private isForgotten = false;
 
-  constructor(private readonly key: string, private readonly parse: (text: string | null) => T) {}
+  constructor(
+    private readonly key: string,
+    private readonly parse: (text: string | null) => T,
+  ) {}
 
   /** Whether what was written last outlasts the page. */
   get isLasting(): boolean {

@@ -46,10 +46,17 @@ function keyName(event: KeyboardEvent): string {
 function isTyping(event: KeyboardEvent): boolean {
   // Editors are in a shadow root, which the event's own target hides.
   const target = event.composedPath()[0] as Partial<HTMLElement> | undefined;
-  return target?.closest?.("input:not([type=checkbox], [type=radio]), textarea, select, dialog, [role=menu], [contenteditable=true]") != null;
+  return (
+    target?.closest?.(
+      "input:not([type=checkbox], [type=radio]), textarea, select, dialog, [role=menu], [contenteditable=true]",
+    ) != null
+  );
 }
 
 /** Enter and the space bar belong to the button, link or box that has the focus. */
 function isPressing(event: KeyboardEvent): boolean {
-  return (event.key === "Enter" || event.key === " ") && (event.target as HTMLElement | null)?.closest?.("button, a, summary, input") != null;
+  return (
+    (event.key === "Enter" || event.key === " ") &&
+    (event.target as HTMLElement | null)?.closest?.("button, a, summary, input") != null
+  );
 }

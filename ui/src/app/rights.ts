@@ -4,5 +4,7 @@ import { useSession } from "./session";
 /** Why what needs a right cannot be done in the tenant on display; undefined where it can. */
 export function useRefusal(right: Right): string | undefined {
   const { tenant } = useSession().http;
-  return hasRight(useIdentity(), right, tenant) ? undefined : `This needs the right to ${right} in the tenant ${tenant || DEFAULT_TENANT}, which you do not have.`;
+  return hasRight(useIdentity(), right, tenant)
+    ? undefined
+    : `This needs the right to ${right} in the tenant ${tenant || DEFAULT_TENANT}, which you do not have.`;
 }

@@ -189,7 +189,12 @@ export function readComparedSearch(raw: Raw): ComparedSearch {
 }
 
 export function readServicesSearch(raw: Raw): ServicesSearch {
-  return { ...readComparedSearch(raw), svc: text(raw.svc), depth: oneOf(raw.depth, ["2", "3"]), call: matching(raw.call, /^[<>]./) };
+  return {
+    ...readComparedSearch(raw),
+    svc: text(raw.svc),
+    depth: oneOf(raw.depth, ["2", "3"]),
+    call: matching(raw.call, /^[<>]./),
+  };
 }
 
 export function readServiceSearch(raw: Raw): ServiceSearch {
@@ -224,7 +229,11 @@ export function readFileSearch(raw: Raw): FileSearch {
 }
 
 export function readCompareSearch(raw: Raw): CompareSearch {
-  return { ...readShared(raw), with: matching(raw.with, TRACE_ID), sort: raw.sort === "difference" ? "difference" : undefined };
+  return {
+    ...readShared(raw),
+    with: matching(raw.with, TRACE_ID),
+    sort: raw.sort === "difference" ? "difference" : undefined,
+  };
 }
 
 export function readLogsSearch(raw: Raw): LogsSearch {
@@ -242,7 +251,10 @@ export function readLogsSearch(raw: Raw): LogsSearch {
 export function readMetricsSearch(raw: Raw): MetricsSearch {
   return {
     ...readShared(raw),
-    expr: text(raw.expr), expr2: text(raw.expr2), expr3: text(raw.expr3), expr4: text(raw.expr4),
+    expr: text(raw.expr),
+    expr2: text(raw.expr2),
+    expr3: text(raw.expr3),
+    expr4: text(raw.expr4),
     shape: oneOf(raw.shape, ["area", "stacked", "bars"]),
     view: oneOf(raw.view, ["values", "explain", "exemplars", "cardinality"]),
     usual: oneOf(raw.usual, ["on"]),
@@ -250,11 +262,21 @@ export function readMetricsSearch(raw: Raw): MetricsSearch {
 }
 
 export function readAlertsSearch(raw: Raw): AlertsSearch {
-  return { ...readShared(raw), rule: text(raw.rule), view: oneOf(raw.view, ["rules", "silences", "receivers"]), service: text(raw.service) };
+  return {
+    ...readShared(raw),
+    rule: text(raw.rule),
+    view: oneOf(raw.view, ["rules", "silences", "receivers"]),
+    service: text(raw.service),
+  };
 }
 
 export function readIncidentSearch(raw: Raw): IncidentSearch {
-  return { ...readShared(raw), label: oneOf(raw.label, ["problem", "expected", "noise"]), finding: matching(raw.finding, /^\d{1,3}$/), explain: oneOf(raw.explain, ["on"]) };
+  return {
+    ...readShared(raw),
+    label: oneOf(raw.label, ["problem", "expected", "noise"]),
+    finding: matching(raw.finding, /^\d{1,3}$/),
+    explain: oneOf(raw.explain, ["on"]),
+  };
 }
 
 export function readDashboardsSearch(raw: Raw): DashboardsSearch {
@@ -262,8 +284,17 @@ export function readDashboardsSearch(raw: Raw): DashboardsSearch {
 }
 
 export function readDashboardSearch(raw: Raw): DashboardSearch {
-  const variables = Object.entries(raw).filter(([name]) => name.startsWith("var.")).map(([name, value]) => [name, text(value)]);
-  return { ...readShared(raw), panel: matching(raw.panel, /^\d+$/), edit: oneOf(raw.edit, ["on"]), pane: oneOf(raw.pane, ["history", "variables", "text"]), version: matching(raw.version, /^\d{1,15}$/), ...Object.fromEntries(variables) };
+  const variables = Object.entries(raw)
+    .filter(([name]) => name.startsWith("var."))
+    .map(([name, value]) => [name, text(value)]);
+  return {
+    ...readShared(raw),
+    panel: matching(raw.panel, /^\d+$/),
+    edit: oneOf(raw.edit, ["on"]),
+    pane: oneOf(raw.pane, ["history", "variables", "text"]),
+    version: matching(raw.version, /^\d{1,15}$/),
+    ...Object.fromEntries(variables),
+  };
 }
 
 /** The shared part, to be kept when another page is opened. */

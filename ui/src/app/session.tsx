@@ -60,12 +60,24 @@ export function SessionProvider({ children }: { readonly children: React.ReactNo
 }
 
 /** Parts of a page that are about a time of their own, whatever the range on display is. */
-export function SessionRange({ range, children }: { readonly range: ResolvedRange; readonly children: React.ReactNode }) {
+export function SessionRange({
+  range,
+  children,
+}: {
+  readonly range: ResolvedRange;
+  readonly children: React.ReactNode;
+}) {
   const outer = useSession();
   const [from, to] = [formatIso(range.start), formatIso(range.end)];
-  const session = useMemo<Session>(() => ({
-    ...outer, rangeText: { from, to }, range: resolveRange({ from, to }, outer.nowMillis), key: [outer.http.tenant, from, to],
-  }), [outer, from, to]);
+  const session = useMemo<Session>(
+    () => ({
+      ...outer,
+      rangeText: { from, to },
+      range: resolveRange({ from, to }, outer.nowMillis),
+      key: [outer.http.tenant, from, to],
+    }),
+    [outer, from, to],
+  );
   return <SessionContext.Provider value={session}>{children}</SessionContext.Provider>;
 }
 

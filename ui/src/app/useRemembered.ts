@@ -31,15 +31,22 @@ export function useRemembered<T>(name: string, initial: T): [T, (next: T) => voi
   const key = usePlace(name);
   const read = () => (remembered.has(key) ? (remembered.get(key) as T) : initial);
   const [state, setState] = useState({ key, value: read() });
-  const change = useCallback((value: T) => {
-    remember(key, value);
-    setState({ key, value });
-  }, [key]);
+  const change = useCallback(
+    (value: T) => {
+      remember(key, value);
+      setState({ key, value });
+    },
+    [key],
+  );
   return [state.key === key ? state.value : read(), change];
 }
 
 /** How far an element is scrolled, likewise. It is scrolled there again once it is ready: when it has what was seen. */
-export function useRememberedScroll(element: RefObject<HTMLElement | null>, name: string, isReady: boolean): void {
+export function useRememberedScroll(
+  element: RefObject<HTMLElement | null>,
+  name: string,
+  isReady: boolean,
+): void {
   const key = usePlace(name);
   // One effect, so that the place that is left hears nothing of the scrolling to the next one.
   useLayoutEffect(() => {

@@ -5,12 +5,23 @@ import { Visit, type Phase } from "./visit";
 
 const OPEN = readIdentity({});
 const NOBODY = readIdentity({ requiresAuthentication: true });
-const reader = (principal: string, tenant = "default") => readIdentity({ requiresAuthentication: true, principal, grants: [{ rights: ["RIGHT_READ"], tenants: [tenant] }] });
+const reader = (principal: string, tenant = "default") =>
+  readIdentity({
+    requiresAuthentication: true,
+    principal,
+    grants: [{ rights: ["RIGHT_READ"], tenants: [tenant] }],
+  });
 
 /** Of a new document: at first, and after each answer. */
 function phases(...answers: Identity[]): Phase[] {
   const visit = new Visit();
-  return [visit.phase(), ...answers.map((answer) => { visit.meet(answer); return visit.phase(); })];
+  return [
+    visit.phase(),
+    ...answers.map((answer) => {
+      visit.meet(answer);
+      return visit.phase();
+    }),
+  ];
 }
 
 const kept = () => Object.keys(localStorage).sort();
@@ -33,13 +44,26 @@ test("once a server has asked for a login its pages wait for the identity, until
 });
 
 test("who logs in again finds the pages and the drafts as they were", () => {
-  expect(phases(NOBODY, reader("a"), NOBODY, NOBODY, reader("a"))).toEqual(["open", "out", "open", "ended", "ended", "open"]);
+  expect(phases(NOBODY, reader("a"), NOBODY, NOBODY, reader("a"))).toEqual([
+    "open",
+    "out",
+    "open",
+    "ended",
+    "ended",
+    "open",
+  ]);
   expect(phases(NOBODY, reader("a"))).toEqual(["unknown", "out", "open"]);
   expect(kept()).toContain("heliograph.drafts");
 });
 
 test("somebody else gets a new document and no drafts", () => {
-  expect(phases(reader("a"), NOBODY, reader("b"), reader("b"))).toEqual(["open", "open", "ended", "left", "left"]);
+  expect(phases(reader("a"), NOBODY, reader("b"), reader("b"))).toEqual([
+    "open",
+    "open",
+    "ended",
+    "left",
+    "left",
+  ]);
   expect(kept()).toEqual(["heliograph.owner", "heliograph.theme"]);
   expect(phases(reader("b"))).toEqual(["unknown", "open"]);
 });

@@ -74,7 +74,9 @@ export class Visit {
 
 function handOver(principal: string): void {
   try {
-    Object.keys(localStorage).filter((key) => key.startsWith("heliograph.") && !IMPERSONAL.test(key)).forEach((key) => localStorage.removeItem(key));
+    Object.keys(localStorage)
+      .filter((key) => key.startsWith("heliograph.") && !IMPERSONAL.test(key))
+      .forEach((key) => localStorage.removeItem(key));
   } catch {
     // Storage is off, and has nothing.
   }

@@ -15,11 +15,17 @@ export function fileOf({ principal }: DocumentVersion): string | undefined {
 /** Who made a version, as far as anybody said. */
 export function whoMade(version: DocumentVersion): string {
   const file = fileOf(version);
-  return file === undefined ? plainText(version.principal) || "Somebody" : `The file ${file.split("/").at(-1)}`;
+  return file === undefined
+    ? plainText(version.principal) || "Somebody"
+    : `The file ${file.split("/").at(-1)}`;
 }
 
 /** How long ago a version was made. */
 export function Age({ of: { changed } }: { readonly of: DocumentVersion }) {
   const [nowMillis] = useState(() => Date.now());
-  return <time title={formatWall(changed)}>{formatAge(nanosBetween(changed, unixNanosOfMillis(nowMillis)))}</time>;
+  return (
+    <time title={formatWall(changed)}>
+      {formatAge(nanosBetween(changed, unixNanosOfMillis(nowMillis)))}
+    </time>
+  );
 }

@@ -22,7 +22,13 @@ export function CopyButton({ text, what, label }: CopyButtonProps) {
   };
   const Icon = copied ? Check : Copy;
   return (
-    <Button look={label ? "plain" : "ghost"} icon={!label} onClick={copy} title={`Copy ${what}`} aria-label={`${copied && label ? "Copied" : "Copy"} ${what}`}>
+    <Button
+      look={label ? "plain" : "ghost"}
+      icon={!label}
+      onClick={copy}
+      title={`Copy ${what}`}
+      aria-label={`${copied && label ? "Copied" : "Copy"} ${what}`}
+    >
       <Icon size={14} className={copied ? "okText" : undefined} />
       {label && <span className={copied ? "okText" : undefined}>{copied ? "Copied" : label}</span>}
     </Button>

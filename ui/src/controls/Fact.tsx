@@ -12,7 +12,12 @@ export function Fact({ name, value, note, tone }: FactProps) {
   return (
     <div>
       <dt>{name}</dt>
-      <dd>{tone && <i className={`${controls.dot} ${tone === "ok" ? controls.dotOk : controls.dotWarn}`} />}{value ?? "…"} {note && <small>{note}</small>}</dd>
+      <dd>
+        {tone && (
+          <i className={`${controls.dot} ${tone === "ok" ? controls.dotOk : controls.dotWarn}`} />
+        )}
+        {value ?? "…"} {note && <small>{note}</small>}
+      </dd>
     </div>
   );
 }

@@ -4,7 +4,16 @@ import { useRefusal } from "../app/rights";
 import { Button } from "./Button";
 
 /** A button for what needs a right. Without that it is disabled, and says why. */
-export function GuardedButton({ needs, ...rest }: ComponentProps<typeof Button> & { readonly needs: Right }) {
+export function GuardedButton({
+  needs,
+  ...rest
+}: ComponentProps<typeof Button> & { readonly needs: Right }) {
   const refusal = useRefusal(needs);
-  return <Button {...rest} disabled={refusal !== undefined || rest.disabled} title={refusal ?? rest.title} />;
+  return (
+    <Button
+      {...rest}
+      disabled={refusal !== undefined || rest.disabled}
+      title={refusal ?? rest.title}
+    />
+  );
 }

@@ -6,7 +6,15 @@ const ADDRESS = /(https?:\/\/[^\s<>"'`]*[^\s<>"'`.,;:!?)\]}])/i;
 
 /** Text of others in which addresses can be clicked: those of http and https, and no others. */
 export function LinkedText({ text }: { readonly text: string }) {
-  return text.split(ADDRESS).map((part, index) => (index % 2 === 1 ? <OutsideLink key={index} address={part}>{plainText(part)}</OutsideLink> : plainText(part)));
+  return text.split(ADDRESS).map((part, index) =>
+    index % 2 === 1 ? (
+      <OutsideLink key={index} address={part}>
+        {plainText(part)}
+      </OutsideLink>
+    ) : (
+      plainText(part)
+    ),
+  );
 }
 
 interface OutsideLinkProps {
@@ -16,5 +24,11 @@ interface OutsideLinkProps {
 
 /** A link to a page of others, which learns nothing of this one. An address of another kind is only text. */
 export function OutsideLink({ address, children }: OutsideLinkProps) {
-  return /^https?:\/\//i.test(address) ? <a href={address} target="_blank" rel="noreferrer" className={css.outside}>{children}</a> : <>{children}</>;
+  return /^https?:\/\//i.test(address) ? (
+    <a href={address} target="_blank" rel="noreferrer" className={css.outside}>
+      {children}
+    </a>
+  ) : (
+    <>{children}</>
+  );
 }

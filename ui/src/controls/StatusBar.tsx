@@ -44,8 +44,10 @@ export function Cost({ statistics }: { readonly statistics: Statistics | undefin
       <span>{statistics.complete ? "Complete" : <span className="warnText">Partial</span>}</span>
       {statistics.partitions > 0 && (
         <span>
-          <b>{formatCount(statistics.partitions)}</b> {statistics.partitions === 1 ? "partition" : "partitions"},{" "}
-          <b>{formatCount(statistics.pagesDecoded)}</b> pages, {formatBytes(statistics.bytesDecoded)} decoded
+          <b>{formatCount(statistics.partitions)}</b>{" "}
+          {statistics.partitions === 1 ? "partition" : "partitions"},{" "}
+          <b>{formatCount(statistics.pagesDecoded)}</b> pages,{" "}
+          {formatBytes(statistics.bytesDecoded)} decoded
         </span>
       )}
       <b>{formatDuration(statistics.elapsedNanos)}</b>

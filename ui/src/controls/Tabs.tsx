@@ -20,7 +20,16 @@ export function Tabs<T extends string | undefined>({ label, tabs, chosen, choose
   return (
     <div role="tablist" aria-label={label} className={css.tabs} onKeyDown={onKeyDown}>
       {tabs.map(([value, name]) => (
-        <button key={name} type="button" role="tab" aria-selected={value === chosen} tabIndex={value === chosen ? 0 : -1} onClick={() => choose(value)}>{name}</button>
+        <button
+          key={name}
+          type="button"
+          role="tab"
+          aria-selected={value === chosen}
+          tabIndex={value === chosen ? 0 : -1}
+          onClick={() => choose(value)}
+        >
+          {name}
+        </button>
       ))}
     </div>
   );

@@ -18,5 +18,9 @@ export function Waiting({ on, cancel }: { readonly on: boolean; readonly cancel:
       setSeconds(0);
     };
   }, [on]);
-  return on && seconds >= PATIENCE_SECONDS ? <span className={css.waiting} role="status">{seconds} s <Button onClick={cancel}>Cancel</Button></span> : null;
+  return on && seconds >= PATIENCE_SECONDS ? (
+    <span className={css.waiting} role="status">
+      {seconds} s <Button onClick={cancel}>Cancel</Button>
+    </span>
+  ) : null;
 }

@@ -14,7 +14,9 @@ afterEach(cleanup);
 
 test("a failure says what, why and which request, and can be tried again", async () => {
   const retry = vi.fn();
-  const error = new ApiError(400, "bad query", "req-1", [{ field: "query:7", description: "expected a value" }]);
+  const error = new ApiError(400, "bad query", "req-1", [
+    { field: "query:7", description: "expected a value" },
+  ]);
   render(<Failure what="The search failed" error={error} retry={retry} />);
   expect(screen.getByRole("status").textContent).toContain("bad query");
   expect(screen.getByRole("status").textContent).toContain("query:7 expected a value");
@@ -26,7 +28,9 @@ test("a failure says what, why and which request, and can be tried again", async
 test("the strip shows only for an answer that is not whole", () => {
   const { rerender } = render(<PartialStrip statistics={readStatistics({ complete: true })} />);
   expect(screen.queryByRole("status")).toBeNull();
-  rerender(<PartialStrip statistics={readStatistics({ warnings: ["The byte budget was reached."] })} />);
+  rerender(
+    <PartialStrip statistics={readStatistics({ warnings: ["The byte budget was reached."] })} />,
+  );
   expect(screen.getByRole("status").textContent).toBe("The byte budget was reached.");
 });
 
@@ -45,7 +49,16 @@ test("what is copied is text without terminal escapes", async () => {
 });
 
 test("addresses in a text can be clicked, those of the web and no others", () => {
-  render(<p><LinkedText text="See https://wiki.example/runbooks/a?b=1. Or (http://x/y), not javascript:alert(1) nor ftp://z" /></p>);
-  expect(screen.getAllByRole("link").map((one) => one.getAttribute("href"))).toEqual(["https://wiki.example/runbooks/a?b=1", "http://x/y"]);
-  expect(screen.getByText(/See/).textContent).toContain("https://wiki.example/runbooks/a?b=1. Or (http://x/y), not javascript:alert(1)");
+  render(
+    <p>
+      <LinkedText text="See https://wiki.example/runbooks/a?b=1. Or (http://x/y), not javascript:alert(1) nor ftp://z" />
+    </p>,
+  );
+  expect(screen.getAllByRole("link").map((one) => one.getAttribute("href"))).toEqual([
+    "https://wiki.example/runbooks/a?b=1",
+    "http://x/y",
+  ]);
+  expect(screen.getByText(/See/).textContent).toContain(
+    "https://wiki.example/runbooks/a?b=1. Or (http://x/y), not javascript:alert(1)",
+  );
 });

@@ -10,7 +10,13 @@ const CONTROLS = /[\u0000-\u001f\u007f-\u009f\u200e\u200f\u202a-\u202e\u2066-\u2
 export function plainText(text: string): string {
   return text.replace(CONTROLS, (one) => {
     const code = one.charCodeAt(0);
-    return SHOWN_AS_THEY_ARE.test(one) ? one : code < 0x20 ? String.fromCharCode(0x2400 + code) : code === 0x7f ? "\u2421" : `\u27e8U+${code.toString(16).toUpperCase().padStart(4, "0")}\u27e9`;
+    return SHOWN_AS_THEY_ARE.test(one)
+      ? one
+      : code < 0x20
+        ? String.fromCharCode(0x2400 + code)
+        : code === 0x7f
+          ? "\u2421"
+          : `\u27e8U+${code.toString(16).toUpperCase().padStart(4, "0")}\u27e9`;
   });
 }
 

@@ -33,10 +33,17 @@ export function Failure({ what, error, retry }: FailureProps) {
   const known = error instanceof ApiError ? error : undefined;
   const text = messageOf(error);
   const violations = known?.violations.filter((one) => !text.includes(one.description)) ?? [];
-  const details = [what, text, ...violations.map((one) => `${one.field}: ${one.description}`), known?.requestId ?? ""].join("\n");
+  const details = [
+    what,
+    text,
+    ...violations.map((one) => `${one.field}: ${one.description}`),
+    known?.requestId ?? "",
+  ].join("\n");
   const actions = (
     <>
-      <Button look="primary" onClick={retry}>Retry</Button>
+      <Button look="primary" onClick={retry}>
+        Retry
+      </Button>
       <CopyButton text={details} what="details" label="Copy details" />
     </>
   );
@@ -44,7 +51,9 @@ export function Failure({ what, error, retry }: FailureProps) {
     <Message title={what} actions={actions}>
       <p>{text}</p>
       {violations.map((one) => (
-        <p key={one.field + one.description}><b>{one.field}</b> {one.description}</p>
+        <p key={one.field + one.description}>
+          <b>{one.field}</b> {one.description}
+        </p>
       ))}
       {known?.requestId && <p className={css.requestId}>Request {known.requestId}</p>}
     </Message>
@@ -70,8 +79,21 @@ export function Strip({ children }: { readonly children: React.ReactNode }) {
 }
 
 /** Above an older answer that stays because the newer one failed. */
-export function StaleStrip({ error, retry }: { readonly error: Error; readonly retry: () => void }) {
-  return <Strip>This is an older answer: {error.message} <Button look="ghost" onClick={retry}>Retry</Button></Strip>;
+export function StaleStrip({
+  error,
+  retry,
+}: {
+  readonly error: Error;
+  readonly retry: () => void;
+}) {
+  return (
+    <Strip>
+      This is an older answer: {error.message}{" "}
+      <Button look="ghost" onClick={retry}>
+        Retry
+      </Button>
+    </Strip>
+  );
 }
 
 /** A thin bar at the top while something loads. The old content stays. */

@@ -8,14 +8,31 @@ export function Kbd({ children }: { readonly children: string }) {
   return <kbd className={css.kbd}>{children}</kbd>;
 }
 
-export function Chip({ children, tone = "plain" }: { readonly children: React.ReactNode; readonly tone?: "plain" | "error" | "warn" }) {
+export function Chip({
+  children,
+  tone = "plain",
+}: {
+  readonly children: React.ReactNode;
+  readonly tone?: "plain" | "error" | "warn";
+}) {
   const extra = tone === "error" ? css.chipError : tone === "warn" ? css.chipWarn : "";
   return <span className={`${css.chip} ${extra}`}>{children}</span>;
 }
 
 /** A service's colour mark. */
-export function ServiceSquare({ service, size = 8 }: { readonly service: string; readonly size?: number }) {
-  return <i className={css.square} style={{ background: serviceColour(service), width: size, height: size }} />;
+export function ServiceSquare({
+  service,
+  size = 8,
+}: {
+  readonly service: string;
+  readonly size?: number;
+}) {
+  return (
+    <i
+      className={css.square}
+      style={{ background: serviceColour(service), width: size, height: size }}
+    />
+  );
 }
 
 export function ErrorCount({ count }: { readonly count: number }) {

@@ -22,11 +22,25 @@ export function AddToDashboard({ panel, shared, isIcon = false }: AddToDashboard
   const refusal = useRefusal("write");
   return (
     <Popover.Root open={isOpen} onOpenChange={setOpen}>
-      <Popover.Trigger className={`${controls.button} ${controls.ghost} ${isIcon ? controls.icon : ""}`} aria-label="Add to dashboard" title={refusal ?? "Add to dashboard"} disabled={refusal !== undefined}>
-        <LayoutDashboard size={isIcon ? 15 : 13} aria-hidden="true" />{!isIcon && "Add to dashboard"}
+      <Popover.Trigger
+        className={`${controls.button} ${controls.ghost} ${isIcon ? controls.icon : ""}`}
+        aria-label="Add to dashboard"
+        title={refusal ?? "Add to dashboard"}
+        disabled={refusal !== undefined}
+      >
+        <LayoutDashboard size={isIcon ? 15 : 13} aria-hidden="true" />
+        {!isIcon && "Add to dashboard"}
       </Popover.Trigger>
-      <Popover.Content className={`${controls.float} ${css.values}`} align="end" sideOffset={4} collisionPadding={8} aria-label="Dashboards">
-        <Suspense><DashboardChoice panel={panel} shared={shared} close={() => setOpen(false)} /></Suspense>
+      <Popover.Content
+        className={`${controls.float} ${css.values}`}
+        align="end"
+        sideOffset={4}
+        collisionPadding={8}
+        aria-label="Dashboards"
+      >
+        <Suspense>
+          <DashboardChoice panel={panel} shared={shared} close={() => setOpen(false)} />
+        </Suspense>
       </Popover.Content>
     </Popover.Root>
   );

@@ -35,14 +35,36 @@ export function BroughtDashboard({ name, dashboard, from, isOther }: BroughtDash
       void navigate({ params: { id }, hash: "", search: true, replace: true });
     },
   });
-  const says = from === "browser" ? "Only this browser has this dashboard." : isOther ? "The link has another version of this dashboard than the server." : "This dashboard came with the link. The server does not have it.";
+  const says =
+    from === "browser"
+      ? "Only this browser has this dashboard."
+      : isOther
+        ? "The link has another version of this dashboard than the server."
+        : "This dashboard came with the link. The server does not have it.";
   return (
-    <DashboardFrame dashboard={dashboard} notices={(
-      <div className={css.notice} role="status">
-        <span>{says}{saving.error && <span className="errorText"> {saving.error.message}</span>}</span>
-        <GuardedButton needs="write" look="primary" onClick={() => saving.mutate()} disabled={saving.isPending}>{isOther ? "Save it as a dashboard of its own" : "Save it on the server"}</GuardedButton>
-        {isOther && <Button onClick={() => void navigate({ hash: "", search: true })}>Show the server's</Button>}
-      </div>
-    )} />
+    <DashboardFrame
+      dashboard={dashboard}
+      notices={
+        <div className={css.notice} role="status">
+          <span>
+            {says}
+            {saving.error && <span className="errorText"> {saving.error.message}</span>}
+          </span>
+          <GuardedButton
+            needs="write"
+            look="primary"
+            onClick={() => saving.mutate()}
+            disabled={saving.isPending}
+          >
+            {isOther ? "Save it as a dashboard of its own" : "Save it on the server"}
+          </GuardedButton>
+          {isOther && (
+            <Button onClick={() => void navigate({ hash: "", search: true })}>
+              Show the server's
+            </Button>
+          )}
+        </div>
+      }
+    />
   );
 }

@@ -18,20 +18,34 @@ export default function DashboardChoice({ panel, shared, close }: DashboardChoic
   const { http } = useSession();
   const navigate = useNavigate();
   const queries = useQueryClient();
-  const known = useQuery({ queryKey: ["dashboards", http.tenant], queryFn: ({ signal }) => listDashboards(http, signal) });
+  const known = useQuery({
+    queryKey: ["dashboards", http.tenant],
+    queryFn: ({ signal }) => listDashboards(http, signal),
+  });
   const adding = useMutation({
     mutationFn: async (name: string) => {
       const draft = draftOf(http.tenant, name);
       if (draft || name === NEW) {
-        const dashboard = draft?.dashboard ?? { version: 1, title: "New dashboard", variables: [], panels: [] };
-        keepDraft(http.tenant, name, { base: draft?.base ?? 0, dashboard: withPanel(dashboard, panel) });
+        const dashboard = draft?.dashboard ?? {
+          version: 1,
+          title: "New dashboard",
+          variables: [],
+          panels: [],
+        };
+        keepDraft(http.tenant, name, {
+          base: draft?.base ?? 0,
+          dashboard: withPanel(dashboard, panel),
+        });
         return;
       }
       const stored = await loadDashboard(http, name);
       if (!stored?.dashboard) {
         throw new Error("It was deleted in the meantime");
       }
-      queries.setQueryData(dashboardKey(http.tenant, name), await saveDashboard(http, name, withPanel(stored.dashboard, panel), stored.info.version));
+      queries.setQueryData(
+        dashboardKey(http.tenant, name),
+        await saveDashboard(http, name, withPanel(stored.dashboard, panel), stored.info.version),
+      );
     },
     onSuccess: (_, id) => {
       close();
@@ -40,9 +54,19 @@ export default function DashboardChoice({ panel, shared, close }: DashboardChoic
   });
   return (
     <>
-      {known.data?.documents.map(({ key: { name }, title }) => <button key={name} type="button" onClick={() => adding.mutate(name)}>{title || name}</button>)}
-      <button type="button" onClick={() => adding.mutate(NEW)}>New dashboard</button>
-      {(adding.error ?? known.error) && <p className="errorText" role="alert">{(adding.error ?? known.error)?.message}</p>}
+      {known.data?.documents.map(({ key: { name }, title }) => (
+        <button key={name} type="button" onClick={() => adding.mutate(name)}>
+          {title || name}
+        </button>
+      ))}
+      <button type="button" onClick={() => adding.mutate(NEW)}>
+        New dashboard
+      </button>
+      {(adding.error ?? known.error) && (
+        <p className="errorText" role="alert">
+          {(adding.error ?? known.error)?.message}
+        </p>
+      )}
     </>
   );
 }

@@ -26,19 +26,34 @@ interface DashboardFrameProps {
   readonly editing?: GridEditing | undefined;
 }
 
-const KEYS = [{ keys: ["."], does: "time range" }, { keys: ["y"], does: "copy link" }, { keys: ["?"], does: "all" }];
+const KEYS = [
+  { keys: ["."], does: "time range" },
+  { keys: ["y"], does: "copy link" },
+  { keys: ["?"], does: "all" },
+];
 
 /** A dashboard with its variables and panels; what can be done with it comes from around. */
-export function DashboardFrame({ dashboard, heading, actions, notices, pane, editing }: DashboardFrameProps) {
+export function DashboardFrame({
+  dashboard,
+  heading,
+  actions,
+  notices,
+  pane,
+  editing,
+}: DashboardFrameProps) {
   const [search, change] = useDashboardSearch();
   const { known, chosen } = useVariables(dashboard.variables, search);
   const whole = search.panel === undefined ? undefined : dashboard.panels[Number(search.panel)];
   const { from, to, tenant } = search;
   const shared = useMemo(() => keepShared({ from, to, tenant }), [from, to, tenant]);
   // What was chosen among the values of another choice is not kept.
-  const choose = (name: string, values: readonly string[]) => change({
-    ...Object.fromEntries(dependentsOf(dashboard.variables, name).map((one) => [`var.${one}`, undefined])), [`var.${name}`]: writeChosen(values),
-  });
+  const choose = (name: string, values: readonly string[]) =>
+    change({
+      ...Object.fromEntries(
+        dependentsOf(dashboard.variables, name).map((one) => [`var.${one}`, undefined]),
+      ),
+      [`var.${name}`]: writeChosen(values),
+    });
   return (
     <>
       <div className={css.toolbar}>
@@ -49,12 +64,40 @@ export function DashboardFrame({ dashboard, heading, actions, notices, pane, edi
       </div>
       {notices}
       <div className={css.body} data-pane={pane !== undefined || undefined}>
-        {whole ? <div className={css.whole}><PanelView panel={whole} chosen={chosen} shared={shared} isWhole toggleWhole={() => change({ panel: undefined })} /></div>
-          : dashboard.panels.length === 0 ? <Message title="No panels yet" actions={editing && <Button onClick={editing.add}>Add a panel</Button>}><p>Metrics, Logs and Traces can add what they show, too.</p></Message>
-          : <PanelGrid dashboard={dashboard} chosen={chosen} shared={shared} fillPage={(panel) => change({ panel: String(panel) })} editing={editing} />}
+        {whole ? (
+          <div className={css.whole}>
+            <PanelView
+              panel={whole}
+              chosen={chosen}
+              shared={shared}
+              isWhole
+              toggleWhole={() => change({ panel: undefined })}
+            />
+          </div>
+        ) : dashboard.panels.length === 0 ? (
+          <Message
+            title="No panels yet"
+            actions={editing && <Button onClick={editing.add}>Add a panel</Button>}
+          >
+            <p>Metrics, Logs and Traces can add what they show, too.</p>
+          </Message>
+        ) : (
+          <PanelGrid
+            dashboard={dashboard}
+            chosen={chosen}
+            shared={shared}
+            fillPage={(panel) => change({ panel: String(panel) })}
+            editing={editing}
+          />
+        )}
         {pane}
       </div>
-      <StatusBar keys={KEYS}><span><b>{formatCount(dashboard.panels.length)}</b> {dashboard.panels.length === 1 ? "panel" : "panels"}</span></StatusBar>
+      <StatusBar keys={KEYS}>
+        <span>
+          <b>{formatCount(dashboard.panels.length)}</b>{" "}
+          {dashboard.panels.length === 1 ? "panel" : "panels"}
+        </span>
+      </StatusBar>
     </>
   );
 }
@@ -63,5 +106,8 @@ export function DashboardFrame({ dashboard, heading, actions, notices, pane, edi
 export function useDashboardSearch(): readonly [DashboardSearch, (part: DashboardSearch) => void] {
   const search = useSearch({ strict: false }) as DashboardSearch;
   const navigate = useNavigate();
-  return [search, (part) => void navigate({ to: ".", hash: true, search: (before) => ({ ...before, ...part }) })];
+  return [
+    search,
+    (part) => void navigate({ to: ".", hash: true, search: (before) => ({ ...before, ...part }) }),
+  ];
 }

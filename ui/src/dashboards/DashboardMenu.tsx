@@ -28,22 +28,59 @@ export function DashboardMenu({ name, dashboard }: DashboardMenuProps) {
   const [isOpen, setOpen] = useState(false);
   const isNew = name === NEW;
   const duplicate = () => {
-    keepDraft(http.tenant, NEW, { base: 0, dashboard: { ...dashboard, title: `${dashboard.title} (copy)` } });
-    void navigate({ params: { id: NEW }, search: (before) => ({ ...before, panel: undefined, pane: undefined }) });
+    keepDraft(http.tenant, NEW, {
+      base: 0,
+      dashboard: { ...dashboard, title: `${dashboard.title} (copy)` },
+    });
+    void navigate({
+      params: { id: NEW },
+      search: (before) => ({ ...before, panel: undefined, pane: undefined }),
+    });
   };
-  const copyLink = async () => copyText(`${location.origin}${BASE_PATH}/dashboards/${isNew ? "dashboard" : name}${location.search}#${await hashOf(dashboard)}`);
+  const copyLink = async () =>
+    copyText(
+      `${location.origin}${BASE_PATH}/dashboards/${isNew ? "dashboard" : name}${location.search}#${await hashOf(dashboard)}`,
+    );
   const entries: readonly (readonly [string, () => void])[] = [
-    ...(isNew ? [] : [["History", () => go({ pane: "history", panel: undefined })]] as const),
-    ...(isNew || refusal ? [] : [["Duplicate", duplicate]] as const),
+    ...(isNew ? [] : ([["History", () => go({ pane: "history", panel: undefined })]] as const)),
+    ...(isNew || refusal ? [] : ([["Duplicate", duplicate]] as const)),
     ["Download", () => download(`${name}.json`, dashboard)],
-    ["Download for Grafana", () => void import("./grafana/toGrafana").then(({ toGrafana }) => download(`${name}.grafana.json`, toGrafana(dashboard)))],
+    [
+      "Download for Grafana",
+      () =>
+        void import("./grafana/toGrafana").then(({ toGrafana }) =>
+          download(`${name}.grafana.json`, toGrafana(dashboard)),
+        ),
+    ],
     ["Copy a link that has all of it", () => void copyLink()],
   ];
   return (
     <Popover.Root open={isOpen} onOpenChange={setOpen}>
-      <Popover.Trigger className={`${controls.button} ${controls.ghost} ${controls.icon}`} aria-label="More" title="History, download and more"><Ellipsis size={15} aria-hidden="true" /></Popover.Trigger>
-      <Popover.Content className={`${controls.float} ${css.values}`} align="end" sideOffset={4} aria-label="More">
-        {entries.map(([label, run]) => <button key={label} type="button" onClick={() => { setOpen(false); run(); }}>{label}</button>)}
+      <Popover.Trigger
+        className={`${controls.button} ${controls.ghost} ${controls.icon}`}
+        aria-label="More"
+        title="History, download and more"
+      >
+        <Ellipsis size={15} aria-hidden="true" />
+      </Popover.Trigger>
+      <Popover.Content
+        className={`${controls.float} ${css.values}`}
+        align="end"
+        sideOffset={4}
+        aria-label="More"
+      >
+        {entries.map(([label, run]) => (
+          <button
+            key={label}
+            type="button"
+            onClick={() => {
+              setOpen(false);
+              run();
+            }}
+          >
+            {label}
+          </button>
+        ))}
       </Popover.Content>
     </Popover.Root>
   );

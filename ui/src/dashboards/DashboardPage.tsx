@@ -21,11 +21,17 @@ function Named({ name }: { readonly name: string }) {
   const [search] = useDashboardSearch();
   const navigate = useNavigate({ from: "/dashboards/$id" });
   const leavingRef = useRef(false);
-  const copy = useWorkingCopy(name, (id) => leavingRef.current || void navigate({ params: { id }, search: true, replace: true }));
+  const copy = useWorkingCopy(
+    name,
+    (id) => leavingRef.current || void navigate({ params: { id }, search: true, replace: true }),
+  );
   const linked = useLinked();
   const own = useShelf()[name];
   const { dashboard } = copy;
-  const isKnown = linked !== undefined && linked !== "reading" && JSON.stringify(linked) === JSON.stringify(dashboard);
+  const isKnown =
+    linked !== undefined &&
+    linked !== "reading" &&
+    JSON.stringify(linked) === JSON.stringify(dashboard);
   useEffect(() => {
     if (isKnown) {
       void navigate({ hash: "", search: true, replace: true });
@@ -35,10 +41,21 @@ function Named({ name }: { readonly name: string }) {
     return <LoadingBar on />;
   }
   if (linked && !isKnown) {
-    return <BroughtDashboard name={name} dashboard={linked} from="link" isOther={dashboard !== undefined} />;
+    return (
+      <BroughtDashboard
+        name={name}
+        dashboard={linked}
+        from="link"
+        isOther={dashboard !== undefined}
+      />
+    );
   }
   if (search.version !== undefined && copy.stored) {
-    return <Suspense fallback={<LoadingBar on />}><OldVersion key={search.version} copy={copy} version={Number(search.version)} /></Suspense>;
+    return (
+      <Suspense fallback={<LoadingBar on />}>
+        <OldVersion key={search.version} copy={copy} version={Number(search.version)} />
+      </Suspense>
+    );
   }
   if (dashboard) {
     return <EditableDashboard copy={copy} dashboard={dashboard} leavingRef={leavingRef} />;
@@ -47,9 +64,15 @@ function Named({ name }: { readonly name: string }) {
     return <BroughtDashboard name={name} dashboard={own} from="browser" isOther={false} />;
   }
   if (copy.error) {
-    return <Failure what="The dashboard could not be loaded" error={copy.error} retry={copy.reload} />;
+    return (
+      <Failure what="The dashboard could not be loaded" error={copy.error} retry={copy.reload} />
+    );
   }
-  return copy.stored ? <DeletedDashboard last={copy.stored.info} /> : (
-    <Message title="There is no such dashboard"><p>Nobody has saved one under this name, and the link has none with it.</p></Message>
+  return copy.stored ? (
+    <DeletedDashboard last={copy.stored.info} />
+  ) : (
+    <Message title="There is no such dashboard">
+      <p>Nobody has saved one under this name, and the link has none with it.</p>
+    </Message>
   );
 }

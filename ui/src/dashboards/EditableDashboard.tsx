@@ -21,7 +21,11 @@ const HistoryPane = lazy(() => import("./history/HistoryPane"));
 const PanelEditor = lazy(() => import("./edit/PanelEditor"));
 const VariablesPane = lazy(() => import("./edit/VariablesPane"));
 
-const NEW_PANEL: Omit<Panel, "at"> = { title: "", show: "lines", queries: [{ language: "promql", text: "" }] };
+const NEW_PANEL: Omit<Panel, "at"> = {
+  title: "",
+  show: "lines",
+  queries: [{ language: "promql", text: "" }],
+};
 
 interface EditableDashboardProps {
   readonly copy: WorkingCopy;
@@ -50,20 +54,41 @@ export function EditableDashboard({ copy, dashboard, leavingRef }: EditableDashb
     copy.change(next);
     go({ panel: String(next.panels.length - 1), pane: undefined });
   };
-  const togglePane = (pane: "variables" | "text") => go({ pane: search.pane === pane ? undefined : pane, panel: undefined });
+  const togglePane = (pane: "variables" | "text") =>
+    go({ pane: search.pane === pane ? undefined : pane, panel: undefined });
   const saving = (copy.isChanged || copy.name === NEW) && (
     <>
-      {copy.undo && <Button look="ghost" icon onClick={copy.undo} aria-label="Undo" title="Undo"><Undo2 size={14} aria-hidden="true" /></Button>}
+      {copy.undo && (
+        <Button look="ghost" icon onClick={copy.undo} aria-label="Undo" title="Undo">
+          <Undo2 size={14} aria-hidden="true" />
+        </Button>
+      )}
       {copy.isChanged && <Button onClick={copy.discard}>Discard</Button>}
-      <GuardedButton needs="write" look="primary" onClick={save} disabled={copy.isSaving} title="Ctrl S"><Save size={13} aria-hidden="true" />Save</GuardedButton>
+      <GuardedButton
+        needs="write"
+        look="primary"
+        onClick={save}
+        disabled={copy.isSaving}
+        title="Ctrl S"
+      >
+        <Save size={13} aria-hidden="true" />
+        Save
+      </GuardedButton>
     </>
   );
   const file = isEditing && copy.stored ? fileOf(copy.stored.info) : undefined;
   const notices = (
     <>
       {copy.error && <Strip>The dashboard is not saved: {copy.error.message}</Strip>}
-      {copy.stored && copy.stored.leftOut.length > 0 && !copy.isChanged && <Strip>Of Grafana's dashboard this has no {copy.stored.leftOut.join("; ")}</Strip>}
-      {file !== undefined && <Strip>The server reads this dashboard from {file}: when the file changes, it replaces what is saved here</Strip>}
+      {copy.stored && copy.stored.leftOut.length > 0 && !copy.isChanged && (
+        <Strip>Of Grafana's dashboard this has no {copy.stored.leftOut.join("; ")}</Strip>
+      )}
+      {file !== undefined && (
+        <Strip>
+          The server reads this dashboard from {file}: when the file changes, it replaces what is
+          saved here
+        </Strip>
+      )}
       {copy.newer && <ConflictNotice copy={copy} mine={dashboard} newer={copy.newer} />}
       <LeaveDialog copy={copy} leavingRef={leavingRef} />
     </>
@@ -71,35 +96,84 @@ export function EditableDashboard({ copy, dashboard, leavingRef }: EditableDashb
   if (isEditing && panel) {
     return (
       <Suspense fallback={<LoadingBar on />}>
-        <PanelEditor key={search.panel} copy={copy} dashboard={dashboard} index={Number(search.panel)} close={() => go({ panel: undefined })} actions={saving} notices={notices} />
+        <PanelEditor
+          key={search.panel}
+          copy={copy}
+          dashboard={dashboard}
+          index={Number(search.panel)}
+          close={() => go({ panel: undefined })}
+          actions={saving}
+          notices={notices}
+        />
       </Suspense>
     );
   }
-  const pane = search.pane === "history" && copy.stored ? <HistoryPane name={copy.name} shown={copy.stored.info.version} />
-    : isEditing && search.pane === "variables" ? <VariablesPane dashboard={dashboard} change={copy.change} close={() => go({ pane: undefined })} />
-    : isEditing && search.pane === "text" ? <DocumentPane dashboard={dashboard} change={copy.change} />
-    : undefined;
+  const pane =
+    search.pane === "history" && copy.stored ? (
+      <HistoryPane name={copy.name} shown={copy.stored.info.version} />
+    ) : isEditing && search.pane === "variables" ? (
+      <VariablesPane
+        dashboard={dashboard}
+        change={copy.change}
+        close={() => go({ pane: undefined })}
+      />
+    ) : isEditing && search.pane === "text" ? (
+      <DocumentPane dashboard={dashboard} change={copy.change} />
+    ) : undefined;
   return (
     <DashboardFrame
       dashboard={dashboard}
       heading={isEditing ? <Heading dashboard={dashboard} change={copy.change} /> : undefined}
       notices={notices}
       pane={pane && <Suspense>{pane}</Suspense>}
-      editing={isEditing ? { add, change: copy.change, open: (index) => go({ panel: String(index), pane: undefined }) } : undefined}
-      actions={(
+      editing={
+        isEditing
+          ? {
+              add,
+              change: copy.change,
+              open: (index) => go({ panel: String(index), pane: undefined }),
+            }
+          : undefined
+      }
+      actions={
         <>
           {isEditing && (
             <>
-              <Button onClick={add}><Plus size={13} aria-hidden="true" />Panel</Button>
-              <Button aria-pressed={search.pane === "variables"} onClick={() => togglePane("variables")}><Variable size={13} aria-hidden="true" />Variables</Button>
-              <Button aria-pressed={search.pane === "text"} onClick={() => togglePane("text")} title="Edit as text"><Braces size={13} aria-hidden="true" />Text</Button>
+              <Button onClick={add}>
+                <Plus size={13} aria-hidden="true" />
+                Panel
+              </Button>
+              <Button
+                aria-pressed={search.pane === "variables"}
+                onClick={() => togglePane("variables")}
+              >
+                <Variable size={13} aria-hidden="true" />
+                Variables
+              </Button>
+              <Button
+                aria-pressed={search.pane === "text"}
+                onClick={() => togglePane("text")}
+                title="Edit as text"
+              >
+                <Braces size={13} aria-hidden="true" />
+                Text
+              </Button>
             </>
           )}
-          {copy.name !== NEW && <GuardedButton needs="write" aria-pressed={isEditing} onClick={() => go({ edit: isEditing ? undefined : "on", pane: undefined })}><Pencil size={13} aria-hidden="true" />Edit</GuardedButton>}
+          {copy.name !== NEW && (
+            <GuardedButton
+              needs="write"
+              aria-pressed={isEditing}
+              onClick={() => go({ edit: isEditing ? undefined : "on", pane: undefined })}
+            >
+              <Pencil size={13} aria-hidden="true" />
+              Edit
+            </GuardedButton>
+          )}
           <DashboardMenu name={copy.name} dashboard={dashboard} />
           {saving}
         </>
-      )}
+      }
     />
   );
 }

@@ -22,18 +22,40 @@ interface ListPanelProps {
 export function LogsPanel({ query: { language, text }, shared }: ListPanelProps) {
   const { http, range, key } = useSession();
   const logs = useQuery({
-    queryKey: ["panel logs", language, text, ...key], placeholderData: keepPreviousData, structuralSharing: false,
-    queryFn: ({ signal }) => (language === "logql" ? logqlSource : searchSource)(http, text, range).newest(signal),
+    queryKey: ["panel logs", language, text, ...key],
+    placeholderData: keepPreviousData,
+    structuralSharing: false,
+    queryFn: ({ signal }) =>
+      (language === "logql" ? logqlSource : searchSource)(http, text, range).newest(signal),
   });
   if (logs.error) {
-    return <p className={`${css.none} errorText`} role="alert">{logs.error.message}</p>;
+    return (
+      <p className={`${css.none} errorText`} role="alert">
+        {logs.error.message}
+      </p>
+    );
   }
   return (
     <div className={css.lines} tabIndex={0} role="region" aria-label="Log records">
       {logs.data?.records.map((record, index) => (
         <div key={record.id || index}>
-          <Timestamp time={record.time} /><Severity record={record} /><span className="text2 cut">{record.service}</span>
-          <span className="mono cut">{record.traceId === "" ? plainText(record.body) : <Link to="/trace/$traceId" params={{ traceId: record.traceId }} search={{ ...shared, span: record.spanId || undefined }} preload={false}>{plainText(record.body)}</Link>}</span>
+          <Timestamp time={record.time} />
+          <Severity record={record} />
+          <span className="text2 cut">{record.service}</span>
+          <span className="mono cut">
+            {record.traceId === "" ? (
+              plainText(record.body)
+            ) : (
+              <Link
+                to="/trace/$traceId"
+                params={{ traceId: record.traceId }}
+                search={{ ...shared, span: record.spanId || undefined }}
+                preload={false}
+              >
+                {plainText(record.body)}
+              </Link>
+            )}
+          </span>
         </div>
       ))}
       {logs.isPending && <p className={css.none}>Loading</p>}
@@ -45,16 +67,37 @@ export function LogsPanel({ query: { language, text }, shared }: ListPanelProps)
 /** The newest traces of a TraceQL query. */
 export function TracesPanel({ query: { text }, shared }: ListPanelProps) {
   const { http, range, key } = useSession();
-  const traces = useQuery({ queryKey: ["panel traces", text, ...key], queryFn: ({ signal }) => findTraces(http, text, range, TRACES, signal), placeholderData: keepPreviousData, structuralSharing: false });
+  const traces = useQuery({
+    queryKey: ["panel traces", text, ...key],
+    queryFn: ({ signal }) => findTraces(http, text, range, TRACES, signal),
+    placeholderData: keepPreviousData,
+    structuralSharing: false,
+  });
   if (traces.error) {
-    return <p className={`${css.none} errorText`} role="alert">{traces.error.message}</p>;
+    return (
+      <p className={`${css.none} errorText`} role="alert">
+        {traces.error.message}
+      </p>
+    );
   }
   return (
     <div className={css.lines} tabIndex={0} role="region" aria-label="Traces">
       {traces.data?.map((trace) => (
-        <Link key={trace.traceId} to="/trace/$traceId" params={{ traceId: trace.traceId }} search={shared} preload={false} data-trace={trace.traceId}>
-          <Timestamp time={trace.start} /><span><ErrorCount count={trace.errorCount} /></span><span className="text2 cut">{plainText(trace.service)}</span>
-          <span className="cut">{plainText(trace.operation)}</span><b className="number medium">{formatDuration(trace.durationNanos)}</b>
+        <Link
+          key={trace.traceId}
+          to="/trace/$traceId"
+          params={{ traceId: trace.traceId }}
+          search={shared}
+          preload={false}
+          data-trace={trace.traceId}
+        >
+          <Timestamp time={trace.start} />
+          <span>
+            <ErrorCount count={trace.errorCount} />
+          </span>
+          <span className="text2 cut">{plainText(trace.service)}</span>
+          <span className="cut">{plainText(trace.operation)}</span>
+          <b className="number medium">{formatDuration(trace.durationNanos)}</b>
         </Link>
       ))}
       {traces.isPending && <p className={css.none}>Loading</p>}

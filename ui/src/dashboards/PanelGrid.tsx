@@ -44,10 +44,26 @@ export function PanelGrid({ dashboard, chosen, shared, fillPage, editing }: Pane
   const own = dashboard.panels.map((one) => one.at);
   const places = tried ?? own;
 
-  const arrange = (next: readonly Place[], what?: string) => editing?.change({ ...dashboard, panels: dashboard.panels.map((panel, index) => ({ ...panel, at: next[index] })) }, what);
-  const moved = (panel: number, columns: number, rows: number, isResize: boolean): readonly Place[] => {
+  const arrange = (next: readonly Place[], what?: string) =>
+    editing?.change(
+      {
+        ...dashboard,
+        panels: dashboard.panels.map((panel, index) => ({ ...panel, at: next[index] })),
+      },
+      what,
+    );
+  const moved = (
+    panel: number,
+    columns: number,
+    rows: number,
+    isResize: boolean,
+  ): readonly Place[] => {
     const [x, y, width, height] = own[panel];
-    return arranged(own, panel, isResize ? [x, y, width + columns, height + rows] : [x + columns, y + rows, width, height]);
+    return arranged(
+      own,
+      panel,
+      isResize ? [x, y, width + columns, height + rows] : [x + columns, y + rows, width, height],
+    );
   };
   const begin = (panel: number, isResize: boolean) => (event: PointerEvent<HTMLElement>) => {
     event.preventDefault();
@@ -57,7 +73,14 @@ export function PanelGrid({ dashboard, chosen, shared, fillPage, editing }: Pane
   const follow = (event: PointerEvent<HTMLElement>) => {
     if (drag && grid.current) {
       const column = grid.current.clientWidth / COLUMNS;
-      setTried(moved(drag.panel, Math.round((event.clientX - drag.x) / column), Math.round((event.clientY - drag.y) / ROW_PIXELS), drag.isResize));
+      setTried(
+        moved(
+          drag.panel,
+          Math.round((event.clientX - drag.x) / column),
+          Math.round((event.clientY - drag.y) / ROW_PIXELS),
+          drag.isResize,
+        ),
+      );
     }
   };
   const end = () => {
@@ -76,19 +99,65 @@ export function PanelGrid({ dashboard, chosen, shared, fillPage, editing }: Pane
   };
   return (
     <div className={css.scroll} tabIndex={0} role="region" aria-label="Panels">
-      <div ref={grid} className={css.grid} style={{ gridTemplateColumns: `repeat(${COLUMNS}, minmax(0, 1fr))` }}>
+      <div
+        ref={grid}
+        className={css.grid}
+        style={{ gridTemplateColumns: `repeat(${COLUMNS}, minmax(0, 1fr))` }}
+      >
         {dashboard.panels.map((panel, index) => {
           const [x, y, width, height] = places[index];
           const handle = editing && (
-            <button type="button" className={css.handle} onPointerDown={begin(index, false)} onPointerMove={follow} onPointerUp={end} onPointerCancel={end} onKeyDown={onKeyDown(index)}
-              aria-label={`Move ${panel.title || "the panel"}: arrow keys; with Shift they size it`} title="Drag, or use the arrow keys; with Shift they size it">
+            <button
+              type="button"
+              className={css.handle}
+              onPointerDown={begin(index, false)}
+              onPointerMove={follow}
+              onPointerUp={end}
+              onPointerCancel={end}
+              onKeyDown={onKeyDown(index)}
+              aria-label={`Move ${panel.title || "the panel"}: arrow keys; with Shift they size it`}
+              title="Drag, or use the arrow keys; with Shift they size it"
+            >
               <GripVertical size={13} aria-hidden="true" />
             </button>
           );
           return (
-            <div key={index} data-moving={drag?.panel === index || undefined} data-line={height === 1 || undefined} style={{ gridArea: `${y + 1} / ${x + 1} / span ${height} / span ${width}`, order: y * COLUMNS + x }}>
-              <PanelView panel={panel} chosen={chosen} shared={shared} handle={handle} tools={editing && <PanelTools dashboard={dashboard} index={index} change={editing.change} open={editing.open} />} isWhole={false} toggleWhole={() => fillPage(index)} />
-              {editing && <i className={css.corner} onPointerDown={begin(index, true)} onPointerMove={follow} onPointerUp={end} onPointerCancel={end} />}
+            <div
+              key={index}
+              data-moving={drag?.panel === index || undefined}
+              data-line={height === 1 || undefined}
+              style={{
+                gridArea: `${y + 1} / ${x + 1} / span ${height} / span ${width}`,
+                order: y * COLUMNS + x,
+              }}
+            >
+              <PanelView
+                panel={panel}
+                chosen={chosen}
+                shared={shared}
+                handle={handle}
+                tools={
+                  editing && (
+                    <PanelTools
+                      dashboard={dashboard}
+                      index={index}
+                      change={editing.change}
+                      open={editing.open}
+                    />
+                  )
+                }
+                isWhole={false}
+                toggleWhole={() => fillPage(index)}
+              />
+              {editing && (
+                <i
+                  className={css.corner}
+                  onPointerDown={begin(index, true)}
+                  onPointerMove={follow}
+                  onPointerUp={end}
+                  onPointerCancel={end}
+                />
+              )}
             </div>
           );
         })}
@@ -97,4 +166,9 @@ export function PanelGrid({ dashboard, chosen, shared, fillPage, editing }: Pane
   );
 }
 
-const STEPS: Readonly<Record<string, readonly [number, number]>> = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
+const STEPS: Readonly<Record<string, readonly [number, number]>> = {
+  ArrowLeft: [-1, 0],
+  ArrowRight: [1, 0],
+  ArrowUp: [0, -1],
+  ArrowDown: [0, 1],
+};

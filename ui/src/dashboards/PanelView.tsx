@@ -33,33 +33,78 @@ interface PanelViewProps {
 }
 
 /** One panel: its title, what leads on from it, and what it shows. */
-export function PanelView({ panel, chosen, shared, handle, tools, isWhole, toggleWhole }: PanelViewProps) {
-  const queries = useMemo(() => panel.queries.filter((one) => one.language === "search" || one.text.trim() !== "").map((one) => askedQuery(one, panel, chosen)), [panel, chosen]);
+export function PanelView({
+  panel,
+  chosen,
+  shared,
+  handle,
+  tools,
+  isWhole,
+  toggleWhole,
+}: PanelViewProps) {
+  const queries = useMemo(
+    () =>
+      panel.queries
+        .filter((one) => one.language === "search" || one.text.trim() !== "")
+        .map((one) => askedQuery(one, panel, chosen)),
+    [panel, chosen],
+  );
   const title = interpolate(panel.title, chosen, "text");
   const Size = isWhole ? Minimize2 : Maximize2;
   return (
     <section className={css.panel} aria-label={title || "Panel"}>
       <header>
         {handle}
-        {title !== "" && <h2 className="cut" title={title}>{plainText(title)}</h2>}
+        {title !== "" && (
+          <h2 className="cut" title={title}>
+            {plainText(title)}
+          </h2>
+        )}
         <span className={css.panelActions} data-kept={tools !== undefined || undefined}>
           {tools}
-          {panel.show !== "text" && queries.length > 0 && <CreateAlert isIcon queries={queries.map((one) => ruleQueryOf(one, title, panel.show !== "traces" && panel.show !== "logs"))} />}
+          {panel.show !== "text" && queries.length > 0 && (
+            <CreateAlert
+              isIcon
+              queries={queries.map((one) =>
+                ruleQueryOf(one, title, panel.show !== "traces" && panel.show !== "logs"),
+              )}
+            />
+          )}
           {queries.length > 0 && <OpenQueries queries={queries} shared={shared} />}
-          <button type="button" onClick={toggleWhole} aria-label={isWhole ? "Show all panels" : "Fill the page"} title={isWhole ? "Show all panels" : "Fill the page"}><Size size={13} aria-hidden="true" /></button>
+          <button
+            type="button"
+            onClick={toggleWhole}
+            aria-label={isWhole ? "Show all panels" : "Fill the page"}
+            title={isWhole ? "Show all panels" : "Fill the page"}
+          >
+            <Size size={13} aria-hidden="true" />
+          </button>
         </span>
       </header>
-      <Suspense fallback={LOADING}>{isWaiting(panel, chosen) ? LOADING : <PanelContent panel={panel} queries={queries} chosen={chosen} shared={shared} />}</Suspense>
+      <Suspense fallback={LOADING}>
+        {isWaiting(panel, chosen) ? (
+          LOADING
+        ) : (
+          <PanelContent panel={panel} queries={queries} chosen={chosen} shared={shared} />
+        )}
+      </Suspense>
     </section>
   );
 }
 
 function ruleQueryOf({ language, text }: PanelQuery, title: string, isSeries: boolean): RuleQuery {
-  const own = language === "promql" ? { language, text, name: text } : language === "traceql" ? traceRule(text, isSeries) : logRule(language, text, isSeries);
+  const own =
+    language === "promql"
+      ? { language, text, name: text }
+      : language === "traceql"
+        ? traceRule(text, isSeries)
+        : logRule(language, text, isSeries);
   return { ...own, name: title || own.name.slice(0, 80) };
 }
 
-type PanelContentProps = Pick<PanelViewProps, "panel" | "chosen" | "shared"> & { readonly queries: readonly PanelQuery[] };
+type PanelContentProps = Pick<PanelViewProps, "panel" | "chosen" | "shared"> & {
+  readonly queries: readonly PanelQuery[];
+};
 
 function PanelContent({ panel, queries, chosen, shared }: PanelContentProps) {
   if (panel.show === "text") {
@@ -69,26 +114,69 @@ function PanelContent({ panel, queries, chosen, shared }: PanelContentProps) {
     return <AlertsPanel choice={panel.alerts} chosen={chosen} shared={shared} />;
   }
   if (queries.length === 0) {
-    return panel.show === "graph" ? <ServicesGraph shared={shared} /> : <p className={css.none}>This panel asks nothing</p>;
+    return panel.show === "graph" ? (
+      <ServicesGraph shared={shared} />
+    ) : (
+      <p className={css.none}>This panel asks nothing</p>
+    );
   }
   switch (panel.show) {
-    case "logs": return <LogsPanel query={queries[0]} shared={shared} />;
-    case "traces": return <TracesPanel query={queries[0]} shared={shared} />;
-    default: return <SeriesPanel panel={panel} show={panel.show} queries={queries} shared={shared} />;
+    case "logs":
+      return <LogsPanel query={queries[0]} shared={shared} />;
+    case "traces":
+      return <TracesPanel query={queries[0]} shared={shared} />;
+    default:
+      return <SeriesPanel panel={panel} show={panel.show} queries={queries} shared={shared} />;
   }
 }
 
 /** The panel's queries on the page of their language. */
-function OpenQueries({ queries, shared }: { readonly queries: readonly PanelQuery[]; readonly shared: SharedSearch }) {
+function OpenQueries({
+  queries,
+  shared,
+}: {
+  readonly queries: readonly PanelQuery[];
+  readonly shared: SharedSearch;
+}) {
   const [first] = queries;
   const icon = <ExternalLink size={13} aria-hidden="true" />;
   switch (first.language) {
     case "promql": {
       const [expr, expr2, expr3, expr4] = queries.map((one) => one.text);
-      return <Link to="/metrics/explore" search={{ ...shared, expr, expr2, expr3, expr4 }} aria-label="Open in Metrics" title="Open in Metrics">{icon}</Link>;
+      return (
+        <Link
+          to="/metrics/explore"
+          search={{ ...shared, expr, expr2, expr3, expr4 }}
+          aria-label="Open in Metrics"
+          title="Open in Metrics"
+        >
+          {icon}
+        </Link>
+      );
     }
-    case "logql": return <Link to="/logs" search={{ ...shared, lang: "logql", q: first.text }} aria-label="Open in Logs" title="Open in Logs">{icon}</Link>;
-    case "search": return <Link to="/logs" search={{ ...shared, q: first.text }} aria-label="Open in Logs" title="Open in Logs">{icon}</Link>;
-    case "traceql": return null;
+    case "logql":
+      return (
+        <Link
+          to="/logs"
+          search={{ ...shared, lang: "logql", q: first.text }}
+          aria-label="Open in Logs"
+          title="Open in Logs"
+        >
+          {icon}
+        </Link>
+      );
+    case "search":
+      return (
+        <Link
+          to="/logs"
+          search={{ ...shared, q: first.text }}
+          aria-label="Open in Logs"
+          title="Open in Logs"
+        >
+          {icon}
+        </Link>
+      );
+    case "traceql":
+      return null;
   }
 }

@@ -17,7 +17,14 @@ import { mappingOf } from "./mappings";
 import { seriesOf } from "./seriesOf";
 import { LEVEL_TEXTS, levelOf, useLimits } from "./thresholds";
 import { useZoom } from "./useZoom";
-import { canBeUsual, type Mapping, type Panel, type PanelQuery, type ShownAs, type Threshold } from "./model";
+import {
+  canBeUsual,
+  type Mapping,
+  type Panel,
+  type PanelQuery,
+  type ShownAs,
+  type Threshold,
+} from "./model";
 import css from "./dashboards.module.css";
 
 const NodeGraph = lazy(() => import("./panels/NodeGraph"));
@@ -35,35 +42,94 @@ export function SeriesPanel({ panel, show, queries }: SeriesPanelProps) {
   const session = useSession();
   const grid = useGrid();
   const results = useQueries({
-    queries: queries.map((query) => ({ ...seriesOf(session, grid, query), placeholderData: keepPreviousData })),
-    combine: (all) => ({ sets: all.map((one) => one.data), error: all.find((one) => one.error)?.error, isPending: all.some((one) => one.isPending) }),
+    queries: queries.map((query) => ({
+      ...seriesOf(session, grid, query),
+      placeholderData: keepPreviousData,
+    })),
+    combine: (all) => ({
+      sets: all.map((one) => one.data),
+      error: all.find((one) => one.error)?.error,
+      isPending: all.some((one) => one.isPending),
+    }),
   });
   const { sets } = results;
-  const usual = useUsual(panel.usual && canBeUsual({ show, queries }) ? queries.map((one) => one.text) : NO_TEXTS, grid);
+  const usual = useUsual(
+    panel.usual && canBeUsual({ show, queries }) ? queries.map((one) => one.text) : NO_TEXTS,
+    grid,
+  );
   const joined = useMemo(() => {
-    const answers = sets.flatMap((set, index) => (set ? [{ letter: "", text: queries[index].text, set, legend: queries[index].legend }] : []));
+    const answers = sets.flatMap((set, index) =>
+      set ? [{ letter: "", text: queries[index].text, set, legend: queries[index].legend }] : [],
+    );
     const all = joinedSets(answers);
-    const names = answers.flatMap(({ set, legend }) => set.names.map((name, index) => (legend ? legendOf(legend, set.frame.labels[index]) : name)));
+    const names = answers.flatMap(({ set, legend }) =>
+      set.names.map((name, index) => (legend ? legendOf(legend, set.frame.labels[index]) : name)),
+    );
     return all && { ...all, names };
   }, [sets, queries]);
   if (results.error) {
-    return <p className={`${css.none} errorText`} role="alert">{results.error.message}</p>;
+    return (
+      <p className={`${css.none} errorText`} role="alert">
+        {results.error.message}
+      </p>
+    );
   }
   if (joined === undefined) {
     return <p className={css.none}>{results.isPending ? "Loading" : ""}</p>;
   }
   const unit = panel.unit ?? unitOfQuery(queries[0].text);
-  const heat = show === "heatmap" || joined.names.length === 0 ? sets[0] && heatOf(sets[0].frame) : undefined;
-  return heat ? <HeatPanel title={panel.title} set={sets[0] as SeriesSet} heat={heat} unit={panel.unit ?? unitOfQuery(`histogram_avg(${queries[0].text})`)} />
-    : joined.names.length === 0 ? <p className={css.none}>No value in this range</p>
-    : show === "states" ? <StateTimeline panel={panel} set={joined.set} names={joined.names} unit={unit} />
-    : show === "graph" ? <NodeGraph set={joined.set} unit={unit} />
-    : <Shown mappings={panel.mappings} title={panel.title} show={show === "heatmap" ? "lines" : show} set={joined.set} names={joined.names} unit={unit} thresholds={panel.thresholds ?? NONE} sets={sets} usual={usual} />;
+  const heat =
+    show === "heatmap" || joined.names.length === 0 ? sets[0] && heatOf(sets[0].frame) : undefined;
+  return heat ? (
+    <HeatPanel
+      title={panel.title}
+      set={sets[0] as SeriesSet}
+      heat={heat}
+      unit={panel.unit ?? unitOfQuery(`histogram_avg(${queries[0].text})`)}
+    />
+  ) : joined.names.length === 0 ? (
+    <p className={css.none}>No value in this range</p>
+  ) : show === "states" ? (
+    <StateTimeline panel={panel} set={joined.set} names={joined.names} unit={unit} />
+  ) : show === "graph" ? (
+    <NodeGraph set={joined.set} unit={unit} />
+  ) : (
+    <Shown
+      mappings={panel.mappings}
+      title={panel.title}
+      show={show === "heatmap" ? "lines" : show}
+      set={joined.set}
+      names={joined.names}
+      unit={unit}
+      thresholds={panel.thresholds ?? NONE}
+      sets={sets}
+      usual={usual}
+    />
+  );
 }
 
-function HeatPanel({ title, set, heat, unit }: { readonly title: string; readonly set: SeriesSet; readonly heat: NonNullable<ReturnType<typeof heatOf>>; readonly unit: string }) {
+function HeatPanel({
+  title,
+  set,
+  heat,
+  unit,
+}: {
+  readonly title: string;
+  readonly set: SeriesSet;
+  readonly heat: NonNullable<ReturnType<typeof heatOf>>;
+  readonly unit: string;
+}) {
   const { range } = useSession();
-  return <Heatmap label={title} heat={heat} grid={set.frame.grid} range={range} unit={unit} zoomTo={useZoom()} />;
+  return (
+    <Heatmap
+      label={title}
+      heat={heat}
+      grid={set.frame.grid}
+      range={range}
+      unit={unit}
+      zoomTo={useZoom()}
+    />
+  );
 }
 
 const NONE: readonly Threshold[] = [];
@@ -85,22 +151,58 @@ interface DrawnProps extends ShownProps {
   readonly usual: ReturnType<typeof useUsual>;
 }
 
-function Shown({ title, show, set, names, unit, thresholds, mappings, sets, usual: { values, error } }: DrawnProps) {
+function Shown({
+  title,
+  show,
+  set,
+  names,
+  unit,
+  thresholds,
+  mappings,
+  sets,
+  usual: { values, error },
+}: DrawnProps) {
   const { range } = useSession();
   const { lines } = useSeriesChoice(set, names);
   const drawn = useLimits(lines, thresholds, set, unit);
-  const ground = useMemo(() => usualGround(lines, set.frame.grid, sets, values), [lines, set, sets, values]);
+  const ground = useMemo(
+    () => usualGround(lines, set.frame.grid, sets, values),
+    [lines, set, sets, values],
+  );
   const zoomTo = useZoom();
   switch (show) {
-    case "stat": return <Stat set={set} names={names} unit={unit} thresholds={thresholds} mappings={mappings} lines={lines} />;
-    case "table": return <Table set={set} names={names} unit={unit} thresholds={thresholds} mappings={mappings} />;
-    default: return (
-      <>
-        <TimeChart label={title} grid={set.frame.grid} range={range} lines={drawn} unit={unit} shape={show} zoomTo={zoomTo} ground={ground} />
-        {error && <p className={css.legend}>It is not known what is usual: {error.message}</p>}
-        {lines.length > 1 && <Legend lines={lines} />}
-      </>
-    );
+    case "stat":
+      return (
+        <Stat
+          set={set}
+          names={names}
+          unit={unit}
+          thresholds={thresholds}
+          mappings={mappings}
+          lines={lines}
+        />
+      );
+    case "table":
+      return (
+        <Table set={set} names={names} unit={unit} thresholds={thresholds} mappings={mappings} />
+      );
+    default:
+      return (
+        <>
+          <TimeChart
+            label={title}
+            grid={set.frame.grid}
+            range={range}
+            lines={drawn}
+            unit={unit}
+            shape={show}
+            zoomTo={zoomTo}
+            ground={ground}
+          />
+          {error && <p className={css.legend}>It is not known what is usual: {error.message}</p>}
+          {lines.length > 1 && <Legend lines={lines} />}
+        </>
+      );
   }
 }
 
@@ -109,7 +211,12 @@ const LEGEND_LINES = 8;
 function Legend({ lines }: { readonly lines: readonly Line[] }) {
   return (
     <p className={css.legend}>
-      {lines.slice(0, LEGEND_LINES).map((line, index) => <span key={index}><i style={{ background: line.colour }} />{plainText(line.name)}</span>)}
+      {lines.slice(0, LEGEND_LINES).map((line, index) => (
+        <span key={index}>
+          <i style={{ background: line.colour }} />
+          {plainText(line.name)}
+        </span>
+      ))}
       {lines.length > LEGEND_LINES && <span>{lines.length - LEGEND_LINES} more</span>}
     </p>
   );
@@ -118,7 +225,12 @@ function Legend({ lines }: { readonly lines: readonly Line[] }) {
 const STATS = 6;
 
 /** The last values in large. */
-function Stat({ set, names, lines, ...look }: Omit<ShownProps, "title" | "show"> & { readonly lines: readonly Line[] }) {
+function Stat({
+  set,
+  names,
+  lines,
+  ...look
+}: Omit<ShownProps, "title" | "show"> & { readonly lines: readonly Line[] }) {
   return (
     <div className={css.stats}>
       {[...orderedBy(set, "last", false)].slice(0, STATS).map((series) => (
@@ -133,25 +245,51 @@ function Stat({ set, names, lines, ...look }: Omit<ShownProps, "title" | "show">
 }
 
 /** A number or its name, in the colour of what it means. */
-function Value({ value, className = "", unit, thresholds, mappings }: Pick<ShownProps, "unit" | "thresholds" | "mappings"> & { readonly value: number; readonly className?: string }) {
+function Value({
+  value,
+  className = "",
+  unit,
+  thresholds,
+  mappings,
+}: Pick<ShownProps, "unit" | "thresholds" | "mappings"> & {
+  readonly value: number;
+  readonly className?: string;
+}) {
   const mapped = mappings && mappingOf(value, mappings);
   const level = mapped?.level ?? levelOf(value, thresholds);
-  return <b className={`${className} ${level ? LEVEL_TEXTS[level] : ""}`}>{plainText(mapped?.text || formatQuantity(value, unit))}</b>;
+  return (
+    <b className={`${className} ${level ? LEVEL_TEXTS[level] : ""}`}>
+      {plainText(mapped?.text || formatQuantity(value, unit))}
+    </b>
+  );
 }
 
 function Sparkline({ values }: { readonly values: Float64Array }) {
   const known = [...values].filter(Number.isFinite);
   const least = Math.min(...known);
   const height = Math.max(...known) - least || 1;
-  const points = [...values].flatMap((value, k) => (Number.isFinite(value) ? [`${(100 * k) / values.length},${28 - (26 * (value - least)) / height}`] : []));
-  return <svg viewBox="0 0 100 30" preserveAspectRatio="none" aria-hidden="true"><polyline points={points.join(" ")} /></svg>;
+  const points = [...values].flatMap((value, k) =>
+    Number.isFinite(value)
+      ? [`${(100 * k) / values.length},${28 - (26 * (value - least)) / height}`]
+      : [],
+  );
+  return (
+    <svg viewBox="0 0 100 30" preserveAspectRatio="none" aria-hidden="true">
+      <polyline points={points.join(" ")} />
+    </svg>
+  );
 }
 
 function Table({ set, names, ...look }: Omit<ShownProps, "title" | "show">) {
   return (
     <div className={css.tableBox} tabIndex={0} role="region" aria-label="Values">
       {[...orderedBy(set, "last", false)].slice(0, 500).map((series) => (
-        <div key={series}><span className="cut" title={names[series]}>{plainText(names[series])}</span><Value value={set.last[series]} className="number medium" {...look} /></div>
+        <div key={series}>
+          <span className="cut" title={names[series]}>
+            {plainText(names[series])}
+          </span>
+          <Value value={set.last[series]} className="number medium" {...look} />
+        </div>
       ))}
     </div>
   );

@@ -3,7 +3,14 @@ import { COLUMNS, type Place } from "./model";
 /** Where all panels are when one of them goes somewhere else: those in its way move down, and no gap stays above any. */
 export function arranged(places: readonly Place[], moved: number, to: Place): Place[] {
   const wanted = places.map((place, index) => (index === moved ? within(to) : place));
-  const order = wanted.map((_, index) => index).sort((a, b) => wanted[a][1] - wanted[b][1] || Number(b === moved) - Number(a === moved) || wanted[a][0] - wanted[b][0]);
+  const order = wanted
+    .map((_, index) => index)
+    .sort(
+      (a, b) =>
+        wanted[a][1] - wanted[b][1] ||
+        Number(b === moved) - Number(a === moved) ||
+        wanted[a][0] - wanted[b][0],
+    );
   const settled: Place[] = [];
   const result = [...wanted];
   for (const index of order) {

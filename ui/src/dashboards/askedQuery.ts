@@ -4,13 +4,26 @@ import { filtersKey } from "./variables/choice";
 import { filtered } from "./variables/filtered";
 
 /** A query as the server is asked it: with the values of variables and with the reader's filters. */
-export function askedQuery(query: PanelQuery, { intervalSeconds = 0 }: Pick<Panel, "intervalSeconds">, chosen: Chosen): PanelQuery {
+export function askedQuery(
+  query: PanelQuery,
+  { intervalSeconds = 0 }: Pick<Panel, "intervalSeconds">,
+  chosen: Chosen,
+): PanelQuery {
   const { language, legend } = query;
   const text = interpolate(query.text, withLeastInterval(chosen, intervalSeconds));
-  return { language, text: language === "promql" || language === "logql" ? filtered(text, language, chosen[filtersKey(language)] ?? []) : text, legend: legend && interpolate(legend, chosen, "text") };
+  return {
+    language,
+    text:
+      language === "promql" || language === "logql"
+        ? filtered(text, language, chosen[filtersKey(language)] ?? [])
+        : text,
+    legend: legend && interpolate(legend, chosen, "text"),
+  };
 }
 
 /** Whether a panel names a variable whose values are still on their way. */
 export function isWaiting({ queries, alerts }: Panel, chosen: Chosen): boolean {
-  return referencesIn([...queries.map((one) => one.text), alerts?.name, alerts?.labels].join(" ")).some((name) => Object.hasOwn(chosen, name) && chosen[name].length === 0);
+  return referencesIn(
+    [...queries.map((one) => one.text), alerts?.name, alerts?.labels].join(" "),
+  ).some((name) => Object.hasOwn(chosen, name) && chosen[name].length === 0);
 }

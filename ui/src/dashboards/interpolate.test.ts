@@ -14,7 +14,15 @@ test.each([
 
 test("rates look back far enough for exports once a minute", () => {
   const hour = timeVariables({ start: unixNanos(0n), end: unixNanos(3_600_000_000_000n) });
-  expect(interpolate("rate(a[$__rate_interval]) by $__interval over $__range", hour)).toBe("rate(a[240s]) by 15s over 3600s");
-  expect(interpolate("$__interval_ms ${__range_s} $__range_ms $__to", hour)).toBe("15000 3600 3600000 3600000");
-  expect([10, 120].map((least) => interpolate("$__interval $__interval_ms $__rate_interval", withLeastInterval(hour, least)))).toEqual(["15s 15000 240s", "120s 120000 480s"]);
+  expect(interpolate("rate(a[$__rate_interval]) by $__interval over $__range", hour)).toBe(
+    "rate(a[240s]) by 15s over 3600s",
+  );
+  expect(interpolate("$__interval_ms ${__range_s} $__range_ms $__to", hour)).toBe(
+    "15000 3600 3600000 3600000",
+  );
+  expect(
+    [10, 120].map((least) =>
+      interpolate("$__interval $__interval_ms $__rate_interval", withLeastInterval(hour, least)),
+    ),
+  ).toEqual(["15s 15000 240s", "120s 120000 480s"]);
 });

@@ -15,12 +15,21 @@ const REFERENCE = /\$(\w+)|\$\{(\w+)(?::(\w+))?\}|\[\[(\w+)(?::(\w+))?\]\]/g;
  *
  * @param usualFormat of references that name none. Absent: for a query, where several values become an expression for =~
  */
-export function interpolate(text: string, chosen: Chosen, usualFormat?: "text" | "raw" | "pattern" | "percentencode"): string {
-  return text.replace(REFERENCE, (whole, ...[plain, braced, bracedFormat, old, oldFormat]: (string | undefined)[]) => {
-    const name = plain ?? braced ?? old ?? "";
-    const format = bracedFormat ?? oldFormat ?? usualFormat;
-    return Object.hasOwn(chosen, name) ? written((format === "text" && chosen[`${name} text`]) || chosen[name], format) : whole;
-  });
+export function interpolate(
+  text: string,
+  chosen: Chosen,
+  usualFormat?: "text" | "raw" | "pattern" | "percentencode",
+): string {
+  return text.replace(
+    REFERENCE,
+    (whole, ...[plain, braced, bracedFormat, old, oldFormat]: (string | undefined)[]) => {
+      const name = plain ?? braced ?? old ?? "";
+      const format = bracedFormat ?? oldFormat ?? usualFormat;
+      return Object.hasOwn(chosen, name)
+        ? written((format === "text" && chosen[`${name} text`]) || chosen[name], format)
+        : whole;
+    },
+  );
 }
 
 /** The names that a text refers to. */
@@ -31,15 +40,26 @@ export function referencesIn(text: string): string[] {
 function written(values: readonly string[], format: string | undefined): string {
   const isAll = values.length === 1 && (values[0] === ALL || values[0] === ".+");
   switch (format) {
-    case "csv": case "raw": return values.join(",");
-    case "text": return values.join(", ");
-    case "pipe": return values.join("|");
-    case "percentencode": return encodeURIComponent(values.join(","));
-    case "doublequote": return values.map((one) => `"${escapedText(one)}"`).join(",");
-    case "regex": return isAll ? values[0] : `(${values.map(escapedExpression).join("|")})`;
+    case "csv":
+    case "raw":
+      return values.join(",");
+    case "text":
+      return values.join(", ");
+    case "pipe":
+      return values.join("|");
+    case "percentencode":
+      return encodeURIComponent(values.join(","));
+    case "doublequote":
+      return values.map((one) => `"${escapedText(one)}"`).join(",");
+    case "regex":
+      return isAll ? values[0] : `(${values.map(escapedExpression).join("|")})`;
     // Within an expression whose first group is what is looked for.
-    case "pattern": return isAll ? values[0] : `(?:${values.map(escapedExpression).join("|")})`;
-    default: return values.length === 1 ? escapedText(values[0]) : `(${values.map((one) => escapedText(escapedExpression(one))).join("|")})`;
+    case "pattern":
+      return isAll ? values[0] : `(?:${values.map(escapedExpression).join("|")})`;
+    default:
+      return values.length === 1
+        ? escapedText(values[0])
+        : `(${values.map((one) => escapedText(escapedExpression(one))).join("|")})`;
   }
 }
 
@@ -62,17 +82,28 @@ export function timeVariables(range: ResolvedRange): Chosen {
   const seconds = Math.round(length / SECOND);
   return {
     ...intervalVariables(Math.max(1, stepNanosFor(length, STEPS) / SECOND)),
-    __range: [`${seconds}s`], __range_s: [String(seconds)], __range_ms: [String(seconds * 1000)],
-    __from: [String(range.start / 1_000_000n)], __to: [String(range.end / 1_000_000n)],
+    __range: [`${seconds}s`],
+    __range_s: [String(seconds)],
+    __range_ms: [String(seconds * 1000)],
+    __from: [String(range.start / 1_000_000n)],
+    __to: [String(range.end / 1_000_000n)],
   };
 }
 
 function intervalVariables(seconds: number): Chosen {
   const rate = Math.max(RATE_SECONDS_MIN, seconds * 4);
-  return { __interval: [`${seconds}s`], __interval_ms: [String(seconds * 1000)], __auto: [`${seconds}s`], __rate_interval: [`${rate}s`], __rate_interval_ms: [String(rate * 1000)] };
+  return {
+    __interval: [`${seconds}s`],
+    __interval_ms: [String(seconds * 1000)],
+    __auto: [`${seconds}s`],
+    __rate_interval: [`${rate}s`],
+    __rate_interval_ms: [String(rate * 1000)],
+  };
 }
 
 /** The same values with intervals that are at least so long. */
 export function withLeastInterval(chosen: Chosen, seconds: number): Chosen {
-  return Number(interpolate("$__interval_ms", chosen)) < seconds * 1000 ? { ...chosen, ...intervalVariables(Math.ceil(seconds)) } : chosen;
+  return Number(interpolate("$__interval_ms", chosen)) < seconds * 1000
+    ? { ...chosen, ...intervalVariables(Math.ceil(seconds)) }
+    : chosen;
 }

@@ -8,7 +8,9 @@ import { parseDashboard, type Dashboard } from "./model";
 const KEY = "d=";
 
 export async function hashOf(dashboard: Dashboard): Promise<string> {
-  const compressed = new Blob([JSON.stringify(dashboard)]).stream().pipeThrough(new CompressionStream("deflate-raw"));
+  const compressed = new Blob([JSON.stringify(dashboard)])
+    .stream()
+    .pipeThrough(new CompressionStream("deflate-raw"));
   const bytes = new Uint8Array(await new Response(compressed).arrayBuffer());
   const text = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
   return KEY + text.replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "");
@@ -23,8 +25,13 @@ export async function dashboardIn(hash: string): Promise<Dashboard | undefined> 
     return undefined;
   }
   try {
-    const bytes = Uint8Array.from(atob(hash.slice(KEY.length).replace(/-/g, "+").replace(/_/g, "/")), (letter) => letter.charCodeAt(0));
-    return parseDashboard(await textOf(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"))));
+    const bytes = Uint8Array.from(
+      atob(hash.slice(KEY.length).replace(/-/g, "+").replace(/_/g, "/")),
+      (letter) => letter.charCodeAt(0),
+    );
+    return parseDashboard(
+      await textOf(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"))),
+    );
   } catch {
     return undefined;
   }

@@ -10,7 +10,21 @@
 export const COLUMNS = 24;
 export const ROWS_MAX = 10_000;
 
-export const SHOWN_AS = ["lines", "area", "stacked", "bars", "heatmap", "stat", "table", "states", "graph", "logs", "traces", "alerts", "text"] as const;
+export const SHOWN_AS = [
+  "lines",
+  "area",
+  "stacked",
+  "bars",
+  "heatmap",
+  "stat",
+  "table",
+  "states",
+  "graph",
+  "logs",
+  "traces",
+  "alerts",
+  "text",
+] as const;
 export type ShownAs = (typeof SHOWN_AS)[number];
 
 /** `search` is the search box of logs. */
@@ -110,7 +124,9 @@ export function parseDashboard(document: string): Dashboard {
   try {
     return readDashboard(JSON.parse(document));
   } catch (error) {
-    throw error instanceof SyntaxError ? new DashboardError(`This is no JSON: ${error.message}`) : error;
+    throw error instanceof SyntaxError
+      ? new DashboardError(`This is no JSON: ${error.message}`)
+      : error;
   }
 }
 
@@ -123,8 +139,12 @@ export function readDashboard(json: unknown): Dashboard {
     version: 1,
     title: text(all.title, "title"),
     folder: optional(all.folder, "folder") || undefined,
-    variables: list(all.variables ?? [], "variables").map((one, index) => readVariable(one, `variables[${index}]`)),
-    panels: list(all.panels ?? [], "panels").map((one, index) => readPanel(one, `panels[${index}]`)),
+    variables: list(all.variables ?? [], "variables").map((one, index) =>
+      readVariable(one, `variables[${index}]`),
+    ),
+    panels: list(all.panels ?? [], "panels").map((one, index) =>
+      readPanel(one, `panels[${index}]`),
+    ),
   });
 }
 
@@ -139,7 +159,10 @@ function readVariable(json: unknown, path: string): Variable {
     label: optional(one.label, `${path}.label`),
     query: optional(one.query, `${path}.query`),
     regex: optional(one.regex, `${path}.regex`),
-    language: one.language === undefined ? undefined : known(one.language, ["logql"] as const, `${path}.language`),
+    language:
+      one.language === undefined
+        ? undefined
+        : known(one.language, ["logql"] as const, `${path}.language`),
     values: one.values === undefined ? undefined : texts(one.values, `${path}.values`),
     chosen: one.chosen === undefined ? undefined : texts(one.chosen, `${path}.chosen`),
     several: one.several === true ? true : undefined,
@@ -156,19 +179,35 @@ function readPanel(json: unknown, path: string): Panel {
     at: readPlace(one.at, `${path}.at`),
     show: known(one.show ?? "lines", SHOWN_AS, `${path}.show`),
     unit: optional(one.unit, `${path}.unit`),
-    thresholds: one.thresholds === undefined ? undefined : list(one.thresholds, `${path}.thresholds`).map((each, index) => readThreshold(each, `${path}.thresholds[${index}]`)),
-    mappings: one.mappings === undefined ? undefined : list(one.mappings, `${path}.mappings`).map((each, index) => readMapping(each, `${path}.mappings[${index}]`)),
+    thresholds:
+      one.thresholds === undefined
+        ? undefined
+        : list(one.thresholds, `${path}.thresholds`).map((each, index) =>
+            readThreshold(each, `${path}.thresholds[${index}]`),
+          ),
+    mappings:
+      one.mappings === undefined
+        ? undefined
+        : list(one.mappings, `${path}.mappings`).map((each, index) =>
+            readMapping(each, `${path}.mappings[${index}]`),
+          ),
     intervalSeconds: optionalNumber(one.intervalSeconds, `${path}.intervalSeconds`),
     alerts: one.alerts === undefined ? undefined : readAlertChoice(one.alerts, `${path}.alerts`),
     usual: one.usual === true ? true : undefined,
     text: optional(one.text, `${path}.text`),
-    queries: list(one.queries ?? [], `${path}.queries`).map((query, index) => readQuery(query, `${path}.queries[${index}]`)),
+    queries: list(one.queries ?? [], `${path}.queries`).map((query, index) =>
+      readQuery(query, `${path}.queries[${index}]`),
+    ),
   });
 }
 
 function readQuery(json: unknown, path: string): PanelQuery {
   const one = object(json, path);
-  return defined({ language: known(one.language ?? "promql", LANGUAGES, `${path}.language`), text: text(one.text, `${path}.text`), legend: optional(one.legend, `${path}.legend`) });
+  return defined({
+    language: known(one.language ?? "promql", LANGUAGES, `${path}.language`),
+    text: text(one.text, `${path}.text`),
+    legend: optional(one.legend, `${path}.legend`),
+  });
 }
 
 function readThreshold(json: unknown, path: string): Threshold {
@@ -182,20 +221,37 @@ function readThreshold(json: unknown, path: string): Threshold {
 function readMapping(json: unknown, path: string): Mapping {
   const one = object(json, path);
   const level = one.level === undefined ? undefined : known(one.level, LEVELS, `${path}.level`);
-  return defined({ from: optionalNumber(one.from, `${path}.from`), to: optionalNumber(one.to, `${path}.to`), text: text(one.text ?? "", `${path}.text`), level });
+  return defined({
+    from: optionalNumber(one.from, `${path}.from`),
+    to: optionalNumber(one.to, `${path}.to`),
+    text: text(one.text ?? "", `${path}.text`),
+    level,
+  });
 }
 
 function readAlertChoice(json: unknown, path: string): AlertChoice {
   const one = object(json, path);
-  return defined({ name: optional(one.name, `${path}.name`), labels: optional(one.labels, `${path}.labels`), quiet: one.quiet === true ? true : undefined });
+  return defined({
+    name: optional(one.name, `${path}.name`),
+    labels: optional(one.labels, `${path}.labels`),
+    quiet: one.quiet === true ? true : undefined,
+  });
 }
 
 function readPlace(json: unknown, path: string): Place {
   const numbers = list(json, path);
   const [x, y, width, height] = numbers as number[];
-  const isPlace = numbers.length === 4 && numbers.every((one) => Number.isInteger(one) && (one as number) >= 0) && width > 0 && height > 0 && x + width <= COLUMNS && y + height <= ROWS_MAX;
+  const isPlace =
+    numbers.length === 4 &&
+    numbers.every((one) => Number.isInteger(one) && (one as number) >= 0) &&
+    width > 0 &&
+    height > 0 &&
+    x + width <= COLUMNS &&
+    y + height <= ROWS_MAX;
   if (!isPlace) {
-    throw new DashboardError(`${path}: ${JSON.stringify(json)} (expected: [left, top, width, height] within ${COLUMNS} columns)`);
+    throw new DashboardError(
+      `${path}: ${JSON.stringify(json)} (expected: [left, top, width, height] within ${COLUMNS} columns)`,
+    );
   }
   return [x, y, width, height];
 }
@@ -255,7 +311,10 @@ export function defined<T extends object>(value: T): T {
 
 /** Whether it can be shown what is usual for a panel's lines: they are of PromQL, and where their values are. */
 export function canBeUsual({ show, queries }: Pick<Panel, "show" | "queries">): boolean {
-  return (show === "lines" || show === "area" || show === "bars") && queries.every((one) => one.language === "promql");
+  return (
+    (show === "lines" || show === "area" || show === "bars") &&
+    queries.every((one) => one.language === "promql")
+  );
 }
 
 /** Whether a kind of panel can show names in the place of values. */
@@ -264,10 +323,18 @@ export function canBeMapped(show: ShownAs): boolean {
 }
 
 /** With a panel below all others, or beside the last one where that leaves room. */
-export function withPanel(dashboard: Dashboard, panel: Omit<Panel, "at">, width = 12, height = 8): Dashboard {
+export function withPanel(
+  dashboard: Dashboard,
+  panel: Omit<Panel, "at">,
+  width = 12,
+  height = 8,
+): Dashboard {
   const bottom = Math.max(0, ...dashboard.panels.map(({ at: [, y, , tall] }) => y + tall));
   const last = dashboard.panels.at(-1)?.at;
-  const isRoom = last !== undefined && last[0] + last[2] + width <= COLUMNS && last[1] + last[3] === bottom;
-  const at: Place = isRoom ? [last[0] + last[2], last[1], width, last[3]] : [0, bottom, width, height];
+  const isRoom =
+    last !== undefined && last[0] + last[2] + width <= COLUMNS && last[1] + last[3] === bottom;
+  const at: Place = isRoom
+    ? [last[0] + last[2], last[1], width, last[3]]
+    : [0, bottom, width, height];
   return { ...dashboard, panels: [...dashboard.panels, { ...panel, at }] };
 }

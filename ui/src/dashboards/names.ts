@@ -2,10 +2,30 @@ import type { Level, PanelLanguage, ShownAs } from "./model";
 
 /** What the kinds of panels are called. */
 export const SHOWN_NAMES: Readonly<Record<ShownAs, string>> = {
-  lines: "Lines", area: "Area", stacked: "Stacked area", bars: "Bars", heatmap: "Heatmap", stat: "Numbers", table: "Table", states: "State timeline", graph: "Node graph",
-  logs: "Log records", traces: "Traces", alerts: "Alert list", text: "Text",
+  lines: "Lines",
+  area: "Area",
+  stacked: "Stacked area",
+  bars: "Bars",
+  heatmap: "Heatmap",
+  stat: "Numbers",
+  table: "Table",
+  states: "State timeline",
+  graph: "Node graph",
+  logs: "Log records",
+  traces: "Traces",
+  alerts: "Alert list",
+  text: "Text",
 };
 
-export const LANGUAGE_NAMES: Readonly<Record<PanelLanguage, string>> = { promql: "PromQL", logql: "LogQL", traceql: "TraceQL", search: "Log search" };
+export const LANGUAGE_NAMES: Readonly<Record<PanelLanguage, string>> = {
+  promql: "PromQL",
+  logql: "LogQL",
+  traceql: "TraceQL",
+  search: "Log search",
+};
 
-export const LEVEL_NAMES: Readonly<Record<Level, string>> = { ok: "good", warn: "a warning", error: "an error" };
+export const LEVEL_NAMES: Readonly<Record<Level, string>> = {
+  ok: "good",
+  warn: "a warning",
+  error: "an error",
+};

@@ -7,7 +7,12 @@ import type { PanelQuery } from "./model";
 export function seriesOf({ http, key }: Session, grid: TimeGrid, { language, text }: PanelQuery) {
   return {
     queryKey: ["series", language, text, ...key],
-    queryFn: ({ signal }: { signal: AbortSignal }) => askSeries(http.tenant, { language: language === "search" ? "logql" : language, text, grid }, signal),
+    queryFn: ({ signal }: { signal: AbortSignal }) =>
+      askSeries(
+        http.tenant,
+        { language: language === "search" ? "logql" : language, text, grid },
+        signal,
+      ),
     structuralSharing: false as const,
   };
 }

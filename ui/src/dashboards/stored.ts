@@ -1,4 +1,14 @@
-import { deleteDocument, freeName, getDocument, listDocuments, listVersions, putDocument, type DocumentKey, type Documents, type DocumentVersion } from "../api/documents";
+import {
+  deleteDocument,
+  freeName,
+  getDocument,
+  listDocuments,
+  listVersions,
+  putDocument,
+  type DocumentKey,
+  type Documents,
+  type DocumentVersion,
+} from "../api/documents";
 import { ApiError, type HttpClient } from "../api/http";
 import { isGrafana } from "./grafana/isGrafana";
 import { readDashboard, type Dashboard } from "./model";
@@ -22,7 +32,11 @@ export function listDashboards(http: HttpClient, signal?: AbortSignal): Promise<
   return listDocuments(http, KIND, "", signal);
 }
 
-export function listDashboardVersions(http: HttpClient, name: string, signal?: AbortSignal): Promise<DocumentVersion[]> {
+export function listDashboardVersions(
+  http: HttpClient,
+  name: string,
+  signal?: AbortSignal,
+): Promise<DocumentVersion[]> {
   return listVersions(http, keyOf(name), signal);
 }
 
@@ -30,10 +44,18 @@ export function listDashboardVersions(http: HttpClient, name: string, signal?: A
  * @param version 0 for the newest
  * @returns null where there never was one
  */
-export async function loadDashboard(http: HttpClient, name: string, version = 0, signal?: AbortSignal): Promise<StoredDashboard | null> {
+export async function loadDashboard(
+  http: HttpClient,
+  name: string,
+  version = 0,
+  signal?: AbortSignal,
+): Promise<StoredDashboard | null> {
   try {
     const { info, json } = await getDocument(http, keyOf(name), version, signal);
-    return { info, ...(info.isDeleted ? { dashboard: undefined, leftOut: [] } : await dashboardOf(json)) };
+    return {
+      info,
+      ...(info.isDeleted ? { dashboard: undefined, leftOut: [] } : await dashboardOf(json)),
+    };
   } catch (error) {
     if (!(error instanceof ApiError && error.isNotFound)) {
       throw error;
@@ -44,17 +66,30 @@ export async function loadDashboard(http: HttpClient, name: string, version = 0,
 }
 
 /** A dashboard of either form. Throws DashboardError. */
-export async function dashboardOf(json: unknown): Promise<{ readonly dashboard: Dashboard; readonly leftOut: readonly string[] }> {
-  return isGrafana(json) ? (await import("./grafana/fromGrafana")).importGrafana(json) : { dashboard: readDashboard(json), leftOut: [] };
+export async function dashboardOf(
+  json: unknown,
+): Promise<{ readonly dashboard: Dashboard; readonly leftOut: readonly string[] }> {
+  return isGrafana(json)
+    ? (await import("./grafana/fromGrafana")).importGrafana(json)
+    : { dashboard: readDashboard(json), leftOut: [] };
 }
 
 /** @param base the version that is changed: if there is a later one, the call fails as a conflict */
-export async function saveDashboard(http: HttpClient, name: string, dashboard: Dashboard, base: number): Promise<StoredDashboard> {
+export async function saveDashboard(
+  http: HttpClient,
+  name: string,
+  dashboard: Dashboard,
+  base: number,
+): Promise<StoredDashboard> {
   return { info: await putDocument(http, keyOf(name), dashboard, base), dashboard, leftOut: [] };
 }
 
 /** Saves a dashboard that the server has not, under a name that is free. */
-export async function createDashboard(http: HttpClient, dashboard: Dashboard, wanted = dashboard.title): Promise<StoredDashboard> {
+export async function createDashboard(
+  http: HttpClient,
+  dashboard: Dashboard,
+  wanted = dashboard.title,
+): Promise<StoredDashboard> {
   const taken = new Set((await listDashboards(http)).documents.map((one) => one.key.name));
   for (;;) {
     const name = freeName(wanted, (one) => taken.has(one));
@@ -70,12 +105,20 @@ export async function createDashboard(http: HttpClient, dashboard: Dashboard, wa
   }
 }
 
-export function deleteDashboard(http: HttpClient, { key, version }: DocumentVersion): Promise<DocumentVersion> {
+export function deleteDashboard(
+  http: HttpClient,
+  { key, version }: DocumentVersion,
+): Promise<DocumentVersion> {
   return deleteDocument(http, key, version);
 }
 
 /** Makes an earlier version the newest again, exactly as it was. */
-export async function restoreDashboard(http: HttpClient, name: string, version: number, base: number): Promise<DocumentVersion> {
+export async function restoreDashboard(
+  http: HttpClient,
+  name: string,
+  version: number,
+  base: number,
+): Promise<DocumentVersion> {
   const { json } = await getDocument(http, keyOf(name), version);
   return putDocument(http, keyOf(name), json as object, base);
 }

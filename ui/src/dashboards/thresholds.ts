@@ -11,19 +11,36 @@ export function levelOf(value: number, thresholds: readonly Threshold[]): Level 
 }
 
 /** Classes of texts, by what they mean. */
-export const LEVEL_TEXTS: Readonly<Record<Level, string>> = { ok: "okText", warn: "warnText", error: "errorText" };
+export const LEVEL_TEXTS: Readonly<Record<Level, string>> = {
+  ok: "okText",
+  warn: "warnText",
+  error: "errorText",
+};
 
 /** A threshold that is more than this many times the greatest value would leave the values no room. */
 const FAR = 3;
 
 /** A chart's lines with one for each threshold that is near the values. */
-export function useLimits(lines: readonly Line[], thresholds: readonly Threshold[], set: SeriesSet, unit: string): readonly Line[] {
+export function useLimits(
+  lines: readonly Line[],
+  thresholds: readonly Threshold[],
+  set: SeriesSet,
+  unit: string,
+): readonly Line[] {
   const palette = usePalette();
   return useMemo(() => {
     const greatest = set.max.reduce((most, one) => (one > most ? one : most), 0);
     const near = thresholds.filter((one) => one.from <= FAR * greatest);
-    return near.length === 0 ? lines : [...lines, ...near.map((one): Line => ({
-      name: `from ${formatQuantity(one.from, unit)}`, colour: palette[one.level], values: new Float64Array(set.frame.grid.steps).fill(one.from), isLimit: true,
-    }))];
+    return near.length === 0
+      ? lines
+      : [
+          ...lines,
+          ...near.map((one): Line => ({
+            name: `from ${formatQuantity(one.from, unit)}`,
+            colour: palette[one.level],
+            values: new Float64Array(set.frame.grid.steps).fill(one.from),
+            isLimit: true,
+          })),
+        ];
   }, [lines, thresholds, set, unit, palette]);
 }

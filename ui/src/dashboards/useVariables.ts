@@ -22,18 +22,44 @@ function readChosen(text: string | undefined): string[] | undefined {
 }
 
 /** A dashboard's variables with their values, and those that are in force: of the URL, else of the document, else the first. */
-export function useVariables(variables: readonly Variable[], search: DashboardSearch): { readonly known: readonly KnownVariable[]; readonly chosen: Chosen } {
-  const { http, range, rangeText: { from, to } } = useSession();
+export function useVariables(
+  variables: readonly Variable[],
+  search: DashboardSearch,
+): { readonly known: readonly KnownVariable[]; readonly chosen: Chosen } {
+  const {
+    http,
+    range,
+    rangeText: { from, to },
+  } = useSession();
   const client = useQueryClient();
-  const asked: Asked = Object.fromEntries(variables.map((one) => [one.name, readChosen(search[`var.${one.name}`])]));
+  const asked: Asked = Object.fromEntries(
+    variables.map((one) => [one.name, readChosen(search[`var.${one.name}`])]),
+  );
   const { data } = useQuery({
-    queryKey: ["variables", http.tenant, from, to, variables, asked], enabled: variables.some((one) => one.query !== undefined), placeholderData: keepPreviousData,
-    queryFn: () => findValues(variables, asked, timeVariables(range), (variable) => client.fetchQuery({
-      queryKey: ["variable", http.tenant, from, to, variable], retry: false,
-      queryFn: async ({ signal }) => (await import("./variables/listValues")).listValues(http, variable, range, signal),
-    })),
+    queryKey: ["variables", http.tenant, from, to, variables, asked],
+    enabled: variables.some((one) => one.query !== undefined),
+    placeholderData: keepPreviousData,
+    queryFn: () =>
+      findValues(variables, asked, timeVariables(range), (variable) =>
+        client.fetchQuery({
+          queryKey: ["variable", http.tenant, from, to, variable],
+          retry: false,
+          queryFn: async ({ signal }) =>
+            (await import("./variables/listValues")).listValues(http, variable, range, signal),
+        }),
+      ),
   });
-  const known = (variable: Variable) => knownOf(variable, asked[variable.name], variable.query === undefined ? undefined : data?.[variable.name]);
-  const text = JSON.stringify(inOrderOfNeed(variables).reduce((before, one) => withVariable(before, known(one), data?.[one.name] === undefined), timeVariables(range)));
+  const known = (variable: Variable) =>
+    knownOf(
+      variable,
+      asked[variable.name],
+      variable.query === undefined ? undefined : data?.[variable.name],
+    );
+  const text = JSON.stringify(
+    inOrderOfNeed(variables).reduce(
+      (before, one) => withVariable(before, known(one), data?.[one.name] === undefined),
+      timeVariables(range),
+    ),
+  );
   return { known: variables.map(known), chosen: useMemo(() => JSON.parse(text) as Chosen, [text]) };
 }

@@ -55,22 +55,37 @@ export function useWorkingCopy(name: string, saved: (name: string) => void): Wor
     queryKey: dashboardKey(tenant, name),
     enabled: name !== NEW,
     queryFn: ({ signal }) => loadDashboard(http, name, 0, signal),
-    staleTime: 0, refetchInterval: FRESH_MILLIS, refetchOnWindowFocus: true,
+    staleTime: 0,
+    refetchInterval: FRESH_MILLIS,
+    refetchOnWindowFocus: true,
   });
   const stored = found.data;
   const version = stored?.info.version ?? 0;
   const dashboard = draft?.dashboard ?? (name === NEW ? BLANK : stored?.dashboard);
 
-  const put = useCallback((next: Dashboard, base: number) => {
-    const isSame = stored?.dashboard !== undefined && base === version && JSON.stringify(next) === JSON.stringify(stored.dashboard);
-    keepDraft(tenant, name, isSame ? undefined : { base, dashboard: next });
-  }, [tenant, name, stored, version]);
-  const change = useCallback((next: Dashboard, what?: string) => {
-    if (dashboard !== undefined) {
-      setSteps((before) => (what !== undefined && before.at(-1)?.what === what ? before : [...before, { before: dashboard, what }]));
-    }
-    put(next, draft?.base ?? version);
-  }, [dashboard, draft, version, put]);
+  const put = useCallback(
+    (next: Dashboard, base: number) => {
+      const isSame =
+        stored?.dashboard !== undefined &&
+        base === version &&
+        JSON.stringify(next) === JSON.stringify(stored.dashboard);
+      keepDraft(tenant, name, isSame ? undefined : { base, dashboard: next });
+    },
+    [tenant, name, stored, version],
+  );
+  const change = useCallback(
+    (next: Dashboard, what?: string) => {
+      if (dashboard !== undefined) {
+        setSteps((before) =>
+          what !== undefined && before.at(-1)?.what === what
+            ? before
+            : [...before, { before: dashboard, what }],
+        );
+      }
+      put(next, draft?.base ?? version);
+    },
+    [dashboard, draft, version, put],
+  );
   const saving = useMutation({
     mutationFn: async (how: "over" | "copy" | undefined) => {
       const kept = draftOf(tenant, name);
@@ -78,9 +93,17 @@ export function useWorkingCopy(name: string, saved: (name: string) => void): Wor
       if (next === undefined) {
         throw new Error(`dashboard: ${name} (expected: one that exists)`);
       }
-      const result = how === "copy" ? await createDashboard(http, { ...next, title: `${next.title} (copy)` })
-        : name === NEW ? await createDashboard(http, next)
-        : await saveDashboard(http, name, next, how === "over" ? version : (kept?.base ?? version));
+      const result =
+        how === "copy"
+          ? await createDashboard(http, { ...next, title: `${next.title} (copy)` })
+          : name === NEW
+            ? await createDashboard(http, next)
+            : await saveDashboard(
+                http,
+                name,
+                next,
+                how === "over" ? version : (kept?.base ?? version),
+              );
       return { result, next };
     },
     onSuccess: ({ result, next }) => {
@@ -102,17 +125,22 @@ export function useWorkingCopy(name: string, saved: (name: string) => void): Wor
   });
   const isConflict = saving.error instanceof ApiError && saving.error.isConflict;
   return {
-    name, dashboard, stored,
+    name,
+    dashboard,
+    stored,
     isPending: found.isLoading && draft === undefined,
     isChanged: draft !== undefined,
     newer: draft && draft.base < version ? stored?.info : undefined,
     error: (isConflict ? null : saving.error) ?? (dashboard === undefined ? found.error : null),
     reload: () => void found.refetch(),
     change,
-    undo: steps.length === 0 ? undefined : () => {
-      put(steps[steps.length - 1].before, draft?.base ?? version);
-      setSteps(steps.slice(0, -1));
-    },
+    undo:
+      steps.length === 0
+        ? undefined
+        : () => {
+            put(steps[steps.length - 1].before, draft?.base ?? version);
+            setSteps(steps.slice(0, -1));
+          },
     discard: () => {
       if (draft) {
         setSteps([...steps, { before: draft.dashboard, what: undefined }]);
@@ -121,7 +149,11 @@ export function useWorkingCopy(name: string, saved: (name: string) => void): Wor
     },
     isTouched: steps.length > 0,
     isSaving: saving.isPending,
-    save: (how) => saving.mutateAsync(how).then(() => true, () => false),
+    save: (how) =>
+      saving.mutateAsync(how).then(
+        () => true,
+        () => false,
+      ),
   };
 }
 

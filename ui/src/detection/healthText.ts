@@ -4,20 +4,45 @@ import { formatQuantity } from "../series/quantity";
 /** How strong signs have to be for an incident, in words. */
 export function limitText({ limit }: Pick<ServiceHealth, "limit">): string {
   const times = Number((limit > 1 ? limit : 1 / limit).toPrecision(2));
-  return times === 1 || !Number.isFinite(times) ? "usual" : limit > 1 ? `${times} times stronger` : `${times} times weaker`;
+  return times === 1 || !Number.isFinite(times)
+    ? "usual"
+    : limit > 1
+      ? `${times} times stronger`
+      : `${times} times weaker`;
 }
 
 /** `errors from 2.1 %, calls 1.8 times longer`: less than that is lost among chance. */
-export function smallestText({ smallestErrorShare, smallestSlowdown }: Pick<ServiceHealth, "smallestErrorShare" | "smallestSlowdown">): string {
-  return [
-    smallestErrorShare > 0 && Number.isFinite(smallestErrorShare) && `errors from ${formatQuantity(smallestErrorShare, "ratio")}`,
-    smallestSlowdown > 1 && Number.isFinite(smallestSlowdown) && `calls ${Number(smallestSlowdown.toPrecision(2))} times longer`,
-  ].filter(Boolean).join(", ") || "not known yet";
+export function smallestText({
+  smallestErrorShare,
+  smallestSlowdown,
+}: Pick<ServiceHealth, "smallestErrorShare" | "smallestSlowdown">): string {
+  return (
+    [
+      smallestErrorShare > 0 &&
+        Number.isFinite(smallestErrorShare) &&
+        `errors from ${formatQuantity(smallestErrorShare, "ratio")}`,
+      smallestSlowdown > 1 &&
+        Number.isFinite(smallestSlowdown) &&
+        `calls ${Number(smallestSlowdown.toPrecision(2))} times longer`,
+    ]
+      .filter(Boolean)
+      .join(", ") || "not known yet"
+  );
 }
 
 const DRIFT = 1.25;
 
 /** Whether the service is as easy to foresee as it was. */
-export function driftText({ relearning, loss, earlierLoss }: Pick<ServiceHealth, "relearning" | "loss" | "earlierLoss">): string {
-  return relearning !== "" ? `learns anew: ${relearning}` : earlierLoss <= 0 || loss <= 0 ? "" : loss > earlierLoss * DRIFT ? "has changed" : "as before";
+export function driftText({
+  relearning,
+  loss,
+  earlierLoss,
+}: Pick<ServiceHealth, "relearning" | "loss" | "earlierLoss">): string {
+  return relearning !== ""
+    ? `learns anew: ${relearning}`
+    : earlierLoss <= 0 || loss <= 0
+      ? ""
+      : loss > earlierLoss * DRIFT
+        ? "has changed"
+        : "as before";
 }

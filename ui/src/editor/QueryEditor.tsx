@@ -18,7 +18,15 @@ interface QueryEditorProps {
 }
 
 /** A text field that knows a query language. Until its code has come, it shows the text. */
-export function QueryEditor({ text, language, label, placeholder = "", run, change, problem }: QueryEditorProps) {
+export function QueryEditor({
+  text,
+  language,
+  label,
+  placeholder = "",
+  run,
+  change,
+  problem,
+}: QueryEditorProps) {
   const host = useRef<HTMLDivElement>(null);
   const [editor, setEditor] = useState<CodeEditor>();
   const latest = useRef({ text, run, change });
@@ -32,7 +40,9 @@ export function QueryEditor({ text, language, label, placeholder = "", run, chan
     void import("./codeEditor").then(({ openEditor }) => {
       if (!isClosed && host.current) {
         opened = openEditor(host.current, {
-          text: latest.current.text, label, placeholder,
+          text: latest.current.text,
+          label,
+          placeholder,
           run: hasRun ? (edited) => latest.current.run?.(edited) : undefined,
           change: (edited) => latest.current.change?.(edited),
         });
@@ -49,12 +59,18 @@ export function QueryEditor({ text, language, label, placeholder = "", run, chan
   useEffect(() => {
     let isOver = false;
     void language.load().then((extension) => isOver || editor?.setLanguage(extension));
-    return () => { isOver = true; };
+    return () => {
+      isOver = true;
+    };
   }, [editor, language]);
   useEffect(() => editor?.setProblem(problem), [editor, problem]);
   return (
     <div className={css.editor}>
-      {!editor && <span className={text === "" ? "text3" : ""}>{text === "" ? placeholder : plainText(text)}</span>}
+      {!editor && (
+        <span className={text === "" ? "text3" : ""}>
+          {text === "" ? placeholder : plainText(text)}
+        </span>
+      )}
       <div ref={host} data-query />
     </div>
   );

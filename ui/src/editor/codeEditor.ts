@@ -1,8 +1,21 @@
 import {
-  acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap, closeCompletion, completionStatus, moveCompletionSelection,
-  selectedCompletionIndex, startCompletion, type Completion,
+  acceptCompletion,
+  autocompletion,
+  closeBrackets,
+  closeBracketsKeymap,
+  closeCompletion,
+  completionStatus,
+  moveCompletionSelection,
+  selectedCompletionIndex,
+  startCompletion,
+  type Completion,
 } from "@codemirror/autocomplete";
-import { defaultKeymap, history, historyKeymap, insertNewlineAndIndent } from "@codemirror/commands";
+import {
+  defaultKeymap,
+  history,
+  historyKeymap,
+  insertNewlineAndIndent,
+} from "@codemirror/commands";
 import { bracketMatching } from "@codemirror/language";
 import { setDiagnostics } from "@codemirror/lint";
 import { Compartment, EditorState, Prec, type Extension } from "@codemirror/state";
@@ -43,14 +56,32 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
       doc: options.text,
       extensions: [
         language.of([]),
-        history(), closeBrackets(), bracketMatching(), EditorView.lineWrapping, EDITOR_THEME,
+        history(),
+        closeBrackets(),
+        bracketMatching(),
+        EditorView.lineWrapping,
+        EDITOR_THEME,
         placeholder(options.placeholder),
-        EditorView.contentAttributes.of({ "aria-label": options.label, autocorrect: "off", autocapitalize: "off" }),
-        EditorView.updateListener.of((update) => update.docChanged && options.change?.(update.state.doc.toString())),
-        EditorView.updateListener.of(({ docChanged, transactions }) => {
-          isTyping = docChanged ? transactions.some((one) => one.isUserEvent("input.type")) : isTyping;
+        EditorView.contentAttributes.of({
+          "aria-label": options.label,
+          autocorrect: "off",
+          autocapitalize: "off",
         }),
-        autocompletion({ defaultKeymap: false, selectOnOpen: false, icons: false, interactionDelay: 0, addToOptions: [{ render: renderType, position: 20 }] }),
+        EditorView.updateListener.of(
+          (update) => update.docChanged && options.change?.(update.state.doc.toString()),
+        ),
+        EditorView.updateListener.of(({ docChanged, transactions }) => {
+          isTyping = docChanged
+            ? transactions.some((one) => one.isUserEvent("input.type"))
+            : isTyping;
+        }),
+        autocompletion({
+          defaultKeymap: false,
+          selectOnOpen: false,
+          icons: false,
+          interactionDelay: 0,
+          addToOptions: [{ render: renderType, position: 20 }],
+        }),
         Prec.highest(keymap.of(completionKeys(options.run))),
         EditorView.domEventHandlers({ beforeinput: replaceSelected }),
         keymap.of([...closeBracketsKeymap, ...historyKeymap, ...defaultKeymap]),
@@ -60,7 +91,10 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
   return {
     setText: (text) => {
       if (view.state.doc.toString() !== text) {
-        view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text }, selection: { anchor: text.length } });
+        view.dispatch({
+          changes: { from: 0, to: view.state.doc.length, insert: text },
+          selection: { anchor: text.length },
+        });
       }
     },
     setLanguage: (extension) => {
@@ -71,24 +105,40 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
       }
       hasLanguage = true;
     },
-    setProblem: (problem) => view.dispatch(setDiagnostics(view.state, problem ? [diagnostic(problem, view.state.doc.length)] : [])),
+    setProblem: (problem) =>
+      view.dispatch(
+        setDiagnostics(view.state, problem ? [diagnostic(problem, view.state.doc.length)] : []),
+      ),
     close: () => view.destroy(),
   };
 }
 
 /** Where text takes the place of other text, the browser would keep its look with inline styles, which the policy forbids. */
 function replaceSelected(event: InputEvent, view: EditorView): boolean {
-  if (event.inputType !== "insertText" || event.data === null || view.composing || view.state.selection.main.empty) {
+  if (
+    event.inputType !== "insertText" ||
+    event.data === null ||
+    view.composing ||
+    view.state.selection.main.empty
+  ) {
     return false;
   }
   event.preventDefault();
-  view.dispatch(view.state.replaceSelection(event.data), { userEvent: "input.type", scrollIntoView: true });
+  view.dispatch(view.state.replaceSelection(event.data), {
+    userEvent: "input.type",
+    scrollIntoView: true,
+  });
   return true;
 }
 
 function diagnostic({ start, end, message }: Problem, length: number) {
   const from = Math.min(start, Math.max(0, length - 1));
-  return { from, to: Math.min(Math.max(end, from + 1), length), severity: "error" as const, message };
+  return {
+    from,
+    to: Math.min(Math.max(end, from + 1), length),
+    severity: "error" as const,
+    message,
+  };
 }
 
 /** Tab takes a suggestion, the first one if none was chosen; Enter takes only a chosen one and else runs the query. */
@@ -124,7 +174,11 @@ function completionKeys(run: ((text: string) => void) | undefined) {
     { key: "PageDown", run: moveCompletionSelection(true, "page") },
     { key: "PageUp", run: moveCompletionSelection(false, "page") },
     { key: "Tab", run: takeFirst },
-    { key: "Enter", run: (view: EditorView) => acceptCompletion(view) || submit(view), shift: insertNewlineAndIndent },
+    {
+      key: "Enter",
+      run: (view: EditorView) => acceptCompletion(view) || submit(view),
+      shift: insertNewlineAndIndent,
+    },
     { key: "Mod-Enter", run: submit },
     { key: "Ctrl-Space", run: startCompletion },
     { key: "Escape", run: leave },

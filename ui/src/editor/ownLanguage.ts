@@ -1,6 +1,12 @@
 import type { CompletionSource } from "@codemirror/autocomplete";
 import { EditorState, type Extension, type Range } from "@codemirror/state";
-import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate } from "@codemirror/view";
+import {
+  Decoration,
+  EditorView,
+  ViewPlugin,
+  type DecorationSet,
+  type ViewUpdate,
+} from "@codemirror/view";
 
 /** A piece of a short text that is drawn in its own way: quiet as a key, or bright as a word of the language. */
 export interface Mark {
@@ -9,10 +15,16 @@ export interface Mark {
   readonly kind: "key" | "word";
 }
 
-const DECORATIONS = { key: Decoration.mark({ class: "cm-key" }), word: Decoration.mark({ class: "cm-word" }) };
+const DECORATIONS = {
+  key: Decoration.mark({ class: "cm-key" }),
+  word: Decoration.mark({ class: "cm-word" }),
+};
 
 /** A language that is read in one go, because its texts are short, and completed by a function. */
-export function ownLanguage(marksOf: (text: string) => readonly Mark[], complete: CompletionSource): Extension {
+export function ownLanguage(
+  marksOf: (text: string) => readonly Mark[],
+  complete: CompletionSource,
+): Extension {
   // The editor tells sources apart by their identity, so it must get the same one each time it asks.
   const data = [{ autocomplete: complete }];
   return [marked(marksOf), EditorState.languageData.of(() => data)];
@@ -20,7 +32,9 @@ export function ownLanguage(marksOf: (text: string) => readonly Mark[], complete
 
 function marked(marksOf: (text: string) => readonly Mark[]): Extension {
   const decorate = (view: EditorView): DecorationSet => {
-    const ranges: Range<Decoration>[] = marksOf(view.state.doc.toString()).map((one) => DECORATIONS[one.kind].range(one.start, one.end));
+    const ranges: Range<Decoration>[] = marksOf(view.state.doc.toString()).map((one) =>
+      DECORATIONS[one.kind].range(one.start, one.end),
+    );
     return Decoration.set(ranges, true);
   };
   return ViewPlugin.fromClass(

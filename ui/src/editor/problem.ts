@@ -3,11 +3,15 @@ import type { Problem } from "./language";
 
 /** The forms in which the server says where a query is wrong: `position 6: …`, `1:62: …`, `parse error at line 1, col 28: …`. */
 const POSITION = /^position (\d+): ([^]*)$/;
-const LINE_AND_COLUMN = /^(?:parse error at line )?(\d+)(?::|, col )(\d+): (?:parse error: )?([^]*)$/;
+const LINE_AND_COLUMN =
+  /^(?:parse error at line )?(\d+)(?::|, col )(\d+): (?:parse error: )?([^]*)$/;
 
 /** What a failed request says is wrong with its query; undefined where something else failed. */
 export function problemIn(error: unknown, query: string): Problem | undefined {
-  const text = error instanceof ApiError ? error.violations.find((one) => one.field === "query")?.description : undefined;
+  const text =
+    error instanceof ApiError
+      ? error.violations.find((one) => one.field === "query")?.description
+      : undefined;
   if (text === undefined) {
     return undefined;
   }
@@ -16,7 +20,9 @@ export function problemIn(error: unknown, query: string): Problem | undefined {
     return at(Number(position[1]), position[2], query);
   }
   const place = LINE_AND_COLUMN.exec(text);
-  return place ? at(offsetOf(query, Number(place[1]), Number(place[2])), place[3], query) : { start: 0, end: query.length, message: text };
+  return place
+    ? at(offsetOf(query, Number(place[1]), Number(place[2])), place[3], query)
+    : { start: 0, end: query.length, message: text };
 }
 
 function at(start: number, message: string, query: string): Problem {

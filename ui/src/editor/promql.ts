@@ -10,20 +10,30 @@ const METADATA_SHOWN = 10_000;
 
 /** PromQL as Prometheus's own editor knows it, completed from the metrics of a range. */
 export function promql(http: HttpClient, range: ResolvedRange): Extension {
-  return new PromQLExtension().setComplete({ remote: clientOf(http, range), maxMetricsMetadata: METADATA_SHOWN }).asExtension();
+  return new PromQLExtension()
+    .setComplete({ remote: clientOf(http, range), maxMetricsMetadata: METADATA_SHOWN })
+    .asExtension();
 }
 
 /** What the editor asks a Prometheus for, asked of the own API. */
 function clientOf(http: HttpClient, range: ResolvedRange): PrometheusClient {
   const names = once(() => listLabelValues(http, "__name__", [], range));
   const metadata = once(() => listMetadata(http));
-  const selector = (metric: string | undefined) => (metric ? [`{__name__=${JSON.stringify(metric)}}`] : []);
+  const selector = (metric: string | undefined) =>
+    metric ? [`{__name__=${JSON.stringify(metric)}}`] : [];
   return {
     labelNames: async (metric) => [...(await listLabelNames(http, selector(metric), range))],
-    labelValues: async (label, metric) => [...(label === "__name__" ? await names() : await listLabelValues(http, label, selector(metric), range))],
+    labelValues: async (label, metric) => [
+      ...(label === "__name__"
+        ? await names()
+        : await listLabelValues(http, label, selector(metric), range)),
+    ],
     metricMetadata: async () => metadata(),
     metricNames: async () => [...(await names())],
-    series: async (metric) => (await listSeries(http, selector(metric), range, SERIES)).map((labels) => new Map(Object.entries(labels))),
+    series: async (metric) =>
+      (await listSeries(http, selector(metric), range, SERIES)).map(
+        (labels) => new Map(Object.entries(labels)),
+      ),
     flags: async () => ({}),
   };
 }

@@ -9,8 +9,18 @@ afterEach(cleanup);
 
 const MARKUP = "<img src=x onerror=alert(1)>";
 const difference: Difference = {
-  field: { key: MARKUP, level: "ATTRIBUTE_LEVEL_ITEM" }, service: "ledger", score: 0.72, presence: { selection: 1, rest: 0.5 },
-  values: [{ value: { kind: "value", type: "str", text: MARKUP }, text: MARKUP, selection: 0.974, rest: 0.0002 }],
+  field: { key: MARKUP, level: "ATTRIBUTE_LEVEL_ITEM" },
+  service: "ledger",
+  score: 0.72,
+  presence: { selection: 1, rest: 0.5 },
+  values: [
+    {
+      value: { kind: "value", type: "str", text: MARKUP },
+      text: MARKUP,
+      selection: 0.974,
+      rest: 0.0002,
+    },
+  ],
 };
 
 test("a value shows its shares in both sets and is filtered for with a click, or out", async () => {
@@ -18,7 +28,9 @@ test("a value shows its shares in both sets and is filtered for with a click, or
   render(<DifferenceBlock rank={1} difference={difference} choose={choose} />);
   const value = screen.getByRole("button", { name: /97 % *0.02 %/ });
   await userEvent.click(value);
-  expect(choose).toHaveBeenLastCalledWith(expect.objectContaining({ service: "ledger", negated: false }));
+  expect(choose).toHaveBeenLastCalledWith(
+    expect.objectContaining({ service: "ledger", negated: false }),
+  );
   await userEvent.click(screen.getByRole("button", { name: /Filter out/ }));
   expect(choose).toHaveBeenLastCalledWith(expect.objectContaining({ negated: true }));
 });

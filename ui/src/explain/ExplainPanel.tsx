@@ -23,26 +23,46 @@ interface ExplainPanelProps {
 }
 
 /** By which attributes a selection differs from the rest, the telling ones first. */
-export default function ExplainPanel({ selections, title, choose, chooseConditions, close }: ExplainPanelProps) {
+export default function ExplainPanel({
+  selections,
+  title,
+  choose,
+  chooseConditions,
+  close,
+}: ExplainPanelProps) {
   const { differences, first, error, isFetching, retry } = useExplanation(selections);
   const { items } = selections[0];
   return (
     <aside className={css.panel} aria-label="Explain">
       <header className={css.head}>
         <h2>
-          <ChartNoAxesCombined size={14} aria-hidden="true" />Explain
+          <ChartNoAxesCombined size={14} aria-hidden="true" />
+          Explain
           <span className="text3 cut">{title}</span>
           <span className="grow" />
-          <Button look="ghost" icon onClick={close} aria-label="Close the explanation"><X size={14} aria-hidden="true" /></Button>
+          <Button look="ghost" icon onClick={close} aria-label="Close the explanation">
+            <X size={14} aria-hidden="true" />
+          </Button>
         </h2>
         {differences && (
           <>
             <p className={css.legend}>
-              <span><i className={css.selection} />Selection <b>{formatCount(differences.selectionCount)}</b></span>
-              <span><i className={css.rest} />Rest <b>{formatCount(differences.restCount)}</b></span>
+              <span>
+                <i className={css.selection} />
+                Selection <b>{formatCount(differences.selectionCount)}</b>
+              </span>
+              <span>
+                <i className={css.rest} />
+                Rest <b>{formatCount(differences.restCount)}</b>
+              </span>
             </p>
             <p className={css.note}>
-              {first?.sampledShare === 1 ? `All ${items} compared` : `${shareText(first?.sampledShare ?? 0)} of the ${items} compared`}{selections.length > 1 && `, and the spans of ${selections.length - 1} services below`}, {formatRough(first?.statistics.elapsedNanos ?? 0)}
+              {first?.sampledShare === 1
+                ? `All ${items} compared`
+                : `${shareText(first?.sampledShare ?? 0)} of the ${items} compared`}
+              {selections.length > 1 &&
+                `, and the spans of ${selections.length - 1} services below`}
+              , {formatRough(first?.statistics.elapsedNanos ?? 0)}
             </p>
           </>
         )}
@@ -52,12 +72,29 @@ export default function ExplainPanel({ selections, title, choose, chooseConditio
       {error && <Failure what="This could not be explained" error={error} retry={retry} />}
       {differences && (
         <>
-          {chooseConditions && <Together selections={selections} differences={differences.list} chooseConditions={chooseConditions} />}
+          {chooseConditions && (
+            <Together
+              selections={selections}
+              differences={differences.list}
+              chooseConditions={chooseConditions}
+            />
+          )}
           <div className={css.list} tabIndex={0} role="region" aria-label="Attributes">
             {differences.list.map((one, index) => (
-              <DifferenceBlock key={`${one.service} ${one.field.level} ${one.field.key}`} rank={index + 1} difference={one} choose={choose} />
+              <DifferenceBlock
+                key={`${one.service} ${one.field.level} ${one.field.key}`}
+                rank={index + 1}
+                difference={one}
+                choose={choose}
+              />
             ))}
-            {differences.list.length === 0 && <NothingTelling selectionCount={differences.selectionCount} restCount={differences.restCount} items={items} />}
+            {differences.list.length === 0 && (
+              <NothingTelling
+                selectionCount={differences.selectionCount}
+                restCount={differences.restCount}
+                items={items}
+              />
+            )}
           </div>
           <footer className={css.foot}>Score: 0, same values in both, to 1, none in common</footer>
         </>
@@ -66,14 +103,32 @@ export default function ExplainPanel({ selections, title, choose, chooseConditio
   );
 }
 
-function NothingTelling({ selectionCount, restCount, items }: { readonly selectionCount: number; readonly restCount: number; readonly items: string }) {
+function NothingTelling({
+  selectionCount,
+  restCount,
+  items,
+}: {
+  readonly selectionCount: number;
+  readonly restCount: number;
+  readonly items: string;
+}) {
   if (selectionCount === 0 || restCount === 0) {
-    return <Message title={selectionCount === 0 ? "Nothing is selected" : "Everything is selected"}><p>To compare, there must be {items} in the selection and outside of it.</p></Message>;
+    return (
+      <Message title={selectionCount === 0 ? "Nothing is selected" : "Everything is selected"}>
+        <p>To compare, there must be {items} in the selection and outside of it.</p>
+      </Message>
+    );
   }
-  return <Message title="No attribute tells them apart"><p>All values are spread alike over both.</p></Message>;
+  return (
+    <Message title="No attribute tells them apart">
+      <p>All values are spread alike over both.</p>
+    </Message>
+  );
 }
 
-type TogetherProps = Required<Pick<ExplainPanelProps, "selections" | "chooseConditions">> & { readonly differences: readonly Difference[] };
+type TogetherProps = Required<Pick<ExplainPanelProps, "selections" | "chooseConditions">> & {
+  readonly differences: readonly Difference[];
+};
 
 /** The few values that, taken together, most of the selection has and hardly anything else. */
 function Together({ selections, differences, chooseConditions }: TogetherProps) {
@@ -81,12 +136,26 @@ function Together({ selections, differences, chooseConditions }: TogetherProps) 
   if (!data) {
     return null;
   }
-  const conditions = data.service === undefined ? data.conditions : [`service:${quoteIfNeeded(data.service)}`, ...data.conditions];
+  const conditions =
+    data.service === undefined
+      ? data.conditions
+      : [`service:${quoteIfNeeded(data.service)}`, ...data.conditions];
   return (
     <section className={css.together} aria-label="Best combination">
-      <p><b>{shareText(data.selection)}</b> of the selection{data.service !== undefined && <>’s {plainText(data.service)} spans</>} and <b>{shareText(data.rest)}</b> of the rest have</p>
-      {data.conditions.map((one, index) => <code key={one} className="mono">{index > 0 && <span className="text3">and </span>}{one}</code>)}
-      <Button look="primary" onClick={() => chooseConditions(conditions)}>Filter to {data.conditions.length === 1 ? "this" : "these"}</Button>
+      <p>
+        <b>{shareText(data.selection)}</b> of the selection
+        {data.service !== undefined && <>’s {plainText(data.service)} spans</>} and{" "}
+        <b>{shareText(data.rest)}</b> of the rest have
+      </p>
+      {data.conditions.map((one, index) => (
+        <code key={one} className="mono">
+          {index > 0 && <span className="text3">and </span>}
+          {one}
+        </code>
+      ))}
+      <Button look="primary" onClick={() => chooseConditions(conditions)}>
+        Filter to {data.conditions.length === 1 ? "this" : "these"}
+      </Button>
     </section>
   );
 }

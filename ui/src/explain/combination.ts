@@ -13,8 +13,13 @@ export function standingOut(list: readonly Difference[]): string[] {
   return list
     .filter((one) => one.score >= SCORE_MIN)
     .flatMap((one) => {
-      const best = one.values.reduce<Difference["values"][number] | undefined>((top, value) => (top && gain(top) >= gain(value) ? top : value), undefined);
-      return best && gain(best) >= SCORE_MIN ? [traceCondition({ field: one.field, value: best.value, negated: false })] : [];
+      const best = one.values.reduce<Difference["values"][number] | undefined>(
+        (top, value) => (top && gain(top) >= gain(value) ? top : value),
+        undefined,
+      );
+      return best && gain(best) >= SCORE_MIN
+        ? [traceCondition({ field: one.field, value: best.value, negated: false })]
+        : [];
     })
     .slice(0, CONDITIONS_MAX);
 }
@@ -31,15 +36,28 @@ export interface Combination extends Shares {
 }
 
 /** The combination that tells the selection from the rest best, with as few conditions as do it. */
-export function bestCombination(conditions: readonly string[], part: readonly SpanSeries[], whole: readonly SpanSeries[]): Combination | undefined {
-  const subsets = Array.from({ length: (1 << conditions.length) - 1 }, (_, index) => index + 1).sort((a, b) => bits(a) - bits(b));
+export function bestCombination(
+  conditions: readonly string[],
+  part: readonly SpanSeries[],
+  whole: readonly SpanSeries[],
+): Combination | undefined {
+  const subsets = Array.from(
+    { length: (1 << conditions.length) - 1 },
+    (_, index) => index + 1,
+  ).sort((a, b) => bits(a) - bits(b));
   let best: Combination | undefined;
   for (const subset of subsets) {
     const inPart = countOf(part, subset);
     const selection = inPart / Math.max(1, countOf(part, 0));
-    const rest = Math.max(0, countOf(whole, subset) - inPart) / Math.max(1, countOf(whole, 0) - countOf(part, 0));
+    const rest =
+      Math.max(0, countOf(whole, subset) - inPart) /
+      Math.max(1, countOf(whole, 0) - countOf(part, 0));
     if (gain({ selection, rest }) > (best ? gain(best) + GAIN_MIN : SCORE_MIN)) {
-      best = { selection, rest, conditions: conditions.filter((_, index) => subset & (1 << index)) };
+      best = {
+        selection,
+        rest,
+        conditions: conditions.filter((_, index) => subset & (1 << index)),
+      };
     }
   }
   return best;
@@ -48,7 +66,9 @@ export function bestCombination(conditions: readonly string[], part: readonly Sp
 /** Spans that meet all conditions of a subset. */
 function countOf(series: readonly SpanSeries[], subset: number): number {
   return series
-    .filter((one) => one.labels.every((label, index) => !(subset & (1 << index)) || label.text === "true"))
+    .filter((one) =>
+      one.labels.every((label, index) => !(subset & (1 << index)) || label.text === "true"),
+    )
     .reduce((sum, one) => sum + one.values.reduce((total, value) => total + value, 0), 0);
 }
 

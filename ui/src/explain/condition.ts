@@ -3,7 +3,11 @@ import { quoteIfNeeded } from "../query/syntax";
 import type { ValueChoice } from "./difference";
 
 const LEVELS: Readonly<Record<string, string>> = {
-  ATTRIBUTE_LEVEL_RESOURCE: "resource.", ATTRIBUTE_LEVEL_SCOPE: "scope.", ATTRIBUTE_LEVEL_ITEM: "span.", ATTRIBUTE_LEVEL_EVENT: "event.", ATTRIBUTE_LEVEL_LINK: "link.",
+  ATTRIBUTE_LEVEL_RESOURCE: "resource.",
+  ATTRIBUTE_LEVEL_SCOPE: "scope.",
+  ATTRIBUTE_LEVEL_ITEM: "span.",
+  ATTRIBUTE_LEVEL_EVENT: "event.",
+  ATTRIBUTE_LEVEL_LINK: "link.",
 };
 const LOOKS_TYPED = /^(?:true|false|-?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)$/i;
 

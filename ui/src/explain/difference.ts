@@ -1,4 +1,9 @@
-import type { AttributeDifference, ComparedValue, Explanation, ValueDifference } from "../api/explanation";
+import type {
+  AttributeDifference,
+  ComparedValue,
+  Explanation,
+  ValueDifference,
+} from "../api/explanation";
 import { formatRough, formatShort } from "../time/format";
 
 /** A value of an attribute or field, to be asked for or against. */
@@ -44,7 +49,11 @@ export interface Differences {
  *
  * @param apart keys that made the selection, which would explain it by itself
  */
-export function differencesOf(explanation: Explanation, apart: readonly string[], service?: string): Differences {
+export function differencesOf(
+  explanation: Explanation,
+  apart: readonly string[],
+  service?: string,
+): Differences {
   const { selectionCount, baselineCount } = explanation;
   const restCount = Math.max(0, baselineCount - selectionCount);
   const shares = (one: Pick<ValueDifference, "selectionCount" | "baselineCount">): Shares => ({
@@ -58,7 +67,11 @@ export function differencesOf(explanation: Explanation, apart: readonly string[]
       service,
       score: Math.min(1, (one.difference * baselineCount) / Math.max(1, restCount)),
       presence: shares(one),
-      values: inOrder(one.values).map((value) => ({ ...shares(value), value: value.value, text: valueText(one.key, value.value) })),
+      values: inOrder(one.values).map((value) => ({
+        ...shares(value),
+        value: value.value,
+        text: valueText(one.key, value.value),
+      })),
     }));
   return { selectionCount, restCount, list };
 }
@@ -73,14 +86,18 @@ export function joined(parts: readonly Differences[]): Differences {
 /** Ranges of numbers from low to high, values as they come. */
 function inOrder(values: readonly ValueDifference[]): readonly ValueDifference[] {
   const lower = ({ value }: ValueDifference) => (value.kind === "range" ? value.lower : 0);
-  return values.some((one) => one.value.kind === "range") ? [...values].sort((a, b) => lower(a) - lower(b)) : values;
+  return values.some((one) => one.value.kind === "range")
+    ? [...values].sort((a, b) => lower(a) - lower(b))
+    : values;
 }
 
 function valueText(key: string, value: ComparedValue): string {
   if (value.kind === "value") {
     return value.text;
   }
-  const [lower, upper] = [value.lower, value.upper].map(key === "duration" ? formatRough : numberText);
+  const [lower, upper] = [value.lower, value.upper].map(
+    key === "duration" ? formatRough : numberText,
+  );
   const unit = / [^ ]+$/.exec(upper)?.[0] ?? "";
   return `${unit !== "" && lower.endsWith(unit) ? lower.slice(0, -unit.length) : lower} to ${upper}`;
 }

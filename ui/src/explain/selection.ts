@@ -30,20 +30,38 @@ const SERVICES_MAX = 6;
  *
  * @param apart what made the selection of the traces: slow ones have slow spans
  */
-export function servicesOf(traces: readonly TraceSummary[], range: ResolvedRange, apart: readonly string[]): Selection[] {
+export function servicesOf(
+  traces: readonly TraceSummary[],
+  range: ResolvedRange,
+  apart: readonly string[],
+): Selection[] {
   const marked = traces.slice(0, TRACES_MAX);
   const roots = new Set(marked.map((one) => one.rootService));
   const counts = new Map<string, number>();
-  marked.forEach((trace) => trace.services.forEach((one) => !roots.has(one.service) && counts.set(one.service, (counts.get(one.service) ?? 0) + 1)));
+  marked.forEach((trace) =>
+    trace.services.forEach(
+      (one) =>
+        !roots.has(one.service) && counts.set(one.service, (counts.get(one.service) ?? 0) + 1),
+    ),
+  );
   const ids = marked.map((one) => `trace:id = ${quoted(one.traceId)}`).join(" || ");
   const start = marked.reduce((least, one) => (one.start < least ? one.start : least), range.end);
-  const end = marked.reduce((most, one) => (one.start + BigInt(one.durationNanos) > most ? one.start + BigInt(one.durationNanos) : most), 0n);
-  return [...counts].sort((a, b) => b[1] - a[1]).slice(0, SERVICES_MAX).map(([service]) => {
-    const own = spanCondition(`service:${quoteIfNeeded(service)}`, "short");
-    return {
-      items: "spans", service, apart: ["service", "service.name", ...apart],
-      part: { range: { start, end: unixNanos(end + 1n) }, query: `{ ${own} && (${ids}) }` },
-      whole: { range, query: `{ ${own} }` },
-    };
-  });
+  const end = marked.reduce(
+    (most, one) =>
+      one.start + BigInt(one.durationNanos) > most ? one.start + BigInt(one.durationNanos) : most,
+    0n,
+  );
+  return [...counts]
+    .sort((a, b) => b[1] - a[1])
+    .slice(0, SERVICES_MAX)
+    .map(([service]) => {
+      const own = spanCondition(`service:${quoteIfNeeded(service)}`, "short");
+      return {
+        items: "spans",
+        service,
+        apart: ["service", "service.name", ...apart],
+        part: { range: { start, end: unixNanos(end + 1n) }, query: `{ ${own} && (${ids}) }` },
+        whole: { range, query: `{ ${own} }` },
+      };
+    });
 }

@@ -18,7 +18,10 @@ function setsOf({ items, part, whole }: Selection): ComparedSets {
 
 /** Names a selection in query keys. */
 function textOf({ items, part, whole }: Selection): readonly string[] {
-  return [items, ...[part, whole].flatMap((one) => [String(one.range.start), String(one.range.end), one.query])];
+  return [
+    items,
+    ...[part, whole].flatMap((one) => [String(one.range.start), String(one.range.end), one.query]),
+  ];
 }
 
 interface Explained {
@@ -36,10 +39,14 @@ export function useExplanation(selections: readonly Selection[]): Explained {
   const results = useQueries({
     queries: selections.map((selection) => ({
       queryKey: ["explanation", http.tenant, ...textOf(selection)],
-      queryFn: ({ signal }: { signal: AbortSignal }) => explain(http, setsOf(selection), { limit: ATTRIBUTES, valueLimit: VALUES }, signal),
+      queryFn: ({ signal }: { signal: AbortSignal }) =>
+        explain(http, setsOf(selection), { limit: ATTRIBUTES, valueLimit: VALUES }, signal),
     })),
   });
-  const parts = results.map((one, index) => one.data && differencesOf(one.data, selections[index].apart, selections[index].service));
+  const parts = results.map(
+    (one, index) =>
+      one.data && differencesOf(one.data, selections[index].apart, selections[index].service),
+  );
   const [first] = results;
   return {
     differences: parts[0] && joined(parts.filter((one) => one !== undefined)),
@@ -51,7 +58,10 @@ export function useExplanation(selections: readonly Selection[]): Explained {
 }
 
 /** Which values together tell the selection from the rest, of the service that has the most telling one. */
-export function useCombination(selections: readonly Selection[], differences: readonly Difference[]) {
+export function useCombination(
+  selections: readonly Selection[],
+  differences: readonly Difference[],
+) {
   const { http } = useSession();
   const service = differences[0]?.service;
   const selection = selections.find((one) => one.service === service) ?? selections[0];
@@ -60,7 +70,12 @@ export function useCombination(selections: readonly Selection[], differences: re
     queryKey: ["combination", http.tenant, ...textOf(selection), ...conditions],
     enabled: selection.items === "spans" && conditions.length > 0,
     queryFn: async ({ signal }) => {
-      const count = ({ range, query }: Selection["part"]) => querySpanSeries(http, { query: combinationQuery(query, conditions), range, stepNanos: 0 }, signal);
+      const count = ({ range, query }: Selection["part"]) =>
+        querySpanSeries(
+          http,
+          { query: combinationQuery(query, conditions), range, stepNanos: 0 },
+          signal,
+        );
       const [part, whole] = await Promise.all([count(selection.part), count(selection.whole)]);
       const best = bestCombination(conditions, part.series, whole.series);
       return best ? { ...best, service } : null;

@@ -21,11 +21,26 @@ export default function ChangeNotes() {
     <section>
       <h2>Notes</h2>
       {notes.slice(0, SHOWN).map((one) => (
-        <button key={one.id} type="button" className={css.changeLine} style={WHOLE_WIDTH} title={byline(one)} onClick={() => open(one)}>
-          <span className="cut">{headline(one)}</span><span className="text3 number">{formatClock(one.start)}</span>
+        <button
+          key={one.id}
+          type="button"
+          className={css.changeLine}
+          style={WHOLE_WIDTH}
+          title={byline(one)}
+          onClick={() => open(one)}
+        >
+          <span className="cut">{headline(one)}</span>
+          <span className="text3 number">{formatClock(one.start)}</span>
         </button>
       ))}
-      <button type="button" className={`${css.changeLine} accentText`} style={WHOLE_WIDTH} onClick={() => open({ text: "", service: "", start: unixNanos(range.end - 1n), end: undefined })}>
+      <button
+        type="button"
+        className={`${css.changeLine} accentText`}
+        style={WHOLE_WIDTH}
+        onClick={() =>
+          open({ text: "", service: "", start: unixNanos(range.end - 1n), end: undefined })
+        }
+      >
         {total > SHOWN ? `Add a note, or see ${formatCount(total - SHOWN)} more` : "Add a note"}
       </button>
       {opened && <NoteDialog scope={scope} first={opened} close={() => open(undefined)} />}

@@ -41,25 +41,59 @@ export function ChangesView({ changes, comparison, shared }: ChangesViewProps) {
         <span className="text3">{rangeLabel(rangeText).toLowerCase()}</span>
         <ComparisonPicker chosen={comparison} />
         <span className="grow" />
-        <Figure name="Spans" now={formatShort(now.spanCount)} change={changeText(now.spanCount, before.spanCount)} />
-        <Figure name="Errors" now={formatPercent(now.errorCount, now.spanCount)} change={before.spanCount > 0 ? `was ${formatPercent(before.errorCount, before.spanCount)}` : ""} tone={now.errorCount / Math.max(1, now.spanCount) > 1.5 * (before.errorCount / Math.max(1, before.spanCount)) ? "errorText" : ""} />
+        <Figure
+          name="Spans"
+          now={formatShort(now.spanCount)}
+          change={changeText(now.spanCount, before.spanCount)}
+        />
+        <Figure
+          name="Errors"
+          now={formatPercent(now.errorCount, now.spanCount)}
+          change={
+            before.spanCount > 0 ? `was ${formatPercent(before.errorCount, before.spanCount)}` : ""
+          }
+          tone={
+            now.errorCount / Math.max(1, now.spanCount) >
+            1.5 * (before.errorCount / Math.max(1, before.spanCount))
+              ? "errorText"
+              : ""
+          }
+        />
         <Figure name="p99" now={formatRough(now.p99)} change={changeText(now.p99, before.p99)} />
       </header>
       <div className={css.changes}>
         <div className={css.changesMain} role="region" aria-label="What changed" tabIndex={0}>
           <Ongoing findings={findings} shared={shared} />
-          <Findings findings={findings} failing={failingAsBefore(changes)} isCompared={isCompared} shared={shared} />
+          <Findings
+            findings={findings}
+            failing={failingAsBefore(changes)}
+            isCompared={isCompared}
+            shared={shared}
+          />
           <TitledTraces title="Failed traces" traces={changes.failed} shared={shared} />
           <TitledTraces title="Slowest traces" traces={changes.slowest} shared={shared} />
         </div>
         <aside className={css.changesSide} aria-label="More that changed" tabIndex={0}>
-          <Suspense><ChangeNotes /></Suspense>
+          <Suspense>
+            <ChangeNotes />
+          </Suspense>
           {deploys.length > 0 && (
             <section>
               <h2>Deploys</h2>
               {deploys.map((one) => (
-                <Link key={`${one.service} ${one.version} ${one.time}`} to="/services/$service" params={{ service: one.service }} search={shared} className={css.changeLine}>
-                  <span className="cut"><b className="medium">{plainText(one.service)} {plainText(one.version)}</b> <span className="text3">after {plainText(one.before)}</span></span>
+                <Link
+                  key={`${one.service} ${one.version} ${one.time}`}
+                  to="/services/$service"
+                  params={{ service: one.service }}
+                  search={shared}
+                  className={css.changeLine}
+                >
+                  <span className="cut">
+                    <b className="medium">
+                      {plainText(one.service)} {plainText(one.version)}
+                    </b>{" "}
+                    <span className="text3">after {plainText(one.before)}</span>
+                  </span>
                   <span className="text3 number">{formatClock(one.time)}</span>
                 </Link>
               ))}
@@ -72,7 +106,9 @@ export function ChangesView({ changes, comparison, shared }: ChangesViewProps) {
           {isCompared && changes.series.length > 0 && (
             <section>
               <h2>Metrics that moved</h2>
-              {changes.series.map((one, index) => <SeriesLine key={index} series={one} shared={shared} />)}
+              {changes.series.map((one, index) => (
+                <SeriesLine key={index} series={one} shared={shared} />
+              ))}
             </section>
           )}
         </aside>
@@ -88,19 +124,56 @@ interface TitledTracesProps {
 }
 
 function TitledTraces({ title, traces, shared }: TitledTracesProps) {
-  return traces.length === 0 ? null : <><h2>{title}</h2><TraceRows traces={traces} shared={shared} /></>;
+  return traces.length === 0 ? null : (
+    <>
+      <h2>{title}</h2>
+      <TraceRows traces={traces} shared={shared} />
+    </>
+  );
 }
 
-function Figure({ name, now, change, tone = "" }: { readonly name: string; readonly now: string; readonly change: string; readonly tone?: string }) {
-  return <span className={css.figure}><small>{name}</small> <b className={tone}>{now}</b> <small>{change}</small></span>;
+function Figure({
+  name,
+  now,
+  change,
+  tone = "",
+}: {
+  readonly name: string;
+  readonly now: string;
+  readonly change: string;
+  readonly tone?: string;
+}) {
+  return (
+    <span className={css.figure}>
+      <small>{name}</small> <b className={tone}>{now}</b> <small>{change}</small>
+    </span>
+  );
 }
 
-function SeriesLine({ series, shared }: { readonly series: SeriesChange; readonly shared: SharedSearch }) {
+function SeriesLine({
+  series,
+  shared,
+}: {
+  readonly series: SeriesChange;
+  readonly shared: SharedSearch;
+}) {
   const service = attributeText(series.resource, "service.name") ?? "";
   return (
-    <Link to="/services/$service" params={{ service }} search={shared} className={css.changeLine} title={series.attributes.map((one) => `${one.key}=${plainText(one.text)}`).join(" ")}>
-      <span className="cut"><span className="text3">{plainText(service)}</span> <span className="mono">{plainText(series.metric)}</span></span>
-      <span className="number">{formatQuantity(series.meanBefore, series.unit)} → <b className="medium">{formatQuantity(series.mean, series.unit)}</b></span>
+    <Link
+      to="/services/$service"
+      params={{ service }}
+      search={shared}
+      className={css.changeLine}
+      title={series.attributes.map((one) => `${one.key}=${plainText(one.text)}`).join(" ")}
+    >
+      <span className="cut">
+        <span className="text3">{plainText(service)}</span>{" "}
+        <span className="mono">{plainText(series.metric)}</span>
+      </span>
+      <span className="number">
+        {formatQuantity(series.meanBefore, series.unit)} →{" "}
+        <b className="medium">{formatQuantity(series.mean, series.unit)}</b>
+      </span>
     </Link>
   );
 }

@@ -11,8 +11,20 @@ import { changeText } from "../services/comparison";
 import type { Finding } from "./findings";
 import css from "./home.module.css";
 
-const WORDS: Readonly<Record<Finding["verdict"], string>> = { failing: "fails more", slower: "slower", new: "new", better: "better", usual: "" };
-const TONES: Readonly<Record<Finding["verdict"], string>> = { failing: "errorText", slower: "warnText", better: "okText", new: "text3", usual: "text3" };
+const WORDS: Readonly<Record<Finding["verdict"], string>> = {
+  failing: "fails more",
+  slower: "slower",
+  new: "new",
+  better: "better",
+  usual: "",
+};
+const TONES: Readonly<Record<Finding["verdict"], string>> = {
+  failing: "errorText",
+  slower: "warnText",
+  better: "okText",
+  new: "text3",
+  usual: "text3",
+};
 
 interface FindingsProps {
   readonly findings: readonly Finding[];
@@ -28,31 +40,87 @@ export function Findings({ findings, failing, isCompared, shared }: FindingsProp
   const navigate = useNavigate();
   const [active, setActive] = useRemembered("active finding", -1);
   const move = (by: number) => setActive(Math.min(Math.max(0, active + by), findings.length - 1));
-  useKeys({ j: () => move(1), k: () => move(-1), Enter: () => findings[active] && void navigate({ to: "/traces", search: { ...shared, ...findings[active].search } }) });
+  useKeys({
+    j: () => move(1),
+    k: () => move(-1),
+    Enter: () =>
+      findings[active] &&
+      void navigate({ to: "/traces", search: { ...shared, ...findings[active].search } }),
+  });
   const isLasting = failing.length > 0 && !findings.some((one) => one.verdict === "failing");
   if (findings.length === 0) {
-    return isLasting ? <Lasting failing={failing} shared={shared} /> : (
+    return isLasting ? (
+      <Lasting failing={failing} shared={shared} />
+    ) : (
       <p className={css.steady}>
-        <i className={`${controls.dot} ${isCompared ? controls.dotOk : controls.dotHollow}`} aria-hidden="true" />
-        {isCompared ? "Everything runs as before: no operation fails more, got slower or is new." : "There is nothing earlier to compare with yet. No operation fails."}
+        <i
+          className={`${controls.dot} ${isCompared ? controls.dotOk : controls.dotHollow}`}
+          aria-hidden="true"
+        />
+        {isCompared
+          ? "Everything runs as before: no operation fails more, got slower or is new."
+          : "There is nothing earlier to compare with yet. No operation fails."}
       </p>
     );
   }
   return (
     <>
       {isLasting && <Lasting failing={failing} shared={shared} />}
-      <div className={`${css.finding} ${css.findingHead}`}><span>Operation</span><span>What</span><span className="number">Errors{isCompared && ", before → now"}</span><span className="number">p99{isCompared && ", before → now"}</span><span className="number">Change</span></div>
+      <div className={`${css.finding} ${css.findingHead}`}>
+        <span>Operation</span>
+        <span>What</span>
+        <span className="number">Errors{isCompared && ", before → now"}</span>
+        <span className="number">p99{isCompared && ", before → now"}</span>
+        <span className="number">Change</span>
+      </div>
       <div role="group" aria-label="Operations that changed">
         {findings.map(({ change, verdict, now, before, search }, index) => (
-          <Link key={`${change.service} ${change.kind} ${change.name}`} to="/traces" search={{ ...shared, ...search }} className={css.finding} data-verdict={verdict} data-active={index === active || undefined}>
+          <Link
+            key={`${change.service} ${change.kind} ${change.name}`}
+            to="/traces"
+            search={{ ...shared, ...search }}
+            className={css.finding}
+            data-verdict={verdict}
+            data-active={index === active || undefined}
+          >
             <span className={css.operation}>
-              {verdict === "failing" ? <CircleAlert size={13} className="errorText" aria-hidden="true" /> : <i className={`${controls.dot} ${verdict === "slower" ? controls.dotWarn : verdict === "better" ? controls.dotOk : ""}`} />}
-              <span className="text3">{plainText(change.service)}</span><b className="cut" title={plainText(change.name)}>{plainText(change.name)}</b>
+              {verdict === "failing" ? (
+                <CircleAlert size={13} className="errorText" aria-hidden="true" />
+              ) : (
+                <i
+                  className={`${controls.dot} ${verdict === "slower" ? controls.dotWarn : verdict === "better" ? controls.dotOk : ""}`}
+                />
+              )}
+              <span className="text3">{plainText(change.service)}</span>
+              <b className="cut" title={plainText(change.name)}>
+                {plainText(change.name)}
+              </b>
             </span>
-            <span className={TONES[verdict]} title={change.worseSince && `since ${formatClock(change.worseSince)}`}>{before.count === 0 && verdict === "failing" ? "fails" : WORDS[verdict]}</span>
-            <span className="number"><span className="text3">{before.count > 0 && `${formatPercent(before.errors, before.count)} → `}</span><span className={verdict === "failing" ? "errorText strong" : "text2"}>{formatPercent(now.errors, now.count)}</span></span>
-            <span className="number"><span className="text3">{before.count > 0 && `${formatRough(before.p99 ?? 0)} → `}</span><span className={verdict === "slower" ? "strong" : "text2"}>{formatRough(now.p99 ?? 0)}</span></span>
-            <span className="number text2">{changeText(now.p99, before.count === 0 ? undefined : before.p99)}</span>
+            <span
+              className={TONES[verdict]}
+              title={change.worseSince && `since ${formatClock(change.worseSince)}`}
+            >
+              {before.count === 0 && verdict === "failing" ? "fails" : WORDS[verdict]}
+            </span>
+            <span className="number">
+              <span className="text3">
+                {before.count > 0 && `${formatPercent(before.errors, before.count)} → `}
+              </span>
+              <span className={verdict === "failing" ? "errorText strong" : "text2"}>
+                {formatPercent(now.errors, now.count)}
+              </span>
+            </span>
+            <span className="number">
+              <span className="text3">
+                {before.count > 0 && `${formatRough(before.p99 ?? 0)} → `}
+              </span>
+              <span className={verdict === "slower" ? "strong" : "text2"}>
+                {formatRough(now.p99 ?? 0)}
+              </span>
+            </span>
+            <span className="number text2">
+              {changeText(now.p99, before.count === 0 ? undefined : before.p99)}
+            </span>
           </Link>
         ))}
       </div>
@@ -65,7 +133,14 @@ function Lasting({ failing, shared }: Pick<FindingsProps, "failing" | "shared">)
   return (
     <p className={css.steady}>
       <i className={`${controls.dot} ${controls.dotWarn}`} aria-hidden="true" />
-      <span>No operation fails more than before, but {failing.length === 1 ? "one still fails" : `${failing.length} still fail`}: <Link to="/traces" search={{ ...shared, q: "status:error" }} className="accentText">{plainText(service)} {plainText(name)}</Link> {formatPercent(now.errorCount, now.spanCount)}</span>
+      <span>
+        No operation fails more than before, but{" "}
+        {failing.length === 1 ? "one still fails" : `${failing.length} still fail`}:{" "}
+        <Link to="/traces" search={{ ...shared, q: "status:error" }} className="accentText">
+          {plainText(service)} {plainText(name)}
+        </Link>{" "}
+        {formatPercent(now.errorCount, now.spanCount)}
+      </span>
     </p>
   );
 }

@@ -16,16 +16,30 @@ import { Lamps, useLiveStatus } from "./Lamps";
 import { SendDataPage } from "./SendDataPage";
 import css from "./home.module.css";
 
-const KEYS = [{ keys: ["g"], does: "then a page's letter" }, { keys: ["Ctrl K"], does: "search" }, { keys: ["?"], does: "all" }];
+const KEYS = [
+  { keys: ["g"], does: "then a page's letter" },
+  { keys: ["Ctrl K"], does: "search" },
+  { keys: ["?"], does: "all" },
+];
 
 /** What arrives, and what is different from before. An empty system shows how to send data instead. */
 export function HomePage() {
   const status = useLiveStatus();
   const shared = keepShared(useSearch({ from: "/" }));
   if (status.data === undefined) {
-    return status.error ? <Failure what="The server's state is unknown" error={status.error} retry={() => void status.refetch()} /> : <LoadingBar on />;
+    return status.error ? (
+      <Failure
+        what="The server's state is unknown"
+        error={status.error}
+        retry={() => void status.refetch()}
+      />
+    ) : (
+      <LoadingBar on />
+    );
   }
-  return isEmpty(status.data) ? <SendDataPage /> : (
+  return isEmpty(status.data) ? (
+    <SendDataPage />
+  ) : (
     <div className={css.home}>
       <h1 className="hidden">Home</h1>
       <OpenIncidents shared={shared} />
@@ -39,11 +53,18 @@ export function HomePage() {
 function WhatChanged({ newest }: { readonly newest: UnixNanos }) {
   const search = useSearch({ from: "/" });
   const { range, rangeText, refresh } = useSession();
-  const shared = useMemo(() => keepShared({ from: search.from, to: search.to, tenant: search.tenant }), [search.from, search.to, search.tenant]);
+  const shared = useMemo(
+    () => keepShared({ from: search.from, to: search.to, tenant: search.tenant }),
+    [search.from, search.to, search.tenant],
+  );
   const result = useChanges("", search.cmp);
   const changes = useLasting(JSON.stringify([search.cmp, search.tenant]), result.data);
   // The first spans came after the page had looked.
-  const isBehind = changes?.now.spanCount === 0 && !result.isFetching && rangeText.to === "now" && newest > range.end;
+  const isBehind =
+    changes?.now.spanCount === 0 &&
+    !result.isFetching &&
+    rangeText.to === "now" &&
+    newest > range.end;
   useEffect(() => {
     if (isBehind) {
       refresh();
@@ -53,10 +74,24 @@ function WhatChanged({ newest }: { readonly newest: UnixNanos }) {
     <>
       <LoadingBar on={result.isFetching} />
       <PartialStrip statistics={changes?.statistics} />
-      {result.error && changes && <StaleStrip error={result.error} retry={() => void result.refetch()} />}
-      {result.error && !changes ? <Failure what="What changed is unknown" error={result.error} retry={() => void result.refetch()} />
-        : changes ? <ChangesView changes={changes} comparison={search.cmp} shared={shared} /> : <SkeletonRows />}
-      <StatusBar keys={KEYS}><span>Against {baselineName(range, search.cmp, changes?.baseline)}</span><Cost statistics={changes?.statistics} /></StatusBar>
+      {result.error && changes && (
+        <StaleStrip error={result.error} retry={() => void result.refetch()} />
+      )}
+      {result.error && !changes ? (
+        <Failure
+          what="What changed is unknown"
+          error={result.error}
+          retry={() => void result.refetch()}
+        />
+      ) : changes ? (
+        <ChangesView changes={changes} comparison={search.cmp} shared={shared} />
+      ) : (
+        <SkeletonRows />
+      )}
+      <StatusBar keys={KEYS}>
+        <span>Against {baselineName(range, search.cmp, changes?.baseline)}</span>
+        <Cost statistics={changes?.statistics} />
+      </StatusBar>
     </>
   );
 }

@@ -25,8 +25,16 @@ export function NewestTrace({ newest }: { readonly newest: UnixNanos | undefined
     placeholderData: keepPreviousData,
     queryFn: async ({ signal }): Promise<LoadedTrace | null> => {
       const end = newest ?? unixNanos(0n);
-      const range = { start: unixNanos(end - LOOK_BACK_NANOS), end: unixNanos(end + LOOK_BACK_NANOS) };
-      const page = await searchTraces(http, { range, filter: undefined, order: "newest", limit: 1 }, "", signal);
+      const range = {
+        start: unixNanos(end - LOOK_BACK_NANOS),
+        end: unixNanos(end + LOOK_BACK_NANOS),
+      };
+      const page = await searchTraces(
+        http,
+        { range, filter: undefined, order: "newest", limit: 1 },
+        "",
+        signal,
+      );
       return page.traces[0] ? loadTrace(http.tenant, page.traces[0].traceId) : null;
     },
   });
@@ -43,14 +51,34 @@ function Preview({ trace }: { readonly trace: LoadedTrace }) {
       <h3>
         <i className={`${controls.dot} ${controls.dotOk}`} aria-hidden="true" />
         <b>Newest trace</b>
-        <Link to="/trace/$traceId" params={{ traceId: skeleton.traceId }} className="accentText cut">{services[columns.service[0]]}, {names[columns.name[0]]}, {formatCount(skeleton.spanCount)} spans</Link>
+        <Link
+          to="/trace/$traceId"
+          params={{ traceId: skeleton.traceId }}
+          className="accentText cut"
+        >
+          {services[columns.service[0]]}, {names[columns.name[0]]},{" "}
+          {formatCount(skeleton.spanCount)} spans
+        </Link>
         <span className="grow" />
         <b>{formatDuration(duration)}</b>
       </h3>
       {rows.map((row) => (
         <div key={row} className={css.previewRow}>
-          <span className="cut" style={{ paddingLeft: Math.min(columns.depth[row], 8) * 8 }}>{names[columns.name[row]]}</span>
-          <span><i style={{ left: share(columns.start[row]), width: share(columns.duration[row]), background: columns.flags[row] & FLAG_ERROR ? "var(--error)" : serviceColour(services[columns.service[row]]) }} /></span>
+          <span className="cut" style={{ paddingLeft: Math.min(columns.depth[row], 8) * 8 }}>
+            {names[columns.name[row]]}
+          </span>
+          <span>
+            <i
+              style={{
+                left: share(columns.start[row]),
+                width: share(columns.duration[row]),
+                background:
+                  columns.flags[row] & FLAG_ERROR
+                    ? "var(--error)"
+                    : serviceColour(services[columns.service[row]]),
+              }}
+            />
+          </span>
           <span className="number text3">{formatDuration(columns.duration[row])}</span>
         </div>
       ))}

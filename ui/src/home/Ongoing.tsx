@@ -9,12 +9,24 @@ import { firstOf, type Finding } from "./findings";
 import css from "./home.module.css";
 
 /** Since when things go wrong and what was deployed then: said as long as they do, however long the range is. */
-export function Ongoing({ findings, shared }: { readonly findings: readonly Finding[]; readonly shared: SharedSearch }) {
+export function Ongoing({
+  findings,
+  shared,
+}: {
+  readonly findings: readonly Finding[];
+  readonly shared: SharedSearch;
+}) {
   const first = firstOf(findings);
-  return first && <Since finding={first.finding} since={first.since} others={first.others} shared={shared} />;
+  return (
+    first && (
+      <Since finding={first.finding} since={first.since} others={first.others} shared={shared} />
+    )
+  );
 }
 
-type SinceProps = Pick<NonNullable<ReturnType<typeof firstOf>>, "finding" | "since" | "others"> & { readonly shared: SharedSearch };
+type SinceProps = Pick<NonNullable<ReturnType<typeof firstOf>>, "finding" | "since" | "others"> & {
+  readonly shared: SharedSearch;
+};
 
 function Since({ finding: { change, verdict, search }, since, others, shared }: SinceProps) {
   const { range } = useSession();
@@ -26,13 +38,30 @@ function Since({ finding: { change, verdict, search }, since, others, shared }: 
   return (
     <p className={css.ongoing} data-verdict={verdict} role="status">
       <Icon size={14} className={isFailing ? "errorText" : "warnText"} aria-hidden="true" />
-      <b className={isFailing ? "errorText" : "warnText"}>{since < range.start ? "Still " : ""}{isFailing ? "failing" : "slower"} since {formatClock(since)}</b>
-      {deploy && <b className="medium">{plainText(deploy.service)} {plainText(deploy.version)}</b>}
+      <b className={isFailing ? "errorText" : "warnText"}>
+        {since < range.start ? "Still " : ""}
+        {isFailing ? "failing" : "slower"} since {formatClock(since)}
+      </b>
+      {deploy && (
+        <b className="medium">
+          {plainText(deploy.service)} {plainText(deploy.version)}
+        </b>
+      )}
       <span className="text2">for {formatStep(minutes * 60e9)}:</span>
-      <Link to="/traces" search={{ ...shared, ...search }} className="cut">{plainText(change.service)} {plainText(change.name)}</Link>
+      <Link to="/traces" search={{ ...shared, ...search }} className="cut">
+        {plainText(change.service)} {plainText(change.name)}
+      </Link>
       {others > 0 && <span className="text2">and {others} more</span>}
       <span className="grow" />
-      {isFailing && <Link to="/traces" search={{ ...shared, ...search, explain: "errors" }} className="accentText">Explain</Link>}
+      {isFailing && (
+        <Link
+          to="/traces"
+          search={{ ...shared, ...search, explain: "errors" }}
+          className="accentText"
+        >
+          Explain
+        </Link>
+      )}
     </p>
   );
 }

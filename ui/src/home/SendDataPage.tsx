@@ -22,8 +22,18 @@ export function SendDataPage() {
   const feed = useIngestFeed(paused);
   const tlsPorts = useIdentity()?.tlsPorts ?? [];
   const endpoints: Endpoints = {
-    grpc: endpointUrl(status?.otlpGrpcAddress ?? "", location.hostname, 4317, tlsPorts.includes("otlp-grpc")),
-    http: endpointUrl(status?.otlpHttpAddress ?? "", location.hostname, 4318, tlsPorts.includes("otlp-http")),
+    grpc: endpointUrl(
+      status?.otlpGrpcAddress ?? "",
+      location.hostname,
+      4317,
+      tlsPorts.includes("otlp-grpc"),
+    ),
+    http: endpointUrl(
+      status?.otlpHttpAddress ?? "",
+      location.hostname,
+      4318,
+      tlsPorts.includes("otlp-http"),
+    ),
     query: location.origin + BASE_PATH,
   };
   const first = status === undefined || status.stores.traces.itemCount === 0;
@@ -32,15 +42,26 @@ export function SendDataPage() {
       <div className={css.send}>
         <div className={css.steps} tabIndex={0} role="region" aria-label="Steps">
           <h1>{first ? "Send your first data" : "Send data"}</h1>
-          <p>The receiver runs on this server. Whatever reaches it shows on the right within a second, with the reason if something was refused.</p>
+          <p>
+            The receiver runs on this server. Whatever reaches it shows on the right within a
+            second, with the reason if something was refused.
+          </p>
           <Step number={1} title="Point an exporter at the receiver">
             <div className={css.box}>
               <EndpointLine name="OTLP gRPC" url={endpoints.grpc} paths="traces, metrics, logs" />
-              <EndpointLine name="OTLP HTTP" url={endpoints.http} paths="/v1/traces  /v1/metrics  /v1/logs" />
+              <EndpointLine
+                name="OTLP HTTP"
+                url={endpoints.http}
+                paths="/v1/traces  /v1/metrics  /v1/logs"
+              />
             </div>
           </Step>
-          <Step number={2} title="Start your service with it"><Languages endpoints={endpoints} /></Step>
-          <Step number={3} title="Or look at a test trace first"><TestTraceButton /></Step>
+          <Step number={2} title="Start your service with it">
+            <Languages endpoints={endpoints} />
+          </Step>
+          <Step number={3} title="Or look at a test trace first">
+            <TestTraceButton />
+          </Step>
         </div>
         <aside className={css.side} aria-label="What arrives">
           <Lamps status={status} askedMillis={dataUpdatedAt} feed={feed} />
@@ -50,10 +71,34 @@ export function SendDataPage() {
         </aside>
       </div>
       <StatusBar keys={[{ keys: ["?"], does: "help" }]}>
-        <span><i className={`${controls.dot} ${status?.accepting ? controls.dotOk : controls.dotWarn}`} /> {status === undefined ? "Asking the receiver" : status.accepting ? "Receiver ready" : "Receiver refuses new data"}</span>
-        {status && <span>data <b>{status.dataDirectory}</b>, {formatShort(Object.values(status.stores).reduce((sum, one) => sum + one.itemCount, 0))} items</span>}
-        {status && status.stores.traces.retentionNanos > 0 && <span>retention <b>{formatDuration(status.stores.traces.retentionNanos)}</b></span>}
-        {status && status.syncP99Nanos > 0 && <span>acknowledged {status.cluster ? "by Kafka" : "after fsync"}, p99 <b>{formatDuration(status.syncP99Nanos)}</b></span>}
+        <span>
+          <i
+            className={`${controls.dot} ${status?.accepting ? controls.dotOk : controls.dotWarn}`}
+          />{" "}
+          {status === undefined
+            ? "Asking the receiver"
+            : status.accepting
+              ? "Receiver ready"
+              : "Receiver refuses new data"}
+        </span>
+        {status && (
+          <span>
+            data <b>{status.dataDirectory}</b>,{" "}
+            {formatShort(Object.values(status.stores).reduce((sum, one) => sum + one.itemCount, 0))}{" "}
+            items
+          </span>
+        )}
+        {status && status.stores.traces.retentionNanos > 0 && (
+          <span>
+            retention <b>{formatDuration(status.stores.traces.retentionNanos)}</b>
+          </span>
+        )}
+        {status && status.syncP99Nanos > 0 && (
+          <span>
+            acknowledged {status.cluster ? "by Kafka" : "after fsync"}, p99{" "}
+            <b>{formatDuration(status.syncP99Nanos)}</b>
+          </span>
+        )}
       </StatusBar>
     </>
   );
@@ -69,17 +114,30 @@ function Step({ number, title, children }: StepProps) {
   return (
     <section className={css.step}>
       <i>{number}</i>
-      <div><h2>{title}</h2>{children}</div>
+      <div>
+        <h2>{title}</h2>
+        {children}
+      </div>
     </section>
   );
 }
 
-function EndpointLine({ name, url, paths }: { readonly name: string; readonly url: string; readonly paths: string }) {
+function EndpointLine({
+  name,
+  url,
+  paths,
+}: {
+  readonly name: string;
+  readonly url: string;
+  readonly paths: string;
+}) {
   return (
     <div className={css.endpoint}>
       <b>{name}</b>
       <span className="mono">{url}</span>
-      <span className="text3 cut" title={paths}>{paths}</span>
+      <span className="text3 cut" title={paths}>
+        {paths}
+      </span>
       <CopyButton text={url} what={`${name} endpoint`} label="Copy" />
     </div>
   );
@@ -96,10 +154,22 @@ function Languages({ endpoints }: { readonly endpoints: Endpoints }) {
         <div className={css.languages}>
           <div role="tablist" aria-label="Language">
             {LANGUAGES.map((one, index) => (
-              <button key={one.name} type="button" role="tab" aria-selected={index === chosen} onClick={() => setChosen(index)}>{one.name}</button>
+              <button
+                key={one.name}
+                type="button"
+                role="tab"
+                aria-selected={index === chosen}
+                onClick={() => setChosen(index)}
+              >
+                {one.name}
+              </button>
             ))}
           </div>
-          <CopyButton text={lines.join("\n")} what={`all lines for ${language.name}`} label="Copy all" />
+          <CopyButton
+            text={lines.join("\n")}
+            what={`all lines for ${language.name}`}
+            label="Copy all"
+          />
         </div>
         <CodeBlock lines={lines} />
       </div>
@@ -115,10 +185,28 @@ function NothingArrives({ endpoints }: { readonly endpoints: Endpoints }) {
     <section className={css.nothing}>
       <h3>Nothing arriving?</h3>
       <dl>
-        <dt>Connection refused</dt><dd>in a container, localhost is the container: use <code>{endpoints.grpc.replace("localhost", "host.docker.internal").replace(/^https?:../, "")}</code></dd>
-        {needsToken && <><dt>401 or 403</dt><dd>the token is missing, wrong or may not ingest; the feed does not show these</dd></>}
-        <dt>Exporter is silent</dt><dd>set <code>OTEL_LOG_LEVEL=debug</code>, and it prints failed exports</dd>
-        <dt>gRPC or HTTP</dt><dd>gRPC goes to <code>{new URL(endpoints.grpc).port}</code>, HTTP to <code>{new URL(endpoints.http).port}</code></dd>
+        <dt>Connection refused</dt>
+        <dd>
+          in a container, localhost is the container: use{" "}
+          <code>
+            {endpoints.grpc.replace("localhost", "host.docker.internal").replace(/^https?:../, "")}
+          </code>
+        </dd>
+        {needsToken && (
+          <>
+            <dt>401 or 403</dt>
+            <dd>the token is missing, wrong or may not ingest; the feed does not show these</dd>
+          </>
+        )}
+        <dt>Exporter is silent</dt>
+        <dd>
+          set <code>OTEL_LOG_LEVEL=debug</code>, and it prints failed exports
+        </dd>
+        <dt>gRPC or HTTP</dt>
+        <dd>
+          gRPC goes to <code>{new URL(endpoints.grpc).port}</code>, HTTP to{" "}
+          <code>{new URL(endpoints.http).port}</code>
+        </dd>
       </dl>
     </section>
   );

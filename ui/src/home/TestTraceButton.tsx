@@ -21,21 +21,33 @@ export function TestTraceButton() {
   return (
     <div className={css.test}>
       <Button look="primary" onClick={() => send.mutate()} disabled={send.isPending || !mayIngest}>
-        <Send size={14} aria-hidden="true" />{send.isPending ? "Sending" : "Send test trace"}
+        <Send size={14} aria-hidden="true" />
+        {send.isPending ? "Sending" : "Send test trace"}
       </Button>
       {send.error ? (
-        <p className="errorText" role="alert">{send.error.message}</p>
+        <p className="errorText" role="alert">
+          {send.error.message}
+        </p>
       ) : !mayIngest ? (
-        <p>Sending needs the right to ingest in this tenant, which you do not have. An administrator can send it, or make you a token for the lines above.</p>
+        <p>
+          Sending needs the right to ingest in this tenant, which you do not have. An administrator
+          can send it, or make you a token for the lines above.
+        </p>
       ) : (
-        <p>Posts one trace of 12 spans, 6 log records and a histogram with an exemplar as OTLP to this server, through the same receiver and the same fsync as any other, and opens it. The names of its services begin with <code className="mono">heliograph-test</code>.</p>
+        <p>
+          Posts one trace of 12 spans, 6 log records and a histogram with an exemplar as OTLP to
+          this server, through the same receiver and the same fsync as any other, and opens it. The
+          names of its services begin with <code className="mono">heliograph-test</code>.
+        </p>
       )}
     </div>
   );
 }
 
 async function sendTestTelemetry(http: HttpClient): Promise<string> {
-  const telemetry = testTelemetry(Date.now(), (bytes) => crypto.getRandomValues(new Uint8Array(bytes)));
+  const telemetry = testTelemetry(Date.now(), (bytes) =>
+    crypto.getRandomValues(new Uint8Array(bytes)),
+  );
   await Promise.all([
     http.postOtlp("/v1/traces", telemetry.traces),
     http.postOtlp("/v1/logs", telemetry.logs),

@@ -4,16 +4,37 @@ import type { SpanFigures } from "../api/red";
 import { unixNanos } from "../time/units";
 import { failingAsBefore, findingsOf, firstOf } from "./findings";
 
-const figures = (spanCount: number, errorCount: number, p99: number): SpanFigures => ({ spanCount, errorCount, durationNanos: 0, p50: p99, p90: p99, p99, histogram: undefined });
-const change = (name: string, now: SpanFigures, before: SpanFigures, since?: number): OperationChange => ({
-  service: "ledger", name, kind: "server", now, before, worseSince: since === undefined ? undefined : unixNanos(BigInt(since)),
+const figures = (spanCount: number, errorCount: number, p99: number): SpanFigures => ({
+  spanCount,
+  errorCount,
+  durationNanos: 0,
+  p50: p99,
+  p90: p99,
+  p99,
+  histogram: undefined,
+});
+const change = (
+  name: string,
+  now: SpanFigures,
+  before: SpanFigures,
+  since?: number,
+): OperationChange => ({
+  service: "ledger",
+  name,
+  kind: "server",
+  now,
+  before,
+  worseSince: since === undefined ? undefined : unixNanos(BigInt(since)),
 });
 const all = figures(1000, 0, 10);
-const findings = (...operations: readonly OperationChange[]) => findingsOf({ operations, now: all, before: all });
+const findings = (...operations: readonly OperationChange[]) =>
+  findingsOf({ operations, now: all, before: all });
 
 test("failures come before slowness, and each leads to its traces", () => {
   const found = findings(
-    change("steady", figures(100, 0, 10), figures(100, 0, 10)), change("slow", figures(100, 0, 30), figures(100, 0, 10)), change("GET /a b", figures(100, 40, 10), figures(100, 1, 10)),
+    change("steady", figures(100, 0, 10), figures(100, 0, 10)),
+    change("slow", figures(100, 0, 30), figures(100, 0, 10)),
+    change("GET /a b", figures(100, 40, 10), figures(100, 1, 10)),
   );
   expect(found.map((one) => [one.verdict, one.search])).toEqual([
     ["failing", { q: 'service:ledger name="GET /a b" status:error', sort: undefined }],
@@ -22,22 +43,46 @@ test("failures come before slowness, and each leads to its traces", () => {
 });
 
 test("what fails much is not better, however much it failed before", () => {
-  const [outage, mended] = [change("outage", figures(1000, 80, 10), figures(1000, 400, 10)), change("mended", figures(1000, 1, 10), figures(1000, 400, 10))];
-  expect(findings(outage, mended).map((one) => [one.change.name, one.verdict])).toEqual([["mended", "better"]]);
+  const [outage, mended] = [
+    change("outage", figures(1000, 80, 10), figures(1000, 400, 10)),
+    change("mended", figures(1000, 1, 10), figures(1000, 400, 10)),
+  ];
+  expect(findings(outage, mended).map((one) => [one.change.name, one.verdict])).toEqual([
+    ["mended", "better"],
+  ]);
   expect(failingAsBefore({ operations: [outage, mended] })).toEqual([outage]);
 });
 
 test("on a new server nothing is new, and what fails does", () => {
-  const operations = [change("first", figures(100, 0, 10), figures(0, 0, 0)), change("fails", figures(100, 40, 10), figures(0, 0, 0))];
-  expect(findingsOf({ operations, now: all, before: figures(50, 0, 10) }).map((one) => [one.change.name, one.verdict])).toEqual([["fails", "failing"]]);
+  const operations = [
+    change("first", figures(100, 0, 10), figures(0, 0, 0)),
+    change("fails", figures(100, 40, 10), figures(0, 0, 0)),
+  ];
+  expect(
+    findingsOf({ operations, now: all, before: figures(50, 0, 10) }).map((one) => [
+      one.change.name,
+      one.verdict,
+    ]),
+  ).toEqual([["fails", "failing"]]);
   expect(findings(...operations).map((one) => one.verdict)).toEqual(["failing", "new"]);
 });
 
 test("what failed first says since when, before anything that is only slower", () => {
   const found = findings(
-    change("slow", figures(100, 0, 30), figures(100, 0, 10), 1), change("later", figures(100, 40, 10), figures(100, 1, 10), 7), change("first", figures(100, 40, 10), figures(100, 1, 10), 5),
+    change("slow", figures(100, 0, 30), figures(100, 0, 10), 1),
+    change("later", figures(100, 40, 10), figures(100, 1, 10), 7),
+    change("first", figures(100, 40, 10), figures(100, 1, 10), 5),
   );
-  expect(firstOf(found)).toMatchObject({ since: 5n, others: 1, finding: { change: { name: "first" } } });
-  expect(firstOf(found.filter((one) => one.verdict === "slower"))).toMatchObject({ since: 1n, others: 0 });
-  expect(firstOf(findings(change("over", figures(100, 40, 10), figures(100, 1, 10))))).toBeUndefined();
+  expect(firstOf(found)).toMatchObject({
+    since: 5n,
+    others: 1,
+    finding: { change: { name: "first" } },
+  });
+  expect(firstOf(found.filter((one) => one.verdict === "slower"))).toMatchObject({
+    since: 1n,
+    others: 0,
+  });
+  expect(
+    firstOf(findings(change("over", figures(100, 40, 10), figures(100, 1, 10)))),
+  ).toBeUndefined();
 });

@@ -23,13 +23,18 @@ const LASTING_ERRORS = 3;
 const LASTING_SHARE = 0.02;
 
 /** Whether it fails much, however much it did before. */
-const isFailing = ({ now }: OperationChange) => now.errorCount >= LASTING_ERRORS && now.errorCount / now.spanCount >= LASTING_SHARE;
+const isFailing = ({ now }: OperationChange) =>
+  now.errorCount >= LASTING_ERRORS && now.errorCount / now.spanCount >= LASTING_SHARE;
 
 /**
  * Failures first, then what got slower; within each the server's order. What is as usual is no finding, and what fails
  * much is not better.
  */
-export function findingsOf({ operations, now: all, before: allBefore }: Pick<Changes, "operations" | "now" | "before">): Finding[] {
+export function findingsOf({
+  operations,
+  now: all,
+  before: allBefore,
+}: Pick<Changes, "operations" | "now" | "before">): Finding[] {
   const wasSeen = isKnown(all.spanCount, allBefore.spanCount);
   return operations
     .map((change): Finding => {
@@ -37,23 +42,45 @@ export function findingsOf({ operations, now: all, before: allBefore }: Pick<Cha
       const before = figuresOf(change.before);
       const verdict = verdictOf(now, before, wasSeen);
       const own = `service:${quoteIfNeeded(change.service)} ${conditionText("name", change.name, false)}`;
-      return { change, verdict, now, before, search: verdict === "failing" ? { q: `${own} status:error`, sort: undefined } : { q: own, sort: "-duration" } };
+      return {
+        change,
+        verdict,
+        now,
+        before,
+        search:
+          verdict === "failing"
+            ? { q: `${own} status:error`, sort: undefined }
+            : { q: own, sort: "-duration" },
+      };
     })
-    .filter((one) => one.verdict !== "usual" && !(one.verdict === "better" && isFailing(one.change)))
+    .filter(
+      (one) => one.verdict !== "usual" && !(one.verdict === "better" && isFailing(one.change)),
+    )
     .sort((a, b) => ORDER.indexOf(a.verdict) - ORDER.indexOf(b.verdict));
 }
 
 /** What fails no more than before, and much all the same: the greatest share first. */
-export function failingAsBefore({ operations }: Pick<Changes, "operations">): readonly OperationChange[] {
+export function failingAsBefore({
+  operations,
+}: Pick<Changes, "operations">): readonly OperationChange[] {
   const share = ({ now }: OperationChange) => now.errorCount / Math.max(1, now.spanCount);
   return operations.filter(isFailing).sort((a, b) => share(b) - share(a));
 }
 
 /** What went wrong first and still does, failures before slowness; and how many others do. */
-export function firstOf(findings: readonly Finding[]): { readonly finding: Finding; readonly since: UnixNanos; readonly others: number } | undefined {
+export function firstOf(
+  findings: readonly Finding[],
+): { readonly finding: Finding; readonly since: UnixNanos; readonly others: number } | undefined {
   const failing = findings.filter((one) => one.verdict === "failing");
-  const worse = (failing.length > 0 ? failing : findings.filter((one) => one.verdict === "slower")).flatMap((finding) => (finding.change.worseSince === undefined ? [] : [{ finding, since: finding.change.worseSince }]));
-  const first = worse.reduce<(typeof worse)[number] | undefined>((least, one) => (least === undefined || one.since < least.since ? one : least), undefined);
+  const worse = (
+    failing.length > 0 ? failing : findings.filter((one) => one.verdict === "slower")
+  ).flatMap((finding) =>
+    finding.change.worseSince === undefined ? [] : [{ finding, since: finding.change.worseSince }],
+  );
+  const first = worse.reduce<(typeof worse)[number] | undefined>(
+    (least, one) => (least === undefined || one.since < least.since ? one : least),
+    undefined,
+  );
   return first && { ...first, others: worse.length - 1 };
 }
 

@@ -17,7 +17,10 @@ export interface Endpoints {
 }
 
 /** How the server is guarded. */
-export type Guards = Pick<Identity, "requiresAuthentication" | "tlsPorts" | "clientCertificatePorts">;
+export type Guards = Pick<
+  Identity,
+  "requiresAuthentication" | "tlsPorts" | "clientCertificatePorts"
+>;
 
 /** What a port asks of a client. */
 export type Need = "token" | "tls" | "certificate";
@@ -37,12 +40,17 @@ const PORTS = [
   { name: "query", endpoint: "query", address: "http://localhost:4319" },
 ] as const;
 
-const portOf = ({ file }: Language) => PORTS.find(({ address }) => file.includes(address)) ?? PORTS[0];
+const portOf = ({ file }: Language) =>
+  PORTS.find(({ address }) => file.includes(address)) ?? PORTS[0];
 
 /** What the port that a language's lines name asks for. Nothing until that is known. */
 export function needsOf(language: Language, guards: Guards | undefined): readonly Need[] {
   const { name } = portOf(language);
-  const asked = { token: guards?.requiresAuthentication, tls: guards?.tlsPorts.includes(name), certificate: guards?.clientCertificatePorts.includes(name) };
+  const asked = {
+    token: guards?.requiresAuthentication,
+    tls: guards?.tlsPorts.includes(name),
+    certificate: guards?.clientCertificatePorts.includes(name),
+  };
   return (["token", "tls", "certificate"] as const).filter((need) => asked[need]);
 }
 
@@ -50,13 +58,24 @@ export function needsOf(language: Language, guards: Guards | undefined): readonl
  * The lines of a language with the server's own address. One that ends in `# if A` or `# if A or B` is there for those
  * needs only; `plain` is the absence of `tls`. clients/shown.sh does the same for the tests that run the lines.
  */
-export function linesOf(language: Language, endpoints: Endpoints, needs: readonly Need[]): readonly string[] {
+export function linesOf(
+  language: Language,
+  endpoints: Endpoints,
+  needs: readonly Need[],
+): readonly string[] {
   const { address, endpoint } = portOf(language);
   const holding: readonly string[] = needs.includes("tls") ? needs : [...needs, "plain"];
-  return language.file.trimEnd().replaceAll(address, endpoints[endpoint]).split("\n").flatMap((marked) => {
-    const [line, condition] = marked.split(" # if ");
-    return condition === undefined || condition.split(" or ").some((need) => holding.includes(need)) ? [line] : [];
-  });
+  return language.file
+    .trimEnd()
+    .replaceAll(address, endpoints[endpoint])
+    .split("\n")
+    .flatMap((marked) => {
+      const [line, condition] = marked.split(" # if ");
+      return condition === undefined ||
+        condition.split(" or ").some((need) => holding.includes(need))
+        ? [line]
+        : [];
+    });
 }
 
 export const VARIABLES: Readonly<Record<Need, string>> = {
@@ -72,15 +91,40 @@ const OWN = "For your own service, leave out the program and put yours into the 
  * pasted, in zsh too, which takes no comments there, and without tabs, which would ask the shell for a completion.
  */
 export const LANGUAGES: readonly Language[] = [
-  { name: "Java", note: `The agent exports traces, metrics and logs; log records carry their trace ID. ${OWN}`, file: java, places: { ...VARIABLES, certificate: `${VARIABLES.certificate}, the key as PKCS #8` } },
-  { name: "Python", note: `opentelemetry-bootstrap finds the instrumentations for the packages you have installed. ${OWN}`, file: python, places: { ...VARIABLES, tls: `${VARIABLES.tls} (where REQUESTS_CA_BUNDLE or CURL_CA_BUNDLE is set, that file counts instead)` } },
-  { name: "Go", note: "Your own service needs the lines up to SetTracerProvider; the exporter reads the variables by itself.", file: go },
+  {
+    name: "Java",
+    note: `The agent exports traces, metrics and logs; log records carry their trace ID. ${OWN}`,
+    file: java,
+    places: { ...VARIABLES, certificate: `${VARIABLES.certificate}, the key as PKCS #8` },
+  },
+  {
+    name: "Python",
+    note: `opentelemetry-bootstrap finds the instrumentations for the packages you have installed. ${OWN}`,
+    file: python,
+    places: {
+      ...VARIABLES,
+      tls: `${VARIABLES.tls} (where REQUESTS_CA_BUNDLE or CURL_CA_BUNDLE is set, that file counts instead)`,
+    },
+  },
+  {
+    name: "Go",
+    note: "Your own service needs the lines up to SetTracerProvider; the exporter reads the variables by itself.",
+    file: go,
+  },
   {
     name: "Node.js",
     note: `The register module instruments the usual libraries without a change to the program. Without the list of detectors it first looks for the servers of several clouds. ${OWN}`,
     file: node,
   },
-  { name: ".NET", note: `The script installs the automatic instrumentation into your home directory; it needs curl and unzip. ${OWN}`, file: dotnet, places: { ...VARIABLES, tls: `${VARIABLES.tls} (.NET 8 and OpenTelemetry 1.15 or newer read it)` } },
+  {
+    name: ".NET",
+    note: `The script installs the automatic instrumentation into your home directory; it needs curl and unzip. ${OWN}`,
+    file: dotnet,
+    places: {
+      ...VARIABLES,
+      tls: `${VARIABLES.tls} (.NET 8 and OpenTelemetry 1.15 or newer read it)`,
+    },
+  },
   {
     name: "Collector",
     note: "A whole configuration, for a Collector that listens beside this server: otelcol --config collector.yaml. To one that you have, add the exporter, and its name to the pipelines. Before version 0.144 its type is otlp.",
@@ -90,14 +134,26 @@ export const LANGUAGES: readonly Language[] = [
     name: "Prometheus",
     note: "Add this to prometheus.yml. For Prometheus 2 leave out protobuf_message and send_native_histograms: it sends remote write 1.0, which is taken too.",
     file: prometheus,
-    places: { token: "the file heliograph.token beside prometheus.yml", tls: "heliograph-ca.pem beside prometheus.yml", certificate: "client.pem and client.key there" },
+    places: {
+      token: "the file heliograph.token beside prometheus.yml",
+      tls: "heliograph-ca.pem beside prometheus.yml",
+      certificate: "client.pem and client.key there",
+    },
   },
-  { name: "curl", note: "One span as OTLP JSON. /v1/logs and /v1/metrics take theirs in the same way.", file: curl },
+  {
+    name: "curl",
+    note: "One span as OTLP JSON. /v1/logs and /v1/metrics take theirs in the same way.",
+    file: curl,
+  },
   {
     name: "Grafana",
     note: "Grafana reads from this server as from Prometheus, Loki and Tempo. Save this as provisioning/datasources/heliograph.yaml and start Grafana again.",
     file: grafana,
-    places: { token: "Grafana's variable HELIOGRAPH_TOKEN", tls: "/etc/grafana/heliograph-ca.pem", certificate: "client.pem and client.key there" },
+    places: {
+      token: "Grafana's variable HELIOGRAPH_TOKEN",
+      tls: "/etc/grafana/heliograph-ca.pem",
+      certificate: "client.pem and client.key there",
+    },
   },
 ];
 
@@ -105,10 +161,20 @@ export const LANGUAGES: readonly Language[] = [
  * An address as the server states it, as a URL that works from here: a wildcard becomes the host of the page. So does
  * every address with TLS that the page's host can stand for, because the certificate is for that name.
  */
-export function endpointUrl(address: string, pageHost: string, port: number, isTls = false): string {
+export function endpointUrl(
+  address: string,
+  pageHost: string,
+  port: number,
+  isTls = false,
+): string {
   const match = /^(.*):(\d+)$/.exec(address);
   const host = match ? match[1] : "";
-  const wildcard = host === "" || host === "0.0.0.0" || host === "[::]" || host === "::" || host === "[0:0:0:0:0:0:0:0]";
+  const wildcard =
+    host === "" ||
+    host === "0.0.0.0" ||
+    host === "[::]" ||
+    host === "::" ||
+    host === "[0:0:0:0:0:0:0:0]";
   const isPageHost = wildcard || (isTls && isLoopback(host) === isLoopback(pageHost));
   return `${isTls ? "https" : "http"}://${isPageHost ? pageHost : host === "127.0.0.1" ? "localhost" : host}:${match ? match[2] : port}`;
 }

@@ -39,7 +39,10 @@ const LOGS: readonly (readonly [number, number, number, string, string])[] = [
   [7, 721, 9, "INFO", "posted 3 legs"],
 ];
 
-export function testTelemetry(nowMillis: number, random: (bytes: number) => Uint8Array): TestTelemetry {
+export function testTelemetry(
+  nowMillis: number,
+  random: (bytes: number) => Uint8Array,
+): TestTelemetry {
   const base = BigInt(nowMillis) * 1_000_000n - 5_000_000n + BigInt(random(1)[0]) * 997n;
   const at = (micros: number) => String(base + BigInt(Math.round(micros * 1000)));
   const traceId = hex(random(16));
@@ -48,10 +51,21 @@ export function testTelemetry(nowMillis: number, random: (bytes: number) => Uint
   const spanJson = (index: number) => {
     const [name, , parent, kind, start, duration, fails = false] = SPANS[index];
     return {
-      traceId, spanId: spanIds[index], ...(parent >= 0 && { parentSpanId: spanIds[parent] }), name, kind,
-      startTimeUnixNano: at(start), endTimeUnixNano: at(start + duration),
-      attributes: [text("test.step", name), { key: "test.index", value: { intValue: String(index) } }],
-      ...(fails && { status: { code: 2, message: "serialization failure" }, events: [exceptionEvent(at(start + duration - 2))] }),
+      traceId,
+      spanId: spanIds[index],
+      ...(parent >= 0 && { parentSpanId: spanIds[parent] }),
+      name,
+      kind,
+      startTimeUnixNano: at(start),
+      endTimeUnixNano: at(start + duration),
+      attributes: [
+        text("test.step", name),
+        { key: "test.index", value: { intValue: String(index) } },
+      ],
+      ...(fails && {
+        status: { code: 2, message: "serialization failure" },
+        events: [exceptionEvent(at(start + duration - 2))],
+      }),
     };
   };
   return {
@@ -60,32 +74,60 @@ export function testTelemetry(nowMillis: number, random: (bytes: number) => Uint
     traces: {
       resourceSpans: services.map((service) => ({
         resource: resource(service),
-        scopeSpans: [{ scope: SCOPE, spans: SPANS.flatMap((span, index) => (span[1] === service ? [spanJson(index)] : [])) }],
+        scopeSpans: [
+          {
+            scope: SCOPE,
+            spans: SPANS.flatMap((span, index) => (span[1] === service ? [spanJson(index)] : [])),
+          },
+        ],
       })),
     },
     logs: {
       resourceLogs: services.map((service) => ({
         resource: resource(service),
-        scopeLogs: [{
-          scope: SCOPE,
-          logRecords: LOGS.filter((log) => SPANS[log[0]][1] === service).map(([span, micros, severityNumber, severityText, body]) => ({
-            timeUnixNano: at(micros), observedTimeUnixNano: at(micros), severityNumber, severityText, body: { stringValue: body },
-            attributes: [text("logger", "heliograph.test")], traceId, spanId: spanIds[span],
-          })),
-        }],
+        scopeLogs: [
+          {
+            scope: SCOPE,
+            logRecords: LOGS.filter((log) => SPANS[log[0]][1] === service).map(
+              ([span, micros, severityNumber, severityText, body]) => ({
+                timeUnixNano: at(micros),
+                observedTimeUnixNano: at(micros),
+                severityNumber,
+                severityText,
+                body: { stringValue: body },
+                attributes: [text("logger", "heliograph.test")],
+                traceId,
+                spanId: spanIds[span],
+              }),
+            ),
+          },
+        ],
       })),
     },
-    metrics: { resourceMetrics: [{ resource: resource(services[2]), scopeMetrics: [{ scope: SCOPE, metrics: [histogram(at, traceId, spanIds[7]), ...gauges(at)] }] }] },
+    metrics: {
+      resourceMetrics: [
+        {
+          resource: resource(services[2]),
+          scopeMetrics: [
+            { scope: SCOPE, metrics: [histogram(at, traceId, spanIds[7]), ...gauges(at)] },
+          ],
+        },
+      ],
+    },
   };
 }
 
 function exceptionEvent(time: string) {
   return {
-    name: "exception", timeUnixNano: time,
+    name: "exception",
+    timeUnixNano: time,
     attributes: [
       text("exception.type", "org.postgresql.util.PSQLException"),
       text("exception.message", "could not serialize access due to concurrent update"),
-      text("exception.stacktrace", "org.postgresql.util.PSQLException: could not serialize access\n\tat PgConnection.commit(PgConnection.java:977)\n\tat PostingService.postOnce(PostingService.java:184)"),
+      text(
+        "exception.stacktrace",
+        "org.postgresql.util.PSQLException: could not serialize access\n\tat PgConnection.commit(PgConnection.java:977)\n\tat PostingService.postOnce(PostingService.java:184)",
+      ),
     ],
   };
 }
@@ -94,12 +136,18 @@ type At = (micros: number) => string;
 
 function histogram(at: At, traceId: string, spanId: string) {
   return {
-    name: "ledger.post.duration", unit: "s", description: "Time to post an execution",
+    name: "ledger.post.duration",
+    unit: "s",
+    description: "Time to post an execution",
     histogram: {
       aggregationTemporality: 1,
       dataPoints: [0, 1].map((k) => ({
-        startTimeUnixNano: at(-2_000_000 + k * 1_000_000), timeUnixNano: at(-1_000_000 + k * 1_001_000), count: "4", sum: 0.00141 + k * 0.0004,
-        bucketCounts: ["1", "2", "1", "0"], explicitBounds: [0.0002, 0.0005, 0.001],
+        startTimeUnixNano: at(-2_000_000 + k * 1_000_000),
+        timeUnixNano: at(-1_000_000 + k * 1_001_000),
+        count: "4",
+        sum: 0.00141 + k * 0.0004,
+        bucketCounts: ["1", "2", "1", "0"],
+        explicitBounds: [0.0002, 0.0005, 0.001],
         exemplars: k === 1 ? [{ timeUnixNano: at(727), asDouble: 0.000391, traceId, spanId }] : [],
       })),
     },
@@ -108,14 +156,29 @@ function histogram(at: At, traceId: string, spanId: string) {
 
 function gauges(at: At) {
   const values = [0.31, 0.29, 0.42, 0.66, 0.61];
-  return [{
-    name: "process.cpu.utilization", unit: "1", description: "Share of the CPU",
-    gauge: { dataPoints: values.map((asDouble, k) => ({ timeUnixNano: at((k - 3) * 1_000_000), asDouble })) },
-  }];
+  return [
+    {
+      name: "process.cpu.utilization",
+      unit: "1",
+      description: "Share of the CPU",
+      gauge: {
+        dataPoints: values.map((asDouble, k) => ({
+          timeUnixNano: at((k - 3) * 1_000_000),
+          asDouble,
+        })),
+      },
+    },
+  ];
 }
 
 function resource(service: string) {
-  return { attributes: [text("service.name", service), text("service.version", "1.0.0"), text("service.instance.id", "this-page")] };
+  return {
+    attributes: [
+      text("service.name", service),
+      text("service.version", "1.0.0"),
+      text("service.instance.id", "this-page"),
+    ],
+  };
 }
 
 function text(key: string, value: string) {

@@ -20,7 +20,8 @@ export interface Feed {
 
 const EMPTY: Feed = { entries: [], connected: false, requests: 0, accepted: 0, rejected: 0 };
 
-type Change = { readonly kind: "event"; readonly event: IngestEvent } | { readonly kind: "connected" | "lost" };
+type Change =
+  { readonly kind: "event"; readonly event: IngestEvent } | { readonly kind: "connected" | "lost" };
 
 function reduce(feed: Feed, change: Change): Feed {
   switch (change.kind) {

@@ -28,15 +28,38 @@ const RECORDS = 8;
 export function Evidence({ service, finding, shared }: EvidenceProps) {
   const { http, range, key } = useSession();
   const isFailure = finding === undefined || finding.signal === "errors";
-  const query = findingQuery({ service, operation: finding?.operation ?? "", signal: isFailure ? "errors" : "duration" });
+  const query = findingQuery({
+    service,
+    operation: finding?.operation ?? "",
+    signal: isFailure ? "errors" : "duration",
+  });
   const logQuery = `service:${quoteIfNeeded(service)} level:>=warn`;
   const traces = useQuery({
-    queryKey: ["incident traces", query, ...key], enabled: service !== "", placeholderData: keepPreviousData,
-    queryFn: async ({ signal }) => (await searchTraces(http, { range, filter: undefined, query: spanset(query, "exact"), order: isFailure ? "newest" : "duration", limit: TRACES }, "", signal)).traces,
+    queryKey: ["incident traces", query, ...key],
+    enabled: service !== "",
+    placeholderData: keepPreviousData,
+    queryFn: async ({ signal }) =>
+      (
+        await searchTraces(
+          http,
+          {
+            range,
+            filter: undefined,
+            query: spanset(query, "exact"),
+            order: isFailure ? "newest" : "duration",
+            limit: TRACES,
+          },
+          "",
+          signal,
+        )
+      ).traces,
   });
   const logs = useQuery({
-    queryKey: ["incident logs", logQuery, ...key], enabled: service !== "", placeholderData: keepPreviousData,
-    queryFn: async ({ signal }) => (await searchLogs(http, { range, query: logQuery, limit: RECORDS }, "", signal)).records,
+    queryKey: ["incident logs", logQuery, ...key],
+    enabled: service !== "",
+    placeholderData: keepPreviousData,
+    queryFn: async ({ signal }) =>
+      (await searchLogs(http, { range, query: logQuery, limit: RECORDS }, "", signal)).records,
   });
   if (service === "") {
     return null;
@@ -44,16 +67,46 @@ export function Evidence({ service, finding, shared }: EvidenceProps) {
   return (
     <>
       <section aria-label="Traces">
-        <h2>{isFailure ? "Failed traces" : "Longest traces"} <Link to="/traces" search={{ ...shared, q: query, sort: isFailure ? undefined : "-duration" }} className="accentText">all</Link></h2>
-        {traces.data && traces.data.length > 0 ? <TraceRows traces={traces.data} shared={shared} /> : <Nothing result={traces} what="No such trace in this time" />}
+        <h2>
+          {isFailure ? "Failed traces" : "Longest traces"}{" "}
+          <Link
+            to="/traces"
+            search={{ ...shared, q: query, sort: isFailure ? undefined : "-duration" }}
+            className="accentText"
+          >
+            all
+          </Link>
+        </h2>
+        {traces.data && traces.data.length > 0 ? (
+          <TraceRows traces={traces.data} shared={shared} />
+        ) : (
+          <Nothing result={traces} what="No such trace in this time" />
+        )}
       </section>
       <section aria-label="Log records">
-        <h2>Warnings and errors in its logs <Link to="/logs" search={{ ...shared, q: logQuery }} className="accentText">all</Link></h2>
+        <h2>
+          Warnings and errors in its logs{" "}
+          <Link to="/logs" search={{ ...shared, q: logQuery }} className="accentText">
+            all
+          </Link>
+        </h2>
         {logs.data?.map((record, index) => (
           <div key={record.id || index} className={css.record}>
-            <Timestamp time={record.time} /><Severity record={record} />
-            {record.traceId === "" ? <span className="mono cut">{plainText(withoutColours(record.body))}</span>
-              : <Link to="/trace/$traceId" params={{ traceId: record.traceId }} search={{ ...shared, span: record.spanId || undefined }} preload={false} className="mono cut">{plainText(withoutColours(record.body))}</Link>}
+            <Timestamp time={record.time} />
+            <Severity record={record} />
+            {record.traceId === "" ? (
+              <span className="mono cut">{plainText(withoutColours(record.body))}</span>
+            ) : (
+              <Link
+                to="/trace/$traceId"
+                params={{ traceId: record.traceId }}
+                search={{ ...shared, span: record.spanId || undefined }}
+                preload={false}
+                className="mono cut"
+              >
+                {plainText(withoutColours(record.body))}
+              </Link>
+            )}
           </div>
         ))}
         {!logs.data?.length && <Nothing result={logs} what="None in this time" />}
@@ -62,6 +115,16 @@ export function Evidence({ service, finding, shared }: EvidenceProps) {
   );
 }
 
-function Nothing({ result, what }: { readonly result: { readonly isPending: boolean; readonly error: Error | null }; readonly what: string }) {
-  return <p className={`${css.nothing} ${result.error ? "errorText" : "text3"}`}>{result.error?.message ?? (result.isPending ? "Loading" : what)}</p>;
+function Nothing({
+  result,
+  what,
+}: {
+  readonly result: { readonly isPending: boolean; readonly error: Error | null };
+  readonly what: string;
+}) {
+  return (
+    <p className={`${css.nothing} ${result.error ? "errorText" : "text3"}`}>
+      {result.error?.message ?? (result.isPending ? "Loading" : what)}
+    </p>
+  );
 }

@@ -16,11 +16,33 @@ interface FindingListProps {
 export function FindingList({ findings, chosen, choose }: FindingListProps) {
   return (
     <section aria-label="Affected operations">
-      <div className={`${css.finding} ${css.columns}`}><span>Operation</span><span>What</span><span className="number">Seen</span><span className="number">Usual</span><span className="number">Calls</span><span className="number">Since</span></div>
+      <div className={`${css.finding} ${css.columns}`}>
+        <span>Operation</span>
+        <span>What</span>
+        <span className="number">Seen</span>
+        <span className="number">Usual</span>
+        <span className="number">Calls</span>
+        <span className="number">Since</span>
+      </div>
       {findings.map((one, index) => (
-        <button key={index} type="button" className={css.finding} aria-pressed={index === chosen} onClick={() => choose(index)}
-          title={one.smallestFound > 0 ? `The smallest change that is found here: ${formatQuantity(one.smallestFound, SIGNAL_UNITS[one.signal])}` : undefined}>
-          <span className={css.operation}>{one.service !== "" && <ServiceSquare service={one.service} />}<span className="text2">{plainText(one.service) || "all services"}</span><b className="cut">{plainText(one.operation)}</b>{index === 0 && findings.length > 1 && <small className="errorText">began here</small>}</span>
+        <button
+          key={index}
+          type="button"
+          className={css.finding}
+          aria-pressed={index === chosen}
+          onClick={() => choose(index)}
+          title={
+            one.smallestFound > 0
+              ? `The smallest change that is found here: ${formatQuantity(one.smallestFound, SIGNAL_UNITS[one.signal])}`
+              : undefined
+          }
+        >
+          <span className={css.operation}>
+            {one.service !== "" && <ServiceSquare service={one.service} />}
+            <span className="text2">{plainText(one.service) || "all services"}</span>
+            <b className="cut">{plainText(one.operation)}</b>
+            {index === 0 && findings.length > 1 && <small className="errorText">began here</small>}
+          </span>
           <span className="text2">{SIGNAL_NAMES[one.signal].toLowerCase()}</span>
           <b className="number errorText">{formatQuantity(one.seen, SIGNAL_UNITS[one.signal])}</b>
           <span className="number text2">{usualText(one)}</span>

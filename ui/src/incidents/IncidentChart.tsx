@@ -26,15 +26,52 @@ export function IncidentChart({ finding, range, start }: IncidentChartProps) {
   const palette = usePalette();
   const result = useExpectation({ service, operation, kind, range });
   const series = result.data?.[signal === "unspecified" ? "traffic" : signal];
-  const drawn = useMemo((): { readonly lines: readonly Line[]; readonly ground: Ground } | undefined => series && {
-    lines: [{ name: SIGNAL_NAMES[signal], colour: signal === "errors" ? palette.error : palette.services[0], values: series.seen }],
-    ground: { usual: [series], moments: [start] },
-  }, [series, signal, palette, start]);
+  const drawn = useMemo(
+    (): { readonly lines: readonly Line[]; readonly ground: Ground } | undefined =>
+      series && {
+        lines: [
+          {
+            name: SIGNAL_NAMES[signal],
+            colour: signal === "errors" ? palette.error : palette.services[0],
+            values: series.seen,
+          },
+        ],
+        ground: { usual: [series], moments: [start] },
+      },
+    [series, signal, palette, start],
+  );
   return (
-    <section className={css.chart} aria-label={`${SIGNAL_NAMES[signal]} of ${operation || service}`}>
-      <h2>{SIGNAL_NAMES[signal]} <span className="text3 cut">{plainText(service)} {plainText(operation)}</span><span className="grow" /><CreateAlert isIcon queries={operationQueries(service, operation)} />{result.data?.isLearned && <UsualLegend began />}</h2>
-      {drawn && result.data ? <TimeChart label={`${SIGNAL_NAMES[signal]} over time, with what is usual`} grid={result.data.grid} range={range} lines={drawn.lines} unit={SIGNAL_UNITS[signal]} ground={drawn.ground} />
-        : <p className={css.none}>{result.isPending ? "Loading" : result.error ? result.error.message : "What was usual then is no longer known"}</p>}
+    <section
+      className={css.chart}
+      aria-label={`${SIGNAL_NAMES[signal]} of ${operation || service}`}
+    >
+      <h2>
+        {SIGNAL_NAMES[signal]}{" "}
+        <span className="text3 cut">
+          {plainText(service)} {plainText(operation)}
+        </span>
+        <span className="grow" />
+        <CreateAlert isIcon queries={operationQueries(service, operation)} />
+        {result.data?.isLearned && <UsualLegend began />}
+      </h2>
+      {drawn && result.data ? (
+        <TimeChart
+          label={`${SIGNAL_NAMES[signal]} over time, with what is usual`}
+          grid={result.data.grid}
+          range={range}
+          lines={drawn.lines}
+          unit={SIGNAL_UNITS[signal]}
+          ground={drawn.ground}
+        />
+      ) : (
+        <p className={css.none}>
+          {result.isPending
+            ? "Loading"
+            : result.error
+              ? result.error.message
+              : "What was usual then is no longer known"}
+        </p>
+      )}
     </section>
   );
 }

@@ -28,7 +28,11 @@ import css from "./incidents.module.css";
 
 const ExplainPanel = lazy(() => import("../explain/ExplainPanel"));
 
-const KEYS = [{ keys: ["j", "k"], does: "next, previous finding" }, { keys: ["x"], does: "explain" }, { keys: ["?"], does: "all" }];
+const KEYS = [
+  { keys: ["j", "k"], does: "next, previous finding" },
+  { keys: ["x"], does: "explain" },
+  { keys: ["?"], does: "all" },
+];
 const REFRESH_MILLIS = 15_000;
 
 /** One incident: what is wrong, since when, where it began, and all that belongs to it. */
@@ -37,16 +41,36 @@ export function IncidentPage() {
   const shared = keepShared(useSearch({ from: "/incidents/$id" }));
   const { http } = useSession();
   const result = useQuery({
-    queryKey: ["incident", http.tenant, id], queryFn: ({ signal }) => getIncident(http, id, signal),
+    queryKey: ["incident", http.tenant, id],
+    queryFn: ({ signal }) => getIncident(http, id, signal),
     refetchInterval: ({ state }) => (state.data?.incident.closed === 0n ? REFRESH_MILLIS : false),
   });
   if (result.data) {
     return <Shown history={result.data} nowMillis={result.dataUpdatedAt} shared={shared} />;
   }
   if (result.error instanceof ApiError && result.error.isNotFound) {
-    return <Message title="There is no such incident" actions={<Link to="/alerts" search={shared} className={controls.button}>All alerts</Link>}><p>It may be older than what is kept, or belong to another tenant.</p></Message>;
+    return (
+      <Message
+        title="There is no such incident"
+        actions={
+          <Link to="/alerts" search={shared} className={controls.button}>
+            All alerts
+          </Link>
+        }
+      >
+        <p>It may be older than what is kept, or belong to another tenant.</p>
+      </Message>
+    );
   }
-  return result.error ? <Failure what="The incident could not be read" error={result.error} retry={() => void result.refetch()} /> : <LoadingBar on />;
+  return result.error ? (
+    <Failure
+      what="The incident could not be read"
+      error={result.error}
+      retry={() => void result.refetch()}
+    />
+  ) : (
+    <LoadingBar on />
+  );
 }
 
 interface ShownProps {
@@ -60,55 +84,152 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
   const navigate = useNavigate({ from: "/incidents/$id" });
   const { start, closed, findings, rule } = incident;
   const minute = Math.ceil(nowMillis / 60e3) * 60e3;
-  const { during, around } = useMemo(() => timesOf({ start, closed, rule }, minute), [start, closed, rule, minute]);
+  const { during, around } = useMemo(
+    () => timesOf({ start, closed, rule }, minute),
+    [start, closed, rule, minute],
+  );
   const place = Math.min(Number(search.finding ?? 0), findings.length - 1);
   const finding = findings.at(place);
-  const service = finding?.service ?? rule?.labels.service ?? rule?.labels.service_name ?? rule?.labels.job ?? "";
+  const service =
+    finding?.service ?? rule?.labels.service ?? rule?.labels.service_name ?? rule?.labels.job ?? "";
   const isExplained = search.explain === "on" && service !== "";
   // Links lead to the same time.
   const then = { ...shared, from: formatIso(during.start), to: formatIso(during.end) };
-  const choose = (next: number) => void navigate({ search: (before) => ({ ...before, finding: next === 0 ? undefined : String(next) }), replace: true });
-  const explain = (on: boolean) => void navigate({ search: (before) => ({ ...before, explain: on ? "on" : undefined }) });
+  const choose = (next: number) =>
+    void navigate({
+      search: (before) => ({ ...before, finding: next === 0 ? undefined : String(next) }),
+      replace: true,
+    });
+  const explain = (on: boolean) =>
+    void navigate({ search: (before) => ({ ...before, explain: on ? "on" : undefined }) });
   useKeys({
-    j: () => choose(Math.min(place + 1, findings.length - 1)), k: () => choose(Math.max(0, place - 1)), x: () => explain(!isExplained), Escape: () => isExplained && explain(false),
+    j: () => choose(Math.min(place + 1, findings.length - 1)),
+    k: () => choose(Math.max(0, place - 1)),
+    x: () => explain(!isExplained),
+    Escape: () => isExplained && explain(false),
   });
-  const toTraces = (conditions: readonly string[]) => void navigate({ to: "/traces", search: { ...then, q: [findingQuery({ service, operation: finding?.operation ?? "", signal: "unspecified" }), ...conditions].join(" "), spans: "all" } });
+  const toTraces = (conditions: readonly string[]) =>
+    void navigate({
+      to: "/traces",
+      search: {
+        ...then,
+        q: [
+          findingQuery({ service, operation: finding?.operation ?? "", signal: "unspecified" }),
+          ...conditions,
+        ].join(" "),
+        spans: "all",
+      },
+    });
   return (
     <div className={css.page} data-open={closed === 0n || undefined}>
       <header className={css.head}>
-        <p className="text3"><Link to="/alerts" search={shared}>Alerts</Link> / <State start={start} end={closed === 0n ? unixNanosOfMillis(nowMillis) : during.end} isOpen={closed === 0n} />{incident.silence !== "" && ", silenced"}</p>
-        <div><h1>{plainText(incident.summary)}</h1><SilenceMenu incident={incident} service={service} /></div>
+        <p className="text3">
+          <Link to="/alerts" search={shared}>
+            Alerts
+          </Link>{" "}
+          /{" "}
+          <State
+            start={start}
+            end={closed === 0n ? unixNanosOfMillis(nowMillis) : during.end}
+            isOpen={closed === 0n}
+          />
+          {incident.silence !== "" && ", silenced"}
+        </p>
+        <div>
+          <h1>{plainText(incident.summary)}</h1>
+          <SilenceMenu incident={incident} service={service} />
+        </div>
       </header>
       <div className={css.body}>
         <div className={css.main}>
-          {finding && finding.service !== "" ? <IncidentChart finding={finding} range={around} start={start} /> : rule && <SessionRange range={around}><RuleChart rule={rule} start={start} /></SessionRange>}
-          {findings.length > 0 && <FindingList findings={findings} chosen={place} choose={choose} />}
-          <SessionRange range={during}><Evidence service={service} finding={finding} shared={then} /></SessionRange>
+          {finding && finding.service !== "" ? (
+            <IncidentChart finding={finding} range={around} start={start} />
+          ) : (
+            rule && (
+              <SessionRange range={around}>
+                <RuleChart rule={rule} start={start} />
+              </SessionRange>
+            )
+          )}
+          {findings.length > 0 && (
+            <FindingList findings={findings} chosen={place} choose={choose} />
+          )}
+          <SessionRange range={during}>
+            <Evidence service={service} finding={finding} shared={then} />
+          </SessionRange>
         </div>
         {isExplained ? (
           <Suspense>
-            <ExplainPanel selections={[selectionOf(service, finding?.operation ?? "", { during, around })]} title="since it began, against before" close={() => explain(false)}
-              choose={(choice) => toTraces([traceCondition(choice)])} chooseConditions={toTraces} />
+            <ExplainPanel
+              selections={[selectionOf(service, finding?.operation ?? "", { during, around })]}
+              title="since it began, against before"
+              close={() => explain(false)}
+              choose={(choice) => toTraces([traceCondition(choice)])}
+              chooseConditions={toTraces}
+            />
           </Suspense>
         ) : (
           <aside className={css.side} aria-label="About the incident" tabIndex={0}>
-            <Verdicts incident={incident} service={service} asked={search.label} answered={() => void navigate({ search: (before) => ({ ...before, label: undefined }), replace: true })} />
-            <SessionRange range={during}><WhatElse service={service} findings={findings} events={events} shared={then} explain={() => explain(true)} /></SessionRange>
+            <Verdicts
+              incident={incident}
+              service={service}
+              asked={search.label}
+              answered={() =>
+                void navigate({
+                  search: (before) => ({ ...before, label: undefined }),
+                  replace: true,
+                })
+              }
+            />
+            <SessionRange range={during}>
+              <WhatElse
+                service={service}
+                findings={findings}
+                events={events}
+                shared={then}
+                explain={() => explain(true)}
+              />
+            </SessionRange>
           </aside>
         )}
       </div>
-      <StatusBar keys={KEYS}><span>Began {formatWall(start)}, noticed {formatWall(incident.opened).slice(11)}</span></StatusBar>
+      <StatusBar keys={KEYS}>
+        <span>
+          Began {formatWall(start)}, noticed {formatWall(incident.opened).slice(11)}
+        </span>
+      </StatusBar>
     </div>
   );
 }
 
-function State({ start, end, isOpen }: { readonly start: bigint; readonly end: bigint; readonly isOpen: boolean }) {
+function State({
+  start,
+  end,
+  isOpen,
+}: {
+  readonly start: bigint;
+  readonly end: bigint;
+  readonly isOpen: boolean;
+}) {
   const lasted = formatStep(Math.max(1, Math.round(Number(end - start) / MINUTE)) * MINUTE);
-  return isOpen ? <span className="errorText">open for {lasted}</span> : <span>over, lasted {lasted}</span>;
+  return isOpen ? (
+    <span className="errorText">open for {lasted}</span>
+  ) : (
+    <span>over, lasted {lasted}</span>
+  );
 }
 
 /** The operation's spans since it began, against those of some time before, too. */
-function selectionOf(service: string, operation: string, { during, around }: ReturnType<typeof timesOf>): Selection {
+function selectionOf(
+  service: string,
+  operation: string,
+  { during, around }: ReturnType<typeof timesOf>,
+): Selection {
   const query = spanset(findingQuery({ service, operation, signal: "unspecified" }), "short");
-  return { items: "spans", part: { range: during, query }, whole: { range: around, query }, apart: ["service", "service.name", "name"] };
+  return {
+    items: "spans",
+    part: { range: during, query },
+    whole: { range: around, query },
+    apart: ["service", "service.name", "name"],
+  };
 }

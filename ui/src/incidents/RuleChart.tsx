@@ -28,15 +28,41 @@ export function RuleChart({ rule, start }: RuleChartProps) {
   const threshold = rule.language === "traceql" ? undefined : thresholdOf(rule.expression);
   const text = threshold?.measured ?? rule.expression;
   const result = useQuery({
-    queryKey: ["series", rule.language, text, ...key], structuralSharing: false, retry: false,
-    queryFn: ({ signal }) => askSeries(http.tenant, { language: rule.language, text, grid }, signal),
+    queryKey: ["series", rule.language, text, ...key],
+    structuralSharing: false,
+    retry: false,
+    queryFn: ({ signal }) =>
+      askSeries(http.tenant, { language: rule.language, text, grid }, signal),
   });
   return (
     <section className={css.chart} aria-label="What the rule measures">
-      <h2>{plainText(rule.name)} <code className="text3 mono cut" title={rule.expression}>{plainText(rule.expression)}</code></h2>
-      {result.data && result.data.names.length > 0 ? <Measured set={result.data} threshold={threshold?.value} unit={unitOfQuery(text)} start={start} />
-        : <p className={css.none}>{result.isPending ? "Loading" : result.error ? result.error.message : "No value in this time"}</p>}
-      {Object.entries(rule.annotations).map(([name, value]) => <p key={name} className={css.annotation}><small>{name}</small> <LinkedText text={value} /></p>)}
+      <h2>
+        {plainText(rule.name)}{" "}
+        <code className="text3 mono cut" title={rule.expression}>
+          {plainText(rule.expression)}
+        </code>
+      </h2>
+      {result.data && result.data.names.length > 0 ? (
+        <Measured
+          set={result.data}
+          threshold={threshold?.value}
+          unit={unitOfQuery(text)}
+          start={start}
+        />
+      ) : (
+        <p className={css.none}>
+          {result.isPending
+            ? "Loading"
+            : result.error
+              ? result.error.message
+              : "No value in this time"}
+        </p>
+      )}
+      {Object.entries(rule.annotations).map(([name, value]) => (
+        <p key={name} className={css.annotation}>
+          <small>{name}</small> <LinkedText text={value} />
+        </p>
+      ))}
     </section>
   );
 }
@@ -52,7 +78,30 @@ function Measured({ set, threshold, unit, start }: MeasuredProps) {
   const { range } = useSession();
   const palette = usePalette();
   const { lines } = useSeriesChoice(set, set.names);
-  const all = useMemo(() => (threshold === undefined ? lines : [...lines, { name: "threshold", colour: palette.warn, values: new Float64Array(set.frame.grid.steps).fill(threshold), isLimit: true }]), [lines, threshold, palette, set]);
+  const all = useMemo(
+    () =>
+      threshold === undefined
+        ? lines
+        : [
+            ...lines,
+            {
+              name: "threshold",
+              colour: palette.warn,
+              values: new Float64Array(set.frame.grid.steps).fill(threshold),
+              isLimit: true,
+            },
+          ],
+    [lines, threshold, palette, set],
+  );
   const ground = useMemo(() => ({ moments: [start] }), [start]);
-  return <TimeChart label="What the rule measures, over time" grid={set.frame.grid} range={range} lines={all} unit={unit} ground={ground} />;
+  return (
+    <TimeChart
+      label="What the rule measures, over time"
+      grid={set.frame.grid}
+      range={range}
+      lines={all}
+      unit={unit}
+      ground={ground}
+    />
+  );
 }

@@ -12,12 +12,23 @@ import { plainText } from "../controls/plainText";
 import { DAY, HOUR, unixNanosOfMillis } from "../time/units";
 import css from "./incidents.module.css";
 
-const LENGTHS = [["1 hour", HOUR], ["4 hours", 4 * HOUR], ["1 day", DAY], ["1 week", 7 * DAY]] as const;
+const LENGTHS = [
+  ["1 hour", HOUR],
+  ["4 hours", 4 * HOUR],
+  ["1 day", DAY],
+  ["1 week", 7 * DAY],
+] as const;
 /** What learned incidents are called where silences and receivers see them. */
 const LEARNED_NAME = "Incident";
 
 /** Keeps an incident and what is like it from being told for a while, or ends that. */
-export function SilenceMenu({ incident, service }: { readonly incident: Incident; readonly service: string }) {
+export function SilenceMenu({
+  incident,
+  service,
+}: {
+  readonly incident: Incident;
+  readonly service: string;
+}) {
   const { http } = useSession();
   const refusal = useRefusal("write");
   const [isOpen, setOpen] = useState(false);
@@ -26,21 +37,67 @@ export function SilenceMenu({ incident, service }: { readonly incident: Incident
       await remove(http, (await getKept(http, "alert-silence", incident.silence)).info);
     } else {
       const { rule } = incident;
-      const labels: Readonly<Record<string, string>> = rule ? { ...rule.labels, alertname: rule.name } : { alertname: LEARNED_NAME, service };
-      await keep(http, "alert-silence", silenceOf(rule?.name ?? (service || "All incidents"), labels, unixNanosOfMillis(Date.now()), nanos));
+      const labels: Readonly<Record<string, string>> = rule
+        ? { ...rule.labels, alertname: rule.name }
+        : { alertname: LEARNED_NAME, service };
+      await keep(
+        http,
+        "alert-silence",
+        silenceOf(
+          rule?.name ?? (service || "All incidents"),
+          labels,
+          unixNanosOfMillis(Date.now()),
+          nanos,
+        ),
+      );
       setOpen(false);
     }
   });
   if (incident.silence !== "") {
-    return <GuardedButton needs="write" disabled={change.isPending} onClick={() => change.mutate(0)}><BellOff size={13} aria-hidden="true" />End the silence</GuardedButton>;
+    return (
+      <GuardedButton needs="write" disabled={change.isPending} onClick={() => change.mutate(0)}>
+        <BellOff size={13} aria-hidden="true" />
+        End the silence
+      </GuardedButton>
+    );
   }
   return (
     <Popover.Root open={isOpen} onOpenChange={setOpen}>
-      <Popover.Trigger className={controls.button} disabled={refusal !== undefined} title={refusal}><BellOff size={13} aria-hidden="true" />Silence</Popover.Trigger>
-      <Popover.Content className={`${controls.float} ${css.menu}`} align="end" sideOffset={4} collisionPadding={8} aria-label="Silence">
-        <p>Nobody is told of {incident.rule ? "this alert" : service === "" ? "learned incidents" : `incidents that begin in ${plainText(service)}`} for</p>
-        {LENGTHS.map(([name, nanos]) => <button key={name} type="button" disabled={change.isPending} onClick={() => change.mutate(nanos)}>{name}</button>)}
-        {change.error && <p role="alert" className="errorText">{change.error.message}</p>}
+      <Popover.Trigger className={controls.button} disabled={refusal !== undefined} title={refusal}>
+        <BellOff size={13} aria-hidden="true" />
+        Silence
+      </Popover.Trigger>
+      <Popover.Content
+        className={`${controls.float} ${css.menu}`}
+        align="end"
+        sideOffset={4}
+        collisionPadding={8}
+        aria-label="Silence"
+      >
+        <p>
+          Nobody is told of{" "}
+          {incident.rule
+            ? "this alert"
+            : service === ""
+              ? "learned incidents"
+              : `incidents that begin in ${plainText(service)}`}{" "}
+          for
+        </p>
+        {LENGTHS.map(([name, nanos]) => (
+          <button
+            key={name}
+            type="button"
+            disabled={change.isPending}
+            onClick={() => change.mutate(nanos)}
+          >
+            {name}
+          </button>
+        ))}
+        {change.error && (
+          <p role="alert" className="errorText">
+            {change.error.message}
+          </p>
+        )}
       </Popover.Content>
     </Popover.Root>
   );

@@ -20,12 +20,18 @@ interface VerdictsProps {
 }
 
 const VERDICTS: readonly IncidentVerdict[] = ["problem", "expected", "noise"];
-const NAMES: Readonly<Record<IncidentVerdict, string>> = { problem: "Problem", expected: "Expected", noise: "Noise" };
+const NAMES: Readonly<Record<IncidentVerdict, string>> = {
+  problem: "Problem",
+  expected: "Expected",
+  noise: "Noise",
+};
 const REASONS = ["deploy", "load test", "holiday"];
 
 /** A rule learns nothing of what people say. */
 const RULE_EFFECTS: Readonly<Record<IncidentVerdict, string>> = {
-  problem: "It was right to tell.", expected: "It was meant to happen. The rule stays as it is.", noise: "It was nothing. The rule stays as it is: its limit may be too low.",
+  problem: "It was right to tell.",
+  expected: "It was meant to happen. The rule stays as it is.",
+  noise: "It was nothing. The rule stays as it is: its limit may be too low.",
 };
 
 function effectOf(verdict: IncidentVerdict, { rule }: Incident, service: string): string {
@@ -33,9 +39,12 @@ function effectOf(verdict: IncidentVerdict, { rule }: Incident, service: string)
     return RULE_EFFECTS[verdict];
   }
   switch (verdict) {
-    case "problem": return "It was right to tell, and never counts as a false alert.";
-    case "expected": return "It was meant to happen. The new level is usual from now on.";
-    case "noise": return `It was nothing. ${service || "The service"} needs stronger signs for four weeks.`;
+    case "problem":
+      return "It was right to tell, and never counts as a false alert.";
+    case "expected":
+      return "It was meant to happen. The new level is usual from now on.";
+    case "noise":
+      return `It was nothing. ${service || "The service"} needs stronger signs for four weeks.`;
   }
 }
 
@@ -46,8 +55,18 @@ export function Verdicts({ incident, service, asked, answered }: VerdictsProps) 
   const refusal = useRefusal("write");
   const [open, setOpen] = useState<IncidentVerdict>();
   const label = useMutation({
-    mutationFn: ({ verdict, reason }: { readonly verdict: IncidentVerdict | undefined; readonly reason: string }) => labelIncident(http, incident.id, verdict, reason),
-    onSuccess: () => Promise.all([queries.invalidateQueries({ queryKey: ["incident", http.tenant] }), queries.invalidateQueries({ queryKey: ["incidents", http.tenant] })]),
+    mutationFn: ({
+      verdict,
+      reason,
+    }: {
+      readonly verdict: IncidentVerdict | undefined;
+      readonly reason: string;
+    }) => labelIncident(http, incident.id, verdict, reason),
+    onSuccess: () =>
+      Promise.all([
+        queries.invalidateQueries({ queryKey: ["incident", http.tenant] }),
+        queries.invalidateQueries({ queryKey: ["incidents", http.tenant] }),
+      ]),
   });
   const said = incident.label;
   const asking = open ?? asked;
@@ -63,20 +82,45 @@ export function Verdicts({ incident, service, asked, answered }: VerdictsProps) 
     <section className={css.verdicts} aria-label="What was it?">
       <h2>What was it?</h2>
       {VERDICTS.map((verdict) => (
-        <button key={verdict} type="button" aria-pressed={said?.verdict === verdict} disabled={label.isPending || refusal !== undefined} onClick={() => (verdict === "expected" ? setOpen(verdict) : say(verdict))}>
-          <b>{NAMES[verdict]}</b><span>{effectOf(verdict, incident, plainText(service))}</span>
+        <button
+          key={verdict}
+          type="button"
+          aria-pressed={said?.verdict === verdict}
+          disabled={label.isPending || refusal !== undefined}
+          onClick={() => (verdict === "expected" ? setOpen(verdict) : say(verdict))}
+        >
+          <b>{NAMES[verdict]}</b>
+          <span>{effectOf(verdict, incident, plainText(service))}</span>
         </button>
       ))}
       {refusal && <p className="text2">{refusal}</p>}
       {said && (
         <p role="status">
-          {plainText(said.principal) || "Somebody"} said {said.verdict}{said.reason !== "" && ` (${plainText(said.reason)})`} at {formatClock(said.time)}.
-          <GuardedButton needs="write" look="ghost" onClick={() => say(undefined)}>Undo</GuardedButton>
+          {plainText(said.principal) || "Somebody"} said {said.verdict}
+          {said.reason !== "" && ` (${plainText(said.reason)})`} at {formatClock(said.time)}.
+          <GuardedButton needs="write" look="ghost" onClick={() => say(undefined)}>
+            Undo
+          </GuardedButton>
         </p>
       )}
-      {label.data && <p role="status" className="text2">{plainText(label.data)}</p>}
-      {label.error && <p role="alert" className="errorText">{label.error.message}</p>}
-      {asking && !refusal && <Asked verdict={asking} effect={effectOf(asking, incident, plainText(service))} say={(reason) => say(asking, reason)} close={close} />}
+      {label.data && (
+        <p role="status" className="text2">
+          {plainText(label.data)}
+        </p>
+      )}
+      {label.error && (
+        <p role="alert" className="errorText">
+          {label.error.message}
+        </p>
+      )}
+      {asking && !refusal && (
+        <Asked
+          verdict={asking}
+          effect={effectOf(asking, incident, plainText(service))}
+          say={(reason) => say(asking, reason)}
+          close={close}
+        />
+      )}
     </section>
   );
 }
@@ -94,16 +138,38 @@ function Asked({ verdict, effect, say, close }: AskedProps) {
   const [reason, setReason] = useState("");
   return (
     <Dialog label={`Call this incident ${verdict}?`} close={close}>
-      <form className={css.asked} onSubmit={(event) => { event.preventDefault(); say(reason.trim()); }}>
+      <form
+        className={css.asked}
+        onSubmit={(event) => {
+          event.preventDefault();
+          say(reason.trim());
+        }}
+      >
         <h2>Call this incident {verdict}?</h2>
         <p className="text2">{effect}</p>
         {verdict === "expected" && (
           <div>
-            {REASONS.map((one) => <Button key={one} aria-pressed={reason === one} onClick={() => setReason(one)}>{one}</Button>)}
-            <input className={controls.input} value={reason} onChange={(event) => setReason(event.target.value)} placeholder="or another reason" aria-label="Reason" maxLength={200} />
+            {REASONS.map((one) => (
+              <Button key={one} aria-pressed={reason === one} onClick={() => setReason(one)}>
+                {one}
+              </Button>
+            ))}
+            <input
+              className={controls.input}
+              value={reason}
+              onChange={(event) => setReason(event.target.value)}
+              placeholder="or another reason"
+              aria-label="Reason"
+              maxLength={200}
+            />
           </div>
         )}
-        <div><Button type="submit" look="primary" autoFocus>Yes, {verdict}</Button><Button onClick={close}>Cancel</Button></div>
+        <div>
+          <Button type="submit" look="primary" autoFocus>
+            Yes, {verdict}
+          </Button>
+          <Button onClick={close}>Cancel</Button>
+        </div>
       </form>
     </Dialog>
   );

@@ -20,20 +20,47 @@ const PATTERNS = 6;
 
 /** What was different in the session's range from before, and what became of the incident. */
 export function WhatElse({ service, findings, events, shared, explain }: WhatElseProps) {
-  const versions = new Map(findings.filter((one) => one.version !== "").map((one) => [`${one.service} ${one.version}`, one]));
+  const versions = new Map(
+    findings
+      .filter((one) => one.version !== "")
+      .map((one) => [`${one.service} ${one.version}`, one]),
+  );
   return (
     <>
       {service !== "" && (
         <section>
-          <h2>What changed <Button look="ghost" onClick={explain}><ChartNoAxesCombined size={13} aria-hidden="true" />Explain</Button></h2>
-          {[...versions.values()].map((one) => <p key={one.service}><b className="medium">{plainText(one.service)} {plainText(one.version)}</b> <span className="text2">since {formatClock(one.versionStart)}</span></p>)}
+          <h2>
+            What changed{" "}
+            <Button look="ghost" onClick={explain}>
+              <ChartNoAxesCombined size={13} aria-hidden="true" />
+              Explain
+            </Button>
+          </h2>
+          {[...versions.values()].map((one) => (
+            <p key={one.service}>
+              <b className="medium">
+                {plainText(one.service)} {plainText(one.version)}
+              </b>{" "}
+              <span className="text2">since {formatClock(one.versionStart)}</span>
+            </p>
+          ))}
           <Patterns service={service} shared={shared} />
         </section>
       )}
       <section>
         <h2>History</h2>
         <ol className={css.events}>
-          {events.map((one, index) => <li key={index}><time className="mono text3">{formatWall(one.time).slice(11)}</time><span>{plainText(one.text)}{one.principal !== "" && <span className="text3">, {plainText(one.principal)}</span>}</span></li>)}
+          {events.map((one, index) => (
+            <li key={index}>
+              <time className="mono text3">{formatWall(one.time).slice(11)}</time>
+              <span>
+                {plainText(one.text)}
+                {one.principal !== "" && (
+                  <span className="text3">, {plainText(one.principal)}</span>
+                )}
+              </span>
+            </li>
+          ))}
         </ol>
         {events.length === 0 && <p className="text3">Nothing is kept.</p>}
       </section>
@@ -46,5 +73,9 @@ function Patterns({ service, shared }: Pick<WhatElseProps, "service" | "shared">
   if (changes.error && !changes.data) {
     return <p className="errorText">{changes.error.message}</p>;
   }
-  return changes.data ? <PatternChanges patterns={changes.data.patterns.slice(0, PATTERNS)} shared={shared} /> : <p className="text3">Loading</p>;
+  return changes.data ? (
+    <PatternChanges patterns={changes.data.patterns.slice(0, PATTERNS)} shared={shared} />
+  ) : (
+    <p className="text3">Loading</p>
+  );
 }

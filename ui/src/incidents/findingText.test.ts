@@ -3,11 +3,17 @@ import { findingQuery, usualText } from "./findingText";
 
 test("what is usual has its unit once, unless the ends differ in it", () => {
   expect(usualText({ signal: "errors", usualLow: 0.003, usualHigh: 0.009 })).toBe("0.3 to 0.9 %");
-  expect(usualText({ signal: "duration", usualLow: 0.0008, usualHigh: 0.0012 })).toBe("800 µs to 1.2 ms");
+  expect(usualText({ signal: "duration", usualLow: 0.0008, usualHigh: 0.0012 })).toBe(
+    "800 µs to 1.2 ms",
+  );
   expect(usualText({ signal: "traffic", usualLow: 12, usualHigh: 12 })).toBe("12/s");
 });
 
 test("errors are looked for among failed spans, all else among all", () => {
-  expect(findingQuery({ service: "order router", operation: "POST /orders", signal: "errors" })).toBe('service:"order router" name="POST /orders" status:error');
-  expect(findingQuery({ service: "ledger", operation: "", signal: "duration" })).toBe("service:ledger");
+  expect(
+    findingQuery({ service: "order router", operation: "POST /orders", signal: "errors" }),
+  ).toBe('service:"order router" name="POST /orders" status:error');
+  expect(findingQuery({ service: "ledger", operation: "", signal: "duration" })).toBe(
+    "service:ledger",
+  );
 });

@@ -3,20 +3,40 @@ import { conditionText } from "../query/edit";
 import { quoteIfNeeded } from "../query/syntax";
 import { formatQuantity } from "../series/quantity";
 
-export const SIGNAL_NAMES: Readonly<Record<DetectedSignal, string>> = { unspecified: "Change", traffic: "Traffic", errors: "Errors", duration: "Duration" };
+export const SIGNAL_NAMES: Readonly<Record<DetectedSignal, string>> = {
+  unspecified: "Change",
+  traffic: "Traffic",
+  errors: "Errors",
+  duration: "Duration",
+};
 
 /** Units of what is measured, as charts have them. */
-export const SIGNAL_UNITS: Readonly<Record<DetectedSignal, string>> = { unspecified: "", traffic: "1/s", errors: "ratio", duration: "s" };
+export const SIGNAL_UNITS: Readonly<Record<DetectedSignal, string>> = {
+  unspecified: "",
+  traffic: "1/s",
+  errors: "ratio",
+  duration: "s",
+};
 
 /** `0.3 to 0.9 %`, with the unit once where both ends have the same. */
-export function usualText({ signal, usualLow, usualHigh }: Pick<IncidentFinding, "signal" | "usualLow" | "usualHigh">): string {
+export function usualText({
+  signal,
+  usualLow,
+  usualHigh,
+}: Pick<IncidentFinding, "signal" | "usualLow" | "usualHigh">): string {
   const [low, high] = [usualLow, usualHigh].map((one) => formatQuantity(one, SIGNAL_UNITS[signal]));
   const unit = (text: string) => text.replace(/^[\d.,]+ ?/, "");
-  return low === high ? low : `${unit(low) === unit(high) ? low.slice(0, low.length - unit(low).length).trim() : low} to ${high}`;
+  return low === high
+    ? low
+    : `${unit(low) === unit(high) ? low.slice(0, low.length - unit(low).length).trim() : low} to ${high}`;
 }
 
 /** The search for the operation's spans that show it: the failed ones of errors. */
-export function findingQuery({ service, operation, signal }: Pick<IncidentFinding, "service" | "operation" | "signal">): string {
+export function findingQuery({
+  service,
+  operation,
+  signal,
+}: Pick<IncidentFinding, "service" | "operation" | "signal">): string {
   const conditions = [`service:${quoteIfNeeded(service)}`];
   if (operation !== "") {
     conditions.push(conditionText("name", operation, false));

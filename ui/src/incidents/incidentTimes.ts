@@ -17,7 +17,10 @@ export interface IncidentTimes {
 }
 
 /** Whole minutes, so that the page of an open incident asks anew once a minute and not with every look at the clock. */
-export function timesOf({ start, closed, rule }: Pick<Incident, "start" | "closed" | "rule">, nowMillis: number): IncidentTimes {
+export function timesOf(
+  { start, closed, rule }: Pick<Incident, "start" | "closed" | "rule">,
+  nowMillis: number,
+): IncidentTimes {
   const now = unixNanosOfMillis(nowMillis);
   const upTo = (time: bigint) => unixNanos(((time + STEP - 1n) / STEP) * STEP);
   const from = unixNanos((start / STEP) * STEP);
@@ -25,5 +28,8 @@ export function timesOf({ start, closed, rule }: Pick<Incident, "start" | "close
   const end = upTo(closed > start ? over : now > start ? now : start + STEP);
   const length = end - from;
   const after = closed > 0n ? upTo(end + AFTER < now ? end + AFTER : now > end ? now : end) : end;
-  return { during: { start: from, end }, around: { start: unixNanos(from - (length > BEFORE_MIN ? length : BEFORE_MIN)), end: after } };
+  return {
+    during: { start: from, end },
+    around: { start: unixNanos(from - (length > BEFORE_MIN ? length : BEFORE_MIN)), end: after },
+  };
 }

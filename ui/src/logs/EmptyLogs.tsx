@@ -24,15 +24,30 @@ export function EmptyLogs({ source, reading, ask, zoomTo }: EmptyLogsProps) {
   const store = useStatus().data?.stores.logs;
   if (store?.itemCount === 0) {
     return (
-      <Message title="No log record has ever arrived" actions={<Link to="/send" className="accentText">Send your first data</Link>}>
+      <Message
+        title="No log record has ever arrived"
+        actions={
+          <Link to="/send" className="accentText">
+            Send your first data
+          </Link>
+        }
+      >
         <p>The receiver takes logs over OTLP beside traces and metrics.</p>
       </Message>
     );
   }
   if (store && store.oldest > 0n && range.end <= store.oldest) {
     return (
-      <Message title="This range has passed its retention time" actions={<GoToNewest newest={store.newest} zoomTo={zoomTo} />}>
-        <p>{store.retentionNanos > 0 ? `Logs are kept for ${formatDuration(store.retentionNanos)}. ` : ""}The oldest record here is of {formatWall(store.oldest)}.</p>
+      <Message
+        title="This range has passed its retention time"
+        actions={<GoToNewest newest={store.newest} zoomTo={zoomTo} />}
+      >
+        <p>
+          {store.retentionNanos > 0
+            ? `Logs are kept for ${formatDuration(store.retentionNanos)}. `
+            : ""}
+          The oldest record here is of {formatWall(store.oldest)}.
+        </p>
       </Message>
     );
   }
@@ -40,47 +55,112 @@ export function EmptyLogs({ source, reading, ask, zoomTo }: EmptyLogsProps) {
     return <NothingMatches source={source} reading={reading} ask={ask} />;
   }
   return (
-    <Message title="No record in this range" actions={store && store.newest > 0n && <GoToNewest newest={store.newest} zoomTo={zoomTo} />}>
-      {store && store.newest > 0n && <p>The newest record came {formatAge(Number(unixNanosOfMillis(nowMillis) - store.newest))}.</p>}
+    <Message
+      title="No record in this range"
+      actions={store && store.newest > 0n && <GoToNewest newest={store.newest} zoomTo={zoomTo} />}
+    >
+      {store && store.newest > 0n && (
+        <p>
+          The newest record came {formatAge(Number(unixNanosOfMillis(nowMillis) - store.newest))}.
+        </p>
+      )}
     </Message>
   );
 }
 
-function GoToNewest({ newest, zoomTo }: { readonly newest: UnixNanos; readonly zoomTo: (range: ResolvedRange) => void }) {
-  return <Button look="primary" onClick={() => zoomTo({ start: unixNanos(newest - BigInt(15 * MINUTE)), end: unixNanos(newest + 1n) })}>Go to the newest</Button>;
+function GoToNewest({
+  newest,
+  zoomTo,
+}: {
+  readonly newest: UnixNanos;
+  readonly zoomTo: (range: ResolvedRange) => void;
+}) {
+  return (
+    <Button
+      look="primary"
+      onClick={() =>
+        zoomTo({ start: unixNanos(newest - BigInt(15 * MINUTE)), end: unixNanos(newest + 1n) })
+      }
+    >
+      Go to the newest
+    </Button>
+  );
 }
 
 const PARTS_MAX = 5;
 
 /** Names the parts of the query without which there would be records. */
-function NothingMatches({ source: { language, query, range }, reading, ask }: Pick<EmptyLogsProps, "source" | "reading" | "ask">) {
+function NothingMatches({
+  source: { language, query, range },
+  reading,
+  ask,
+}: Pick<EmptyLogsProps, "source" | "reading" | "ask">) {
   const { http, key } = useSession();
   const parts = language === "search" ? partsOf(query).slice(0, PARTS_MAX) : [];
   const counts = useQuery({
     queryKey: ["log hints", query, ...key],
     enabled: parts.length > 1,
-    queryFn: ({ signal }) => Promise.all(parts.map(async ({ rest }) => (await getLogHistogram(http, { range, query: rest }, 1, signal)).total)),
+    queryFn: ({ signal }) =>
+      Promise.all(
+        parts.map(
+          async ({ rest }) =>
+            (await getLogHistogram(http, { range, query: rest }, 1, signal)).total,
+        ),
+      ),
   });
-  const telling = parts.map((one, index) => ({ ...one, count: counts.data?.[index] ?? 0 })).filter((one) => one.count > 0);
+  const telling = parts
+    .map((one, index) => ({ ...one, count: counts.data?.[index] ?? 0 }))
+    .filter((one) => one.count > 0);
   const actions = (
     <>
-      {telling.map((one) => <Button key={one.part} onClick={() => ask(one.rest)}>without <code className="mono">{one.part}</code> {formatCount(one.count)}</Button>)}
+      {telling.map((one) => (
+        <Button key={one.part} onClick={() => ask(one.rest)}>
+          without <code className="mono">{one.part}</code> {formatCount(one.count)}
+        </Button>
+      ))}
       <Button onClick={() => ask("")}>Clear the query</Button>
     </>
   );
   return (
     <Message title="No record matches" actions={actions}>
       {reading && <OtherReading reading={reading} ask={ask} />}
-      <p>{telling.length > 0 ? "There are records when one of these is left out:" : "All conditions must hold on the same record."}</p>
+      <p>
+        {telling.length > 0
+          ? "There are records when one of these is left out:"
+          : "All conditions must hold on the same record."}
+      </p>
     </Message>
   );
 }
 
-function OtherReading({ reading: { part, name, isText, otherQuery }, ask }: { readonly reading: QueryReading; readonly ask: (query: string) => void }) {
+function OtherReading({
+  reading: { part, name, isText, otherQuery },
+  ask,
+}: {
+  readonly reading: QueryReading;
+  readonly ask: (query: string) => void;
+}) {
   return (
     <p>
-      <code className="mono">{part}</code> was looked for as {isText ? "text" : <>the attribute <code className="mono">{name}</code></>}.{" "}
-      <Button onClick={() => ask(otherQuery)}>Look for {isText ? <>the attribute <code className="mono">{name}</code></> : "the text"}</Button>
+      <code className="mono">{part}</code> was looked for as{" "}
+      {isText ? (
+        "text"
+      ) : (
+        <>
+          the attribute <code className="mono">{name}</code>
+        </>
+      )}
+      .{" "}
+      <Button onClick={() => ask(otherQuery)}>
+        Look for{" "}
+        {isText ? (
+          <>
+            the attribute <code className="mono">{name}</code>
+          </>
+        ) : (
+          "the text"
+        )}
+      </Button>
     </p>
   );
 }

@@ -15,7 +15,10 @@ export function ExportLogs({ source }: { readonly source: LogSource }) {
     setState("loading");
     try {
       const records = await source.load(source.range, RECORDS_MAX, new AbortController().signal);
-      download(records.map((one) => `${JSON.stringify(exported(one))}\n`).join(""), `logs-${formatIso(source.range.end).slice(0, 19).replace(/:/g, "")}.jsonl`);
+      download(
+        records.map((one) => `${JSON.stringify(exported(one))}\n`).join(""),
+        `logs-${formatIso(source.range.end).slice(0, 19).replace(/:/g, "")}.jsonl`,
+      );
       setState("idle");
     } catch (error) {
       setState(messageOf(error));
@@ -23,9 +26,19 @@ export function ExportLogs({ source }: { readonly source: LogSource }) {
   };
   return (
     <>
-      {state !== "idle" && state !== "loading" && <span className="errorText" role="alert">Not saved: {state}</span>}
-      <Button look="ghost" onClick={() => void save()} disabled={state === "loading"} title={`The newest ${formatCount(RECORDS_MAX)} records that match, as JSON lines`}>
-        <Download size={13} aria-hidden="true" />Export
+      {state !== "idle" && state !== "loading" && (
+        <span className="errorText" role="alert">
+          Not saved: {state}
+        </span>
+      )}
+      <Button
+        look="ghost"
+        onClick={() => void save()}
+        disabled={state === "loading"}
+        title={`The newest ${formatCount(RECORDS_MAX)} records that match, as JSON lines`}
+      >
+        <Download size={13} aria-hidden="true" />
+        Export
       </Button>
     </>
   );
@@ -33,11 +46,16 @@ export function ExportLogs({ source }: { readonly source: LogSource }) {
 
 /** A record as other programs like it. */
 function exported(record: LogRecord): object {
-  const fields = (list: LogRecord["attributes"]) => Object.fromEntries(list.map((one) => [one.key, one.text]));
+  const fields = (list: LogRecord["attributes"]) =>
+    Object.fromEntries(list.map((one) => [one.key, one.text]));
   return {
-    time: formatIso(record.time), severity: record.severityText || severityRange(record.severityNumber), service: record.service, body: record.body,
+    time: formatIso(record.time),
+    severity: record.severityText || severityRange(record.severityNumber),
+    service: record.service,
+    body: record.body,
     ...(record.traceId !== "" && { trace_id: record.traceId, span_id: record.spanId }),
-    attributes: fields(record.attributes), resource: fields(record.resource),
+    attributes: fields(record.attributes),
+    resource: fields(record.resource),
   };
 }
 

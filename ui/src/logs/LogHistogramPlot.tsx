@@ -8,7 +8,15 @@ import { useSize } from "../styles/useSize";
 import { formatCount, formatShort, formatStep, timeParts } from "../time/format";
 import type { ResolvedRange } from "../time/range";
 import { nanosBetween, type UnixNanos } from "../time/units";
-import { barAt, barsOf, drawHistogram, LEFT, legend, placeOf, severityColours } from "./drawHistogram";
+import {
+  barAt,
+  barsOf,
+  drawHistogram,
+  LEFT,
+  legend,
+  placeOf,
+  severityColours,
+} from "./drawHistogram";
 import css from "./logs.module.css";
 
 const DRAG_PIXELS = 4;
@@ -36,7 +44,8 @@ export function LogHistogramPlot({ histogram, inView, zoomTo, jumpTo }: LogHisto
       drawHistogram(context, bars, width, height, palette);
     }
   }, [bars, width, height, palette]);
-  const at = (event: PointerEvent<HTMLElement>) => event.clientX - event.currentTarget.getBoundingClientRect().left;
+  const at = (event: PointerEvent<HTMLElement>) =>
+    event.clientX - event.currentTarget.getBoundingClientRect().left;
   const release = () => {
     if (brush && bars.length > 0) {
       const first = barAt(Math.min(...brush), width, bars);
@@ -53,44 +62,115 @@ export function LogHistogramPlot({ histogram, inView, zoomTo, jumpTo }: LogHisto
   return (
     <div className={css.plot}>
       <div className={css.plotHead}>
-        <b className="strong">{histogram && `${formatShort(histogram.total)} ${histogram.total === 1 ? "record" : "records"}`}</b>
+        <b className="strong">
+          {histogram &&
+            `${formatShort(histogram.total)} ${histogram.total === 1 ? "record" : "records"}`}
+        </b>
         {legend(bars).map(({ range, count }) => (
-          <span key={range}><i style={{ background: colours[SEVERITY_RANGES.indexOf(range)] }} />{range} <span className={range === "error" || range === "fatal" ? "errorText" : "text2"}>{formatShort(count)}</span></span>
+          <span key={range}>
+            <i style={{ background: colours[SEVERITY_RANGES.indexOf(range)] }} />
+            {range}{" "}
+            <span className={range === "error" || range === "fatal" ? "errorText" : "text2"}>
+              {formatShort(count)}
+            </span>
+          </span>
         ))}
         <span className="grow" />
-        {bars.length > 0 && <span>{formatStep(nanosBetween(bars[0].start, bars[0].end))} bars</span>}
+        {bars.length > 0 && (
+          <span>{formatStep(nanosBetween(bars[0].start, bars[0].end))} bars</span>
+        )}
       </div>
-      <div ref={box} className={css.plotBox}
-        onPointerDown={(event) => { event.currentTarget.setPointerCapture(event.pointerId); setBrush([at(event), at(event)]); }}
-        onPointerMove={(event) => { setPointed(at(event)); if (brush) { setBrush([brush[0], at(event)]); } }}
+      <div
+        ref={box}
+        className={css.plotBox}
+        onPointerDown={(event) => {
+          event.currentTarget.setPointerCapture(event.pointerId);
+          setBrush([at(event), at(event)]);
+        }}
+        onPointerMove={(event) => {
+          setPointed(at(event));
+          if (brush) {
+            setBrush([brush[0], at(event)]);
+          }
+        }}
         onPointerLeave={() => setPointed(undefined)}
         onPointerUp={release}
         onPointerCancel={() => setBrush(undefined)}
       >
-        <canvas ref={canvas} role="img" aria-label={`Records by time and severity: ${legend(bars).map((one) => `${one.count} ${one.range}`).join(", ")}`} />
-        {bars.length > 0 && <ChartNotes range={{ start: bars[0].start, end: bars[bars.length - 1].end }} left={LEFT} right={0} />}
+        <canvas
+          ref={canvas}
+          role="img"
+          aria-label={`Records by time and severity: ${legend(bars)
+            .map((one) => `${one.count} ${one.range}`)
+            .join(", ")}`}
+        />
+        {bars.length > 0 && (
+          <ChartNotes
+            range={{ start: bars[0].start, end: bars[bars.length - 1].end }}
+            left={LEFT}
+            right={0}
+          />
+        )}
         {inView && bars.length > 0 && <InView range={inView} bars={bars} width={width} />}
-        {brush && Math.abs(brush[1] - brush[0]) > DRAG_PIXELS && <i className={css.brush} style={{ left: Math.min(...brush), width: Math.abs(brush[1] - brush[0]) }} />}
-        {pointed !== undefined && !brush && bars.length > 0 && <BarNote x={pointed} width={width} bar={barAt(pointed, width, bars)} />}
+        {brush && Math.abs(brush[1] - brush[0]) > DRAG_PIXELS && (
+          <i
+            className={css.brush}
+            style={{ left: Math.min(...brush), width: Math.abs(brush[1] - brush[0]) }}
+          />
+        )}
+        {pointed !== undefined && !brush && bars.length > 0 && (
+          <BarNote x={pointed} width={width} bar={barAt(pointed, width, bars)} />
+        )}
       </div>
     </div>
   );
 }
 
 /** The part of the plot that the list shows right now. */
-function InView({ range, bars, width }: { readonly range: ResolvedRange; readonly bars: readonly LogHistogramBucket[]; readonly width: number }) {
+function InView({
+  range,
+  bars,
+  width,
+}: {
+  readonly range: ResolvedRange;
+  readonly bars: readonly LogHistogramBucket[];
+  readonly width: number;
+}) {
   const left = placeOf(range.start, width, bars);
   const right = Math.min(width, placeOf(range.end, width, bars));
-  return <i className={css.inView} style={{ left: Math.min(left, width - 3), width: Math.max(3, right - left) }} />;
+  return (
+    <i
+      className={css.inView}
+      style={{ left: Math.min(left, width - 3), width: Math.max(3, right - left) }}
+    />
+  );
 }
 
-function BarNote({ x, width, bar }: { readonly x: number; readonly width: number; readonly bar: LogHistogramBucket }) {
+function BarNote({
+  x,
+  width,
+  bar,
+}: {
+  readonly x: number;
+  readonly width: number;
+  readonly bar: LogHistogramBucket;
+}) {
   const time = timeParts(bar.start);
   const isLeft = x > width / 2;
   return (
-    <div className={`${controls.float} ${css.barNote}`} style={isLeft ? { right: width - x + 12 } : { left: x + 12 }}>
-      <b className="medium">{time.hourMinute}{time.secondMillis.slice(0, 2)}</b>
-      {legend([bar]).map((one) => <span key={one.range}>{one.range} <b className="medium">{formatCount(one.count)}</b></span>)}
+    <div
+      className={`${controls.float} ${css.barNote}`}
+      style={isLeft ? { right: width - x + 12 } : { left: x + 12 }}
+    >
+      <b className="medium">
+        {time.hourMinute}
+        {time.secondMillis.slice(0, 2)}
+      </b>
+      {legend([bar]).map((one) => (
+        <span key={one.range}>
+          {one.range} <b className="medium">{formatCount(one.count)}</b>
+        </span>
+      ))}
       {legend([bar]).length === 0 && <span>none</span>}
     </div>
   );

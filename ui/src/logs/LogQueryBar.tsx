@@ -22,11 +22,21 @@ interface LogQueryBarProps {
 }
 
 /** The query for records, in the language of the search box or in LogQL. */
-export function LogQueryBar({ query, language, run, setLanguage, problem, children }: LogQueryBarProps) {
+export function LogQueryBar({
+  query,
+  language,
+  run,
+  setLanguage,
+  problem,
+  children,
+}: LogQueryBarProps) {
   const { http, range } = useSession();
   const edited = useRef(query);
   const find = useFindFacets(range);
-  const known = useMemo(() => (language === "logql" ? logqlLanguage(http, range) : searchLanguage(find)), [language, http, range, find]);
+  const known = useMemo(
+    () => (language === "logql" ? logqlLanguage(http, range) : searchLanguage(find)),
+    [language, http, range, find],
+  );
   useEffect(() => {
     edited.current = query;
   }, [query]);
@@ -40,20 +50,44 @@ export function LogQueryBar({ query, language, run, setLanguage, problem, childr
             text={query}
             language={known}
             label="Query"
-            placeholder={language === "logql" ? '{service_name="ledger"} |= "failed"' : 'words, "a phrase", field:value, -not'}
+            placeholder={
+              language === "logql"
+                ? '{service_name="ledger"} |= "failed"'
+                : 'words, "a phrase", field:value, -not'
+            }
             run={(text) => run(text.trim())}
-            change={(text) => { edited.current = text; }}
+            change={(text) => {
+              edited.current = text;
+            }}
             problem={problem}
           />
         </div>
         <div className={controls.segments} role="group" aria-label="Language">
-          <button type="button" aria-pressed={language === "search"} onClick={() => setLanguage("search")}>Filter</button>
-          <button type="button" aria-pressed={language === "logql"} onClick={() => setLanguage("logql")}>LogQL</button>
+          <button
+            type="button"
+            aria-pressed={language === "search"}
+            onClick={() => setLanguage("search")}
+          >
+            Filter
+          </button>
+          <button
+            type="button"
+            aria-pressed={language === "logql"}
+            onClick={() => setLanguage("logql")}
+          >
+            LogQL
+          </button>
         </div>
-        <Button look="primary" onClick={() => run(edited.current.trim())}>Run</Button>
+        <Button look="primary" onClick={() => run(edited.current.trim())}>
+          Run
+        </Button>
         {children}
       </div>
-      {problem && <p className={css.problem} role="alert">At character {problem.start + 1}: {problem.message}</p>}
+      {problem && (
+        <p className={css.problem} role="alert">
+          At character {problem.start + 1}: {problem.message}
+        </p>
+      )}
     </>
   );
 }

@@ -18,15 +18,31 @@ interface LogSeriesProps {
 
 /** What a LogQL query that counts or measures lines gives. */
 export function LogSeries({ series, source, zoomTo }: LogSeriesProps) {
-  const set = useMemo(() => seriesSetOf(readFrame(series, seriesGrid(source.range))), [series, source]);
+  const set = useMemo(
+    () => seriesSetOf(readFrame(series, seriesGrid(source.range))),
+    [series, source],
+  );
   const units = useMemo(() => set.names.map(() => ""), [set]);
   const choice = useSeriesChoice(set, set.names);
   if (set.names.length === 0) {
-    return <Message title="No series"><p>No line of this range gives the query a value.</p></Message>;
+    return (
+      <Message title="No series">
+        <p>No line of this range gives the query a value.</p>
+      </Message>
+    );
   }
   return (
     <>
-      <div className={css.chart}><TimeChart label={`${set.names.length} series of ${source.query}`} grid={set.frame.grid} range={source.range} lines={choice.lines} unit="" zoomTo={zoomTo} /></div>
+      <div className={css.chart}>
+        <TimeChart
+          label={`${set.names.length} series of ${source.query}`}
+          grid={set.frame.grid}
+          range={source.range}
+          lines={choice.lines}
+          unit=""
+          zoomTo={zoomTo}
+        />
+      </div>
       <SeriesList set={set} names={set.names} units={units} choice={choice} />
     </>
   );

@@ -2,7 +2,11 @@ import type { LogsSearch } from "../app/search";
 import { Tabs } from "../controls/Tabs";
 import css from "./logs.module.css";
 
-const VIEWS = [[undefined, "List"], ["patterns", "Patterns"], ["fields", "Fields"]] as const;
+const VIEWS = [
+  [undefined, "List"],
+  ["patterns", "Patterns"],
+  ["fields", "Fields"],
+] as const;
 
 interface LogToolbarProps {
   readonly view: LogsSearch["view"];

@@ -27,22 +27,25 @@ export function StoredRecords({ loader, url, target, moved, setInView }: StoredR
   useEffect(() => () => clearTimeout(timer.current), []);
   /** Where the list came to rest before its records were there. */
   const unknown = useRef<readonly [first: number, end: number]>(undefined);
-  const onView = useCallback((first: number, end: number) => {
-    loader.look(first, end);
-    clearTimeout(timer.current);
-    unknown.current = undefined;
-    timer.current = setTimeout(() => {
-      const now = loader.snapshot().timeline;
-      const top = now.at(first);
-      const last = now.at(Math.min(end, now.count) - 1);
-      setInView(top && last && { start: last.time, end: top.time });
-      if (first === 0 || top) {
-        moved(first === 0 ? undefined : top?.time);
-      } else {
-        unknown.current = [first, end];
-      }
-    }, REST_MILLIS);
-  }, [loader, moved, setInView]);
+  const onView = useCallback(
+    (first: number, end: number) => {
+      loader.look(first, end);
+      clearTimeout(timer.current);
+      unknown.current = undefined;
+      timer.current = setTimeout(() => {
+        const now = loader.snapshot().timeline;
+        const top = now.at(first);
+        const last = now.at(Math.min(end, now.count) - 1);
+        setInView(top && last && { start: last.time, end: top.time });
+        if (first === 0 || top) {
+          moved(first === 0 ? undefined : top?.time);
+        } else {
+          unknown.current = [first, end];
+        }
+      }, REST_MILLIS);
+    },
+    [loader, moved, setInView],
+  );
   useEffect(() => {
     if (unknown.current && timeline.at(unknown.current[0])) {
       onView(...unknown.current);
@@ -50,8 +53,21 @@ export function StoredRecords({ loader, url, target, moved, setInView }: StoredR
   }, [timeline, onView]);
   return (
     <>
-      {error !== undefined && <Strip>Some records could not be loaded: {messageOf(error)} <Button onClick={loader.retry}>Retry</Button></Strip>}
-      <LogList rows={timeline} shared={url.shared} actions={url.actions} opened={url.opened} setOpened={url.setOpened} target={target} onView={onView} />
+      {error !== undefined && (
+        <Strip>
+          Some records could not be loaded: {messageOf(error)}{" "}
+          <Button onClick={loader.retry}>Retry</Button>
+        </Strip>
+      )}
+      <LogList
+        rows={timeline}
+        shared={url.shared}
+        actions={url.actions}
+        opened={url.opened}
+        setOpened={url.setOpened}
+        target={target}
+        onView={onView}
+      />
       {timeline.uncounted && <Older load={loader.loadOlder} />}
     </>
   );
@@ -64,5 +80,12 @@ function Older({ load }: { readonly load: () => Promise<void> }) {
     setLoading(true);
     void load().finally(() => setLoading(false));
   };
-  return <Strip>Older records are not counted yet. <Button onClick={start} disabled={isLoading}>{isLoading ? "Loading" : "Load some"}</Button></Strip>;
+  return (
+    <Strip>
+      Older records are not counted yet.{" "}
+      <Button onClick={start} disabled={isLoading}>
+        {isLoading ? "Loading" : "Load some"}
+      </Button>
+    </Strip>
+  );
 }

@@ -7,7 +7,15 @@ export const LEFT = 44;
 const BOTTOM = 18;
 
 /** From the bottom of a bar to its top: what is quiet lies below. */
-const STACK: readonly SeverityRange[] = ["unspecified", "trace", "debug", "info", "warn", "error", "fatal"];
+const STACK: readonly SeverityRange[] = [
+  "unspecified",
+  "trace",
+  "debug",
+  "info",
+  "warn",
+  "error",
+  "fatal",
+];
 
 /** In the order of SEVERITY_RANGES. */
 export function severityColours(palette: Palette): readonly string[] {
@@ -15,9 +23,15 @@ export function severityColours(palette: Palette): readonly string[] {
   return [severityDebug, severityDebug, severityDebug, severityInfo, warn, error, error];
 }
 
-export function legend(buckets: readonly LogHistogramBucket[]): { range: SeverityRange; count: number }[] {
-  return [...SEVERITY_RANGES].reverse()
-    .map((range) => ({ range, count: buckets.reduce((sum, one) => sum + one.counts[SEVERITY_RANGES.indexOf(range)], 0) }))
+export function legend(
+  buckets: readonly LogHistogramBucket[],
+): { range: SeverityRange; count: number }[] {
+  return [...SEVERITY_RANGES]
+    .reverse()
+    .map((range) => ({
+      range,
+      count: buckets.reduce((sum, one) => sum + one.counts[SEVERITY_RANGES.indexOf(range)], 0),
+    }))
     .filter((one) => one.count > 0);
 }
 
@@ -28,24 +42,47 @@ export function barsOf(buckets: readonly LogHistogramBucket[]): LogHistogramBuck
   const width = Math.max(1, Math.ceil(buckets.length / BARS_MAX));
   return Array.from({ length: Math.ceil(buckets.length / width) }, (_, k) => {
     const part = buckets.slice(k * width, (k + 1) * width);
-    return { start: part[0].start, end: part[part.length - 1].end, counts: SEVERITY_RANGES.map((_range, index) => part.reduce((sum, one) => sum + one.counts[index], 0)) };
+    return {
+      start: part[0].start,
+      end: part[part.length - 1].end,
+      counts: SEVERITY_RANGES.map((_range, index) =>
+        part.reduce((sum, one) => sum + one.counts[index], 0),
+      ),
+    };
   });
 }
 
 /** Where a time is on the plot. */
-export function placeOf(time: UnixNanos, width: number, bars: readonly LogHistogramBucket[]): number {
+export function placeOf(
+  time: UnixNanos,
+  width: number,
+  bars: readonly LogHistogramBucket[],
+): number {
   const start = bars[0].start;
   return LEFT + (Number(time - start) / Number(bars[bars.length - 1].end - start)) * (width - LEFT);
 }
 
-export function barAt(x: number, width: number, buckets: readonly LogHistogramBucket[]): LogHistogramBucket {
+export function barAt(
+  x: number,
+  width: number,
+  buckets: readonly LogHistogramBucket[],
+): LogHistogramBucket {
   const index = Math.floor(((x - LEFT) / (width - LEFT)) * buckets.length);
   return buckets[Math.min(Math.max(0, index), buckets.length - 1)];
 }
 
-export function drawHistogram(context: CanvasRenderingContext2D, buckets: readonly LogHistogramBucket[], width: number, height: number, palette: Palette): void {
+export function drawHistogram(
+  context: CanvasRenderingContext2D,
+  buckets: readonly LogHistogramBucket[],
+  width: number,
+  height: number,
+  palette: Palette,
+): void {
   context.clearRect(0, 0, width, height);
-  const most = Math.max(1, ...buckets.map((one) => one.counts.reduce((sum, count) => sum + count, 0)));
+  const most = Math.max(
+    1,
+    ...buckets.map((one) => one.counts.reduce((sum, count) => sum + count, 0)),
+  );
   const floor = height - BOTTOM;
   drawAxes(context, buckets, most, width, floor, palette);
   const colours = severityColours(palette);
@@ -63,7 +100,14 @@ export function drawHistogram(context: CanvasRenderingContext2D, buckets: readon
   });
 }
 
-function drawAxes(context: CanvasRenderingContext2D, buckets: readonly LogHistogramBucket[], most: number, width: number, floor: number, palette: Palette): void {
+function drawAxes(
+  context: CanvasRenderingContext2D,
+  buckets: readonly LogHistogramBucket[],
+  most: number,
+  width: number,
+  floor: number,
+  palette: Palette,
+): void {
   context.font = `11px ${palette.fontUi}`;
   context.textBaseline = "middle";
   context.textAlign = "right";
@@ -78,10 +122,17 @@ function drawAxes(context: CanvasRenderingContext2D, buckets: readonly LogHistog
   context.fillStyle = palette.lineControl;
   context.fillRect(LEFT, floor, width - LEFT, 1);
   context.fillStyle = palette.text3;
-  const labels = Math.max(1, Math.ceil(buckets.length / Math.max(1, Math.floor((width - LEFT) / 110))));
+  const labels = Math.max(
+    1,
+    Math.ceil(buckets.length / Math.max(1, Math.floor((width - LEFT) / 110))),
+  );
   for (let index = 0; index < buckets.length; index += labels) {
     const parts = timeParts(buckets[index].start);
     context.textAlign = index === 0 ? "left" : "center";
-    context.fillText(parts.hourMinute + parts.secondMillis.slice(0, 2), LEFT + (index * (width - LEFT)) / buckets.length, floor + 10);
+    context.fillText(
+      parts.hourMinute + parts.secondMillis.slice(0, 2),
+      LEFT + (index * (width - LEFT)) / buckets.length,
+      floor + 10,
+    );
   }
 }

@@ -2,7 +2,15 @@ import type { QueryResponseJson } from "../api/generated/heliograph/v1/metric_pb
 import type { HttpClient } from "../api/http";
 import { queryLogs } from "../api/logql";
 import { gridEnd, readFrame, valuesOf, type TimeGrid } from "../api/queried";
-import { getLogHistogram, searchLogs, SEVERITY_RANGES, severityRange, type LogHistogram, type LogRecord, type QueryReading } from "../api/logs";
+import {
+  getLogHistogram,
+  searchLogs,
+  SEVERITY_RANGES,
+  severityRange,
+  type LogHistogram,
+  type LogRecord,
+  type QueryReading,
+} from "../api/logs";
 import type { Statistics } from "../api/statistics";
 import type { ResolvedRange } from "../time/range";
 import { stepNanosFor } from "../series/chartData";
@@ -34,7 +42,11 @@ export interface LogSource {
 }
 
 /** Names a source in the keys of what was asked of it. */
-export function keyOf({ language, query, range }: Pick<LogSource, "language" | "query" | "range">): readonly string[] {
+export function keyOf({
+  language,
+  query,
+  range,
+}: Pick<LogSource, "language" | "query" | "range">): readonly string[] {
   return [language, query, String(range.start), String(range.end)];
 }
 
@@ -42,13 +54,24 @@ const NEWEST_RECORDS = 200;
 
 export function searchSource(http: HttpClient, query: string, range: ResolvedRange): LogSource {
   return {
-    tenant: http.tenant, language: "search", query, range,
+    tenant: http.tenant,
+    language: "search",
+    query,
+    range,
     newest: async (signal) => {
       const page = await searchLogs(http, { range, query, limit: NEWEST_RECORDS }, "", signal);
-      return { records: page.records, isWhole: page.nextCursor === "", series: undefined, reading: page.reading, statistics: page.statistics };
+      return {
+        records: page.records,
+        isWhole: page.nextCursor === "",
+        series: undefined,
+        reading: page.reading,
+        statistics: page.statistics,
+      };
     },
-    load: async (part, limit, signal) => (await searchLogs(http, { range: part, query, limit }, "", signal)).records,
-    histogram: (part, buckets, signal) => getLogHistogram(http, { range: part, query }, buckets, signal),
+    load: async (part, limit, signal) =>
+      (await searchLogs(http, { range: part, query, limit }, "", signal)).records,
+    histogram: (part, buckets, signal) =>
+      getLogHistogram(http, { range: part, query }, buckets, signal),
   };
 }
 
@@ -58,41 +81,95 @@ const SERIES_STEPS = 240;
 /** When a LogQL query that gives series has values: from the start of the range on, which is also that of the lines. */
 export function seriesGrid(range: ResolvedRange): TimeGrid {
   const stepNanos = stepNanosFor(Number(range.end - range.start), SERIES_STEPS);
-  return { start: range.start, stepNanos, steps: Math.floor(Number(range.end - range.start) / stepNanos) + 1 };
+  return {
+    start: range.start,
+    stepNanos,
+    steps: Math.floor(Number(range.end - range.start) / stepNanos) + 1,
+  };
 }
 
 export function logqlSource(http: HttpClient, query: string, range: ResolvedRange): LogSource {
-  const stepOf = (part: ResolvedRange, steps: number) => Math.max(MILLISECOND, Math.ceil(Number(part.end - part.start) / steps / MILLISECOND) * MILLISECOND);
+  const stepOf = (part: ResolvedRange, steps: number) =>
+    Math.max(
+      MILLISECOND,
+      Math.ceil(Number(part.end - part.start) / steps / MILLISECOND) * MILLISECOND,
+    );
   return {
-    tenant: http.tenant, language: "logql", query, range,
+    tenant: http.tenant,
+    language: "logql",
+    query,
+    range,
     newest: async (signal) => {
-      const answer = await queryLogs(http, query, range, seriesGrid(range).stepNanos, NEWEST_RECORDS, signal);
-      return { records: answer.lines, isWhole: answer.lines.length < NEWEST_RECORDS, series: answer.series, statistics: answer.statistics };
+      const answer = await queryLogs(
+        http,
+        query,
+        range,
+        seriesGrid(range).stepNanos,
+        NEWEST_RECORDS,
+        signal,
+      );
+      return {
+        records: answer.lines,
+        isWhole: answer.lines.length < NEWEST_RECORDS,
+        series: answer.series,
+        statistics: answer.statistics,
+      };
     },
-    load: async (part, limit, signal) => (await queryLogs(http, query, part, 0, limit, signal)).lines,
-    histogram: (part, buckets, signal) => countLines(http, query, part, stepOf(part, buckets), signal),
+    load: async (part, limit, signal) =>
+      (await queryLogs(http, query, part, 0, limit, signal)).lines,
+    histogram: (part, buckets, signal) =>
+      countLines(http, query, part, stepOf(part, buckets), signal),
   };
 }
 
 /** A histogram made of LogQL's own counts: each value counts the lines of the step before it, its own nanosecond included. */
-async function countLines(http: HttpClient, query: string, range: ResolvedRange, step: number, signal: AbortSignal): Promise<LogHistogram> {
+async function countLines(
+  http: HttpClient,
+  query: string,
+  range: ResolvedRange,
+  step: number,
+  signal: AbortSignal,
+): Promise<LogHistogram> {
   const counts = `sum by (detected_level) (count_over_time(${query} [${step / MILLISECOND}ms]))`;
-  const grid = { start: unixNanos(range.start + BigInt(step) - 1n), stepNanos: step, steps: Math.ceil(Number(range.end - range.start) / step) };
-  const answer = await queryLogs(http, counts, { start: grid.start, end: gridEnd(grid) }, step, 0, signal);
+  const grid = {
+    start: unixNanos(range.start + BigInt(step) - 1n),
+    stepNanos: step,
+    steps: Math.ceil(Number(range.end - range.start) / step),
+  };
+  const answer = await queryLogs(
+    http,
+    counts,
+    { start: grid.start, end: gridEnd(grid) },
+    step,
+    0,
+    signal,
+  );
   const frame = readFrame(answer.series, grid);
   const buckets = Array.from({ length: grid.steps }, (_, k) => {
     const start = range.start + BigInt(step) * BigInt(k);
     const end = start + BigInt(step);
-    return { start: unixNanos(start), end: end > range.end ? range.end : unixNanos(end), counts: SEVERITY_RANGES.map(() => 0) };
+    return {
+      start: unixNanos(start),
+      end: end > range.end ? range.end : unixNanos(end),
+      counts: SEVERITY_RANGES.map(() => 0),
+    };
   });
   frame.labels.forEach((labels, series) => {
     const severity = SEVERITY_RANGES.indexOf(levelRange(labels.detected_level));
-    valuesOf(frame, series).forEach((value, bucket) => { buckets[bucket].counts[severity] += value || 0; });
+    valuesOf(frame, series).forEach((value, bucket) => {
+      buckets[bucket].counts[severity] += value || 0;
+    });
   });
-  const total = buckets.reduce((sum, bucket) => bucket.counts.reduce((inner, count) => inner + count, sum), 0);
+  const total = buckets.reduce(
+    (sum, bucket) => bucket.counts.reduce((inner, count) => inner + count, sum),
+    0,
+  );
   return { buckets, total, statistics: answer.statistics };
 }
 
 function levelRange(level: string | undefined) {
-  return SEVERITY_RANGES.find((one) => one === level) ?? (level === "critical" ? "fatal" : severityRange(0));
+  return (
+    SEVERITY_RANGES.find((one) => one === level) ??
+    (level === "critical" ? "fatal" : severityRange(0))
+  );
 }

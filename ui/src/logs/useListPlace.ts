@@ -14,7 +14,9 @@ export const NEWEST = unixNanos(2n ** 63n - 1n);
 
 /** Where the list stands, kept in the URL: it goes where the URL says, and writes there where the reader has gone. */
 export function useListPlace(url: LogsUrl) {
-  const [target, setTarget] = useState<Target | undefined>(() => (url.at === undefined ? url.opened && { time: url.opened.time } : timeOf(url.at)));
+  const [target, setTarget] = useState<Target | undefined>(() =>
+    url.at === undefined ? url.opened && { time: url.opened.time } : timeOf(url.at),
+  );
   const router = useRouter();
   const shown = useRef(url.at);
   const latest = useRef(url);

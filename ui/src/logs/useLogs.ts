@@ -19,22 +19,40 @@ export interface SourceLogs extends NewestLogs {
  * @param plotted the range of the histogram, which moves on while the records are followed live
  */
 export function useLogs(source: LogSource, plotted: ResolvedRange) {
-  const { http: { tenant } } = useSession();
+  const {
+    http: { tenant },
+  } = useSession();
   const newest = useQuery({
     queryKey: ["newest logs", tenant, ...keyOf(source)],
-    queryFn: async ({ signal }): Promise<SourceLogs> => ({ source, ...(await source.newest(signal)) }),
+    queryFn: async ({ signal }): Promise<SourceLogs> => ({
+      source,
+      ...(await source.newest(signal)),
+    }),
     placeholderData: keepPreviousData,
     structuralSharing: false,
   });
   const histogram = useQuery({
     queryKey: ["log histogram", tenant, ...keyOf({ ...source, range: plotted })],
     // Only the first answer tells whether a LogQL query has lines.
-    enabled: source.language === "search" || (newest.data !== undefined && newest.data.series === undefined && !newest.isPlaceholderData),
-    queryFn: async ({ signal }) => ({ key: keyOf({ ...source, range: plotted }).join(), ...(await source.histogram(plotted, BUCKETS, signal)) }),
+    enabled:
+      source.language === "search" ||
+      (newest.data !== undefined && newest.data.series === undefined && !newest.isPlaceholderData),
+    queryFn: async ({ signal }) => ({
+      key: keyOf({ ...source, range: plotted }).join(),
+      ...(await source.histogram(plotted, BUCKETS, signal)),
+    }),
     placeholderData: keepPreviousData,
     structuralSharing: false,
   });
-  const loader = useMemo(() => newest.data && new RecordLoader(newest.data.source, Timeline.of(newest.data.source.range, newest.data.records, newest.data.isWhole)), [newest.data]);
+  const loader = useMemo(
+    () =>
+      newest.data &&
+      new RecordLoader(
+        newest.data.source,
+        Timeline.of(newest.data.source.range, newest.data.records, newest.data.isWhole),
+      ),
+    [newest.data],
+  );
   useEffect(() => () => loader?.close(), [loader]);
   useEffect(() => {
     if (loader && histogram.data && keyOf(loader.source).join() === histogram.data.key) {

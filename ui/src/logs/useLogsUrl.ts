@@ -22,30 +22,63 @@ export function useLogsUrl() {
     const language: LogLanguage = search.lang ?? "search";
     const query = search.q ?? (language === "logql" ? logqlOf("") : "");
     const columns = readColumns(search.cols);
-    const change = (part: LogsSearch, replace = false) => void navigate({ replace, search: (before) => ({ ...before, ...part }) });
+    const change = (part: LogsSearch, replace = false) =>
+      void navigate({ replace, search: (before) => ({ ...before, ...part }) });
     // Another search begins at its top.
-    const ask = (q: string, part: LogsSearch = {}) => change({ q: q === "" ? undefined : q, at: undefined, open: undefined, ...part });
+    const ask = (q: string, part: LogsSearch = {}) =>
+      change({ q: q === "" ? undefined : q, at: undefined, open: undefined, ...part });
     const isLogql = language === "logql";
     const actions: FieldActions = {
       columns,
-      toggleColumn: (field) => change({ cols: writeColumns(columns.includes(field) ? columns.filter((one) => one !== field) : [...columns, field]) }),
+      toggleColumn: (field) =>
+        change({
+          cols: writeColumns(
+            columns.includes(field) ? columns.filter((one) => one !== field) : [...columns, field],
+          ),
+        }),
       filter: (field, value, isNegated) =>
-        ask(isLogql ? `${query} | ${field.replace(/\W/g, "_")}${isNegated ? "!=" : "="}${JSON.stringify(value)}` : withCondition(query, field, value, isNegated)),
+        ask(
+          isLogql
+            ? `${query} | ${field.replace(/\W/g, "_")}${isNegated ? "!=" : "="}${JSON.stringify(value)}`
+            : withCondition(query, field, value, isNegated),
+        ),
     };
     return {
-      language, query, actions,
+      language,
+      query,
+      actions,
       view: search.view,
       at: search.at,
       opened: readMark(search.open),
       shared: keepShared(search),
       ask,
-      setLanguage: (next: LogLanguage) => next !== language && ask(next === "logql" ? logqlOf(query) : "", { lang: next === "logql" ? next : undefined }),
+      setLanguage: (next: LogLanguage) =>
+        next !== language &&
+        ask(next === "logql" ? logqlOf(query) : "", { lang: next === "logql" ? next : undefined }),
       setView: (view: LogsSearch["view"]) => change({ view }),
-      setAt: (time: UnixNanos | undefined) => change({ at: time === undefined ? undefined : String(time) }, true),
-      setOpened: (record: LogRecord | undefined) => change({ open: record && writeMark(record) }, record !== undefined && search.open !== undefined),
-      toggleFacet: (field: string, value: string) => ask(isLogql ? toggleMatcher(query, field, value) : toggleValue(query, field, value)),
-      choosePattern: (template: string) => ask(isLogql ? `${query} ${patternLineFilter(template)}` : withTerm(query, patternCondition(template)), { view: undefined }),
-      zoomTo: (range: ResolvedRange) => change({ from: formatIso(range.start), to: formatIso(range.end), at: undefined, open: undefined }),
+      setAt: (time: UnixNanos | undefined) =>
+        change({ at: time === undefined ? undefined : String(time) }, true),
+      setOpened: (record: LogRecord | undefined) =>
+        change(
+          { open: record && writeMark(record) },
+          record !== undefined && search.open !== undefined,
+        ),
+      toggleFacet: (field: string, value: string) =>
+        ask(isLogql ? toggleMatcher(query, field, value) : toggleValue(query, field, value)),
+      choosePattern: (template: string) =>
+        ask(
+          isLogql
+            ? `${query} ${patternLineFilter(template)}`
+            : withTerm(query, patternCondition(template)),
+          { view: undefined },
+        ),
+      zoomTo: (range: ResolvedRange) =>
+        change({
+          from: formatIso(range.start),
+          to: formatIso(range.end),
+          at: undefined,
+          open: undefined,
+        }),
     };
   }, [search, navigate]);
 }

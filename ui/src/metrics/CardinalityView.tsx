@@ -11,12 +11,19 @@ import css from "./metrics.module.css";
 export function CardinalityView({ shared }: { readonly shared: SharedSearch }) {
   const result = useCardinality();
   if (result.error) {
-    return <Failure what="The series could not be counted" error={result.error} retry={() => void result.refetch()} />;
+    return (
+      <Failure
+        what="The series could not be counted"
+        error={result.error}
+        retry={() => void result.refetch()}
+      />
+    );
   }
   if (!result.data) {
     return <LoadingBar on />;
   }
-  const { seriesCount, attributeCount, metrics, keysByValues, attributes, limited, statistics } = result.data;
+  const { seriesCount, attributeCount, metrics, keysByValues, attributes, limited, statistics } =
+    result.data;
   const refused = limited.reduce((sum, one) => sum + one.refusedPointCount, 0);
   const overflown = limited.reduce((sum, one) => sum + one.overflowPointCount, 0);
   return (
@@ -24,10 +31,21 @@ export function CardinalityView({ shared }: { readonly shared: SharedSearch }) {
       <PartialStrip statistics={statistics} />
       {refused + overflown > 0 && (
         <Strip>
-          {limited.slice(0, 3).map((one) => one.name || "others").join(", ")} came with more series than the limits allow: {formatCount(overflown)} points went to overflow series, {formatCount(refused)} were refused. <Link to="/settings/$section" params={{ section: "storage" }} search={shared}>Limits</Link>
+          {limited
+            .slice(0, 3)
+            .map((one) => one.name || "others")
+            .join(", ")}{" "}
+          came with more series than the limits allow: {formatCount(overflown)} points went to
+          overflow series, {formatCount(refused)} were refused.{" "}
+          <Link to="/settings/$section" params={{ section: "storage" }} search={shared}>
+            Limits
+          </Link>
         </Strip>
       )}
-      <p className={css.sum}><b className="medium">{formatCount(seriesCount)}</b> series with <b className="medium">{formatCount(attributeCount)}</b> different attributes in this range</p>
+      <p className={css.sum}>
+        <b className="medium">{formatCount(seriesCount)}</b> series with{" "}
+        <b className="medium">{formatCount(attributeCount)}</b> different attributes in this range
+      </p>
       <div className={css.shares} tabIndex={0} role="region" aria-label="Cardinality">
         <Shares title="Metrics by series" list={metrics} whole={seriesCount} />
         <Shares title="Labels by values" list={keysByValues} whole={undefined} />
@@ -37,7 +55,15 @@ export function CardinalityView({ shared }: { readonly shared: SharedSearch }) {
   );
 }
 
-function Shares({ title, list, whole }: { readonly title: string; readonly list: readonly Share[]; readonly whole: number | undefined }) {
+function Shares({
+  title,
+  list,
+  whole,
+}: {
+  readonly title: string;
+  readonly list: readonly Share[];
+  readonly whole: number | undefined;
+}) {
   const most = Math.max(1, whole ?? 0, ...list.map((one) => one.count));
   return (
     <section>
@@ -45,7 +71,10 @@ function Shares({ title, list, whole }: { readonly title: string; readonly list:
       {list.map((one) => (
         <div key={`${one.level} ${one.name}`} className={css.share}>
           <i style={{ width: `${(100 * one.count) / most}%` }} />
-          <span className="cut" title={one.name}>{plainText(one.name)}</span><small>{formatShort(one.count)}</small>
+          <span className="cut" title={one.name}>
+            {plainText(one.name)}
+          </span>
+          <small>{formatShort(one.count)}</small>
         </div>
       ))}
     </section>

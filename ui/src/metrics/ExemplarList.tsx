@@ -11,33 +11,79 @@ import { useExemplars } from "./useMetrics";
 import css from "./metrics.module.css";
 
 /** Measured values that name their trace, the greatest first. */
-export function ExemplarList({ expression, shared }: { readonly expression: string; readonly shared: SharedSearch }) {
+export function ExemplarList({
+  expression,
+  shared,
+}: {
+  readonly expression: string;
+  readonly shared: SharedSearch;
+}) {
   const result = useExemplars(expression, true);
-  const sorted = useMemo(() => [...(result.data ?? [])].sort((a, b) => b.value - a.value), [result.data]);
+  const sorted = useMemo(
+    () => [...(result.data ?? [])].sort((a, b) => b.value - a.value),
+    [result.data],
+  );
   if (result.error) {
-    return <Failure what="The exemplars could not be found" error={result.error} retry={() => void result.refetch()} />;
+    return (
+      <Failure
+        what="The exemplars could not be found"
+        error={result.error}
+        retry={() => void result.refetch()}
+      />
+    );
   }
   if (!result.data) {
     return <LoadingBar on />;
   }
   if (sorted.length === 0) {
-    return <Message title="No exemplars"><p>Exemplars come with histograms and counters whose SDK records them, for sampled traces.</p></Message>;
+    return (
+      <Message title="No exemplars">
+        <p>
+          Exemplars come with histograms and counters whose SDK records them, for sampled traces.
+        </p>
+      </Message>
+    );
   }
-  const unit = unitOfQuery(`histogram_avg(${expression.replace(/^.*\b(\w+_(?:seconds|milliseconds|bytes))\b.*$/s, "$1")})`);
+  const unit = unitOfQuery(
+    `histogram_avg(${expression.replace(/^.*\b(\w+_(?:seconds|milliseconds|bytes))\b.*$/s, "$1")})`,
+  );
   return (
     <>
-      <div className={css.exemplarHead}><span className="number">Value</span><span>Time, {zoneName()}</span><span>Trace</span><span>Series</span></div>
-      <VirtualRows label="Exemplars" count={sorted.length} renderRow={(index) => {
-        const one = sorted[index];
-        return (
-          <Link key={`${one.spanId} ${one.time}`} to="/trace/$traceId" params={{ traceId: one.traceId }} search={{ ...shared, span: one.spanId || undefined }} className={css.exemplar} preload={false}>
-            <b className="number medium">{formatQuantity(one.value, unit)}</b>
-            <Timestamp time={one.time} />
-            <span className="mono accentText">{one.traceId.slice(0, 16)}</span>
-            <span className="mono cut text3">{plainText(Object.entries(one.labels).filter(([key]) => key !== "le" && key !== "__name__").map(([key, value]) => `${key}=${value}`).join(" "))}</span>
-          </Link>
-        );
-      }} />
+      <div className={css.exemplarHead}>
+        <span className="number">Value</span>
+        <span>Time, {zoneName()}</span>
+        <span>Trace</span>
+        <span>Series</span>
+      </div>
+      <VirtualRows
+        label="Exemplars"
+        count={sorted.length}
+        renderRow={(index) => {
+          const one = sorted[index];
+          return (
+            <Link
+              key={`${one.spanId} ${one.time}`}
+              to="/trace/$traceId"
+              params={{ traceId: one.traceId }}
+              search={{ ...shared, span: one.spanId || undefined }}
+              className={css.exemplar}
+              preload={false}
+            >
+              <b className="number medium">{formatQuantity(one.value, unit)}</b>
+              <Timestamp time={one.time} />
+              <span className="mono accentText">{one.traceId.slice(0, 16)}</span>
+              <span className="mono cut text3">
+                {plainText(
+                  Object.entries(one.labels)
+                    .filter(([key]) => key !== "le" && key !== "__name__")
+                    .map(([key, value]) => `${key}=${value}`)
+                    .join(" "),
+                )}
+              </span>
+            </Link>
+          );
+        }}
+      />
     </>
   );
 }

@@ -13,16 +13,34 @@ export function ExplainQuery({ answers }: { readonly answers: readonly AnsweredQ
         return (
           <section key={letter}>
             <h2>
-              {answers.length > 1 && `${letter} `}{formatDuration(evaluation.nanos)}
-              <small>{formatCount(evaluation.seriesCount)} series selected, {formatCount(evaluation.sampleCount)} samples looked at, {formatCount(evaluation.peakSampleCount)} held at most</small>
+              {answers.length > 1 && `${letter} `}
+              {formatDuration(evaluation.nanos)}
+              <small>
+                {formatCount(evaluation.seriesCount)} series selected,{" "}
+                {formatCount(evaluation.sampleCount)} samples looked at,{" "}
+                {formatCount(evaluation.peakSampleCount)} held at most
+              </small>
             </h2>
-            <div className={css.partHead}><span>Part of the expression</span><span className="number">Series</span><span>Time</span><span /></div>
+            <div className={css.partHead}>
+              <span>Part of the expression</span>
+              <span className="number">Series</span>
+              <span>Time</span>
+              <span />
+            </div>
             {evaluation.parts.map((part, index) => (
               <div key={index} className={css.part}>
-                <code className="cut" style={{ paddingLeft: part.depth * 16 }} title={part.expression}>{plainText(part.expression)}</code>
+                <code
+                  className="cut"
+                  style={{ paddingLeft: part.depth * 16 }}
+                  title={part.expression}
+                >
+                  {plainText(part.expression)}
+                </code>
                 <span className="number">{formatCount(part.seriesCount)}</span>
                 <span className="number">{formatDuration(part.nanos)}</span>
-                <span><i style={{ width: `${(100 * part.nanos) / Math.max(1, evaluation.nanos)}%` }} /></span>
+                <span>
+                  <i style={{ width: `${(100 * part.nanos) / Math.max(1, evaluation.nanos)}%` }} />
+                </span>
               </div>
             ))}
             <PlanView language="promql" query={text} />

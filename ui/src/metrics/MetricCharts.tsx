@@ -32,36 +32,81 @@ interface MetricChartsProps {
 }
 
 /** One chart for each unit, since values in different units have no common axis, and a heatmap for each distribution. */
-export function MetricCharts({ answers, joined, choice, shape, shared, usual, zoomTo }: MetricChartsProps) {
+export function MetricCharts({
+  answers,
+  joined,
+  choice,
+  shape,
+  shared,
+  usual,
+  zoomTo,
+}: MetricChartsProps) {
   const { range } = useSession();
   const grid = joined.set.frame.grid;
   const charts = useMemo(() => {
     const units = new Map(joined.names.map((name, index) => [name, joined.units[index]]));
     return [...new Set(choice.lines.map((line) => units.get(line.name) ?? ""))].map((unit) => {
       const lines = choice.lines.filter((line) => units.get(line.name) === unit);
-      return { unit, lines, ground: usualGround(lines, grid, answers.map((one) => one.set), usual) };
+      return {
+        unit,
+        lines,
+        ground: usualGround(
+          lines,
+          grid,
+          answers.map((one) => one.set),
+          usual,
+        ),
+      };
     });
   }, [joined, choice.lines, grid, answers, usual]);
-  const heats = useMemo(() => answers.flatMap((answer) => {
-    const heat = heatOf(answer.set.frame);
-    return heat ? [{ ...answer, heat }] : [];
-  }), [answers]);
+  const heats = useMemo(
+    () =>
+      answers.flatMap((answer) => {
+        const heat = heatOf(answer.set.frame);
+        return heat ? [{ ...answer, heat }] : [];
+      }),
+    [answers],
+  );
   const measured = measuredOf(answers);
   const measuredUnit = unitOfQuery(measured?.text ?? "");
   const open = useOpenTrace(shared);
   const found = useExemplars(measured?.text ?? "", true).data;
-  const exemplars = useMemo((): Exemplars => ({ list: thinned(found ?? [], range, EXEMPLARS_SHOWN), isMeasured: measured !== undefined && measuresExemplars(measured.text), open }), [found, range, measured, open]);
+  const exemplars = useMemo(
+    (): Exemplars => ({
+      list: thinned(found ?? [], range, EXEMPLARS_SHOWN),
+      isMeasured: measured !== undefined && measuresExemplars(measured.text),
+      open,
+    }),
+    [found, range, measured, open],
+  );
   return (
     <>
       {heats.map(({ letter, text, heat }) => (
         <div key={letter} className={css.chart}>
-          <Heatmap label={`Distribution of ${text}`} heat={heat} grid={grid} range={range} unit={unitOfQuery(`histogram_avg(${text})`)} zoomTo={zoomTo} exemplars={exemplars} />
+          <Heatmap
+            label={`Distribution of ${text}`}
+            heat={heat}
+            grid={grid}
+            range={range}
+            unit={unitOfQuery(`histogram_avg(${text})`)}
+            zoomTo={zoomTo}
+            exemplars={exemplars}
+          />
         </div>
       ))}
       {charts.map(({ unit, lines, ground }) => (
         <div key={unit} className={css.chart}>
-          <TimeChart label={`${lines.length} series of ${answers.map((one) => one.text).join(", ")}`} grid={grid} range={range} lines={lines} unit={unit} shape={shape} zoomTo={zoomTo} ground={ground}
-            exemplars={unit === measuredUnit && heats.length === 0 ? exemplars : undefined} />
+          <TimeChart
+            label={`${lines.length} series of ${answers.map((one) => one.text).join(", ")}`}
+            grid={grid}
+            range={range}
+            lines={lines}
+            unit={unit}
+            shape={shape}
+            zoomTo={zoomTo}
+            ground={ground}
+            exemplars={unit === measuredUnit && heats.length === 0 ? exemplars : undefined}
+          />
         </div>
       ))}
     </>
@@ -70,10 +115,21 @@ export function MetricCharts({ answers, joined, choice, shape, shared, usual, zo
 
 /** The query whose exemplars are shown: one that measures what they measure, if there is one. */
 export function measuredOf(answers: readonly AnsweredQuery[]): AnsweredQuery | undefined {
-  return answers.find((one) => measuresExemplars(one.text) || one.set.frame.histograms) ?? answers[0];
+  return (
+    answers.find((one) => measuresExemplars(one.text) || one.set.frame.histograms) ?? answers[0]
+  );
 }
 
 function useOpenTrace(shared: SharedSearch): (exemplar: MetricExemplar) => void {
   const navigate = useNavigate();
-  return useMemo(() => ({ traceId, spanId }: MetricExemplar) => void navigate({ to: "/trace/$traceId", params: { traceId }, search: { ...shared, span: spanId || undefined } }), [navigate, shared]);
+  return useMemo(
+    () =>
+      ({ traceId, spanId }: MetricExemplar) =>
+        void navigate({
+          to: "/trace/$traceId",
+          params: { traceId },
+          search: { ...shared, span: spanId || undefined },
+        }),
+    [navigate, shared],
+  );
 }

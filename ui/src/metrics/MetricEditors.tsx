@@ -31,12 +31,31 @@ export function MetricEditors({ url, errors }: MetricEditorsProps) {
   return (
     <div className={css.editors} role="search">
       {shown.map((text, index) => (
-        <MetricEditor key={LETTERS[index]} letter={LETTERS[index]} text={text} error={errors[index]} run={run} change={(edited) => { texts.current[index] = edited; }}
-          choose={(chosen) => ask(Object.assign([...texts.current], { [index]: chosen }))} remove={shown.length > 1 ? () => ask(texts.current.filter((_, at) => at !== index)) : undefined}>
+        <MetricEditor
+          key={LETTERS[index]}
+          letter={LETTERS[index]}
+          text={text}
+          error={errors[index]}
+          run={run}
+          change={(edited) => {
+            texts.current[index] = edited;
+          }}
+          choose={(chosen) => ask(Object.assign([...texts.current], { [index]: chosen }))}
+          remove={
+            shown.length > 1 ? () => ask(texts.current.filter((_, at) => at !== index)) : undefined
+          }
+        >
           {index === 0 && (
             <>
-              {shown.length < LETTERS.length && expressions.length > 0 && !isAdding && <Button look="ghost" onClick={() => setExtendedFrom(expressions.length)}><Plus size={13} aria-hidden="true" />Query</Button>}
-              <Button look="primary" onClick={run}>Run</Button>
+              {shown.length < LETTERS.length && expressions.length > 0 && !isAdding && (
+                <Button look="ghost" onClick={() => setExtendedFrom(expressions.length)}>
+                  <Plus size={13} aria-hidden="true" />
+                  Query
+                </Button>
+              )}
+              <Button look="primary" onClick={run}>
+                Run
+              </Button>
               <SavedSearches page="metrics" />
             </>
           )}
@@ -58,7 +77,16 @@ interface MetricEditorProps {
   readonly children: React.ReactNode;
 }
 
-function MetricEditor({ letter, text, error, run, change, remove, choose, children }: MetricEditorProps) {
+function MetricEditor({
+  letter,
+  text,
+  error,
+  run,
+  change,
+  remove,
+  choose,
+  children,
+}: MetricEditorProps) {
   const language = usePromql();
   const problem = useMemo(() => problemIn(error, text), [error, text]);
   return (
@@ -66,18 +94,37 @@ function MetricEditor({ letter, text, error, run, change, remove, choose, childr
       <div className={css.editor}>
         <div className={css.box} data-wrong={problem !== undefined || undefined}>
           <b className="text3">{letter}</b>
-          <QueryEditor text={text} language={language} label={`Query ${letter}`} placeholder="PromQL, such as sum by (job) (rate(http_requests_total[5m]))" run={run} change={change} problem={problem} />
-          {remove && <Button look="ghost" icon onClick={remove} aria-label={`Remove query ${letter}`}><X size={13} aria-hidden="true" /></Button>}
+          <QueryEditor
+            text={text}
+            language={language}
+            label={`Query ${letter}`}
+            placeholder="PromQL, such as sum by (job) (rate(http_requests_total[5m]))"
+            run={run}
+            change={change}
+            problem={problem}
+          />
+          {remove && (
+            <Button look="ghost" icon onClick={remove} aria-label={`Remove query ${letter}`}>
+              <X size={13} aria-hidden="true" />
+            </Button>
+          )}
         </div>
         {children}
       </div>
       {!problem && text !== "" && <QueryBuilder text={text} ask={choose} />}
-      {problem && <p className={css.problem} role="alert">At character {problem.start + 1}: {problem.message}</p>}
+      {problem && (
+        <p className={css.problem} role="alert">
+          At character {problem.start + 1}: {problem.message}
+        </p>
+      )}
     </>
   );
 }
 
 function usePromql(): EditorLanguage {
   const { http, range } = useSession();
-  return useMemo(() => ({ load: async () => (await import("../editor/promql")).promql(http, range) }), [http, range]);
+  return useMemo(
+    () => ({ load: async () => (await import("../editor/promql")).promql(http, range) }),
+    [http, range],
+  );
 }

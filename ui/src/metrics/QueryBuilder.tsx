@@ -27,22 +27,57 @@ export function QueryBuilder({ text, ask }: QueryBuilderProps) {
     <div className={css.builder} role="group" aria-label="Choose without PromQL">
       <label>
         <span>Show</span>
-        <select className={controls.input} value={built.shown} onChange={(event) => change({ shown: event.target.value })}>
-          {!choices.some(([shown]) => shown === built.shown) && <option value={built.shown}>{built.shown}</option>}
-          {choices.map(([shown, name]) => <option key={shown} value={shown}>{name}</option>)}
+        <select
+          className={controls.input}
+          value={built.shown}
+          onChange={(event) => change({ shown: event.target.value })}
+        >
+          {!choices.some(([shown]) => shown === built.shown) && (
+            <option value={built.shown}>{built.shown}</option>
+          )}
+          {choices.map(([shown, name]) => (
+            <option key={shown} value={shown}>
+              {name}
+            </option>
+          ))}
         </select>
       </label>
       <span>by</span>
-      {built.by.map((one) => <Chosen key={one} text={one} remove={() => change({ by: built.by.filter((other) => other !== one) })} />)}
-      <select className={controls.input} value="" aria-label="Group by" onChange={(event) => change({ by: [...built.by, event.target.value] })}>
+      {built.by.map((one) => (
+        <Chosen
+          key={one}
+          text={one}
+          remove={() => change({ by: built.by.filter((other) => other !== one) })}
+        />
+      ))}
+      <select
+        className={controls.input}
+        value=""
+        aria-label="Group by"
+        onChange={(event) => change({ by: [...built.by, event.target.value] })}
+      >
         <option value="">{built.by.length === 0 ? "nothing" : "also"}</option>
-        {free.filter((one) => !built.by.includes(one)).map((one) => <option key={one}>{one}</option>)}
+        {free
+          .filter((one) => !built.by.includes(one))
+          .map((one) => (
+            <option key={one}>{one}</option>
+          ))}
       </select>
       <span>where</span>
       {built.filters.map((one, index) => (
-        <Chosen key={`${one.label} ${one.value}`} text={`${one.label} ${one.operator} ${one.value}`} remove={() => change({ filters: built.filters.filter((_, at) => at !== index) })} />
+        <Chosen
+          key={`${one.label} ${one.value}`}
+          text={`${one.label} ${one.operator} ${one.value}`}
+          remove={() => change({ filters: built.filters.filter((_, at) => at !== index) })}
+        />
       ))}
-      <NewFilter labels={free} selector={selectorOf(built)} add={(label, value) => change({ filters: [...built.filters, { label, operator: "=", value }] })} />
+      <NewFilter
+        labels={free}
+        selector={selectorOf(built)}
+        add={(label, value) =>
+          change({ filters: [...built.filters, { label, operator: "=", value }] })
+        }
+      />
     </div>
   );
 }
@@ -52,7 +87,12 @@ function selectorOf(built: BuiltQuery): string {
 }
 
 function Chosen({ text, remove }: { readonly text: string; readonly remove: () => void }) {
-  return <button type="button" className={css.chosen} onClick={remove} title="Remove"><span className="cut">{plainText(text)}</span><X size={11} aria-label="remove" /></button>;
+  return (
+    <button type="button" className={css.chosen} onClick={remove} title="Remove">
+      <span className="cut">{plainText(text)}</span>
+      <X size={11} aria-label="remove" />
+    </button>
+  );
 }
 
 interface NewFilterProps {
@@ -72,9 +112,16 @@ function NewFilter({ labels, selector, add }: NewFilterProps) {
   };
   if (label === "") {
     return (
-      <select className={controls.input} value="" aria-label="Filter by" onChange={(event) => setLabel(event.target.value)}>
+      <select
+        className={controls.input}
+        value=""
+        aria-label="Filter by"
+        onChange={(event) => setLabel(event.target.value)}
+      >
         <option value="">any</option>
-        {labels.map((one) => <option key={one}>{one}</option>)}
+        {labels.map((one) => (
+          <option key={one}>{one}</option>
+        ))}
       </select>
     );
   }
@@ -95,7 +142,11 @@ function NewFilter({ labels, selector, add }: NewFilterProps) {
           }
         }}
       />
-      <datalist id={listId}>{values.map((one) => <option key={one}>{one}</option>)}</datalist>
+      <datalist id={listId}>
+        {values.map((one) => (
+          <option key={one}>{one}</option>
+        ))}
+      </datalist>
     </label>
   );
 }

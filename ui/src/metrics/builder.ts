@@ -27,14 +27,29 @@ const AGGREGATIONS: readonly Shown[] = ["avg", "sum", "max", "min"];
 /** What can be shown of a kind of metric, with what it is called. */
 export function choicesOf(type: MetricType): readonly (readonly [Shown, string])[] {
   switch (type) {
-    case "histogram": return [...QUANTILES.map((one) => [one, one] as const), ["mean", "mean"], ["rate", "calls per second"], ["distribution", "distribution"]];
-    case "counter": return [["rate", "per second"], ["increase", "increase"]];
-    case "gauge": case "sum": case "summary": return [["value", "each series"], ...AGGREGATIONS.map((one) => [one, one] as const)];
+    case "histogram":
+      return [
+        ...QUANTILES.map((one) => [one, one] as const),
+        ["mean", "mean"],
+        ["rate", "calls per second"],
+        ["distribution", "distribution"],
+      ];
+    case "counter":
+      return [
+        ["rate", "per second"],
+        ["increase", "increase"],
+      ];
+    case "gauge":
+    case "sum":
+    case "summary":
+      return [["value", "each series"], ...AGGREGATIONS.map((one) => [one, one] as const)];
   }
 }
 
-const FORM = /^(?:(histogram_quantile)\(([\d.]+),|(histogram_avg|histogram_count)\()?(?:(sum|avg|max|min)(?: by\(([^)]*)\))?\()?(?:(rate|increase)\()?([A-Za-z_:][\w:]*)?(\{.*\})?(?:\[(\w+)\])?\)*$/;
-const MATCHER = /^\s*("(?:[^"\\]|\\.)*"|[A-Za-z_]\w*)\s*(=~|!~|!=|=)\s*("(?:[^"\\]|\\.)*")\s*(?:,|$)/;
+const FORM =
+  /^(?:(histogram_quantile)\(([\d.]+),|(histogram_avg|histogram_count)\()?(?:(sum|avg|max|min)(?: by\(([^)]*)\))?\()?(?:(rate|increase)\()?([A-Za-z_:][\w:]*)?(\{.*\})?(?:\[(\w+)\])?\)*$/;
+const MATCHER =
+  /^\s*("(?:[^"\\]|\\.)*"|[A-Za-z_]\w*)\s*(=~|!~|!=|=)\s*("(?:[^"\\]|\\.)*")\s*(?:,|$)/;
 
 /** The choices that a query stands for; undefined where it is more than can be chosen. */
 export function readQuery(text: string, type: MetricType): BuiltQuery | undefined {
@@ -44,31 +59,71 @@ export function readQuery(text: string, type: MetricType): BuiltQuery | undefine
     return undefined;
   }
   const [, , share, wrapper, aggregation, by, rate, metric = "", , window = "5m"] = match;
-  const shown = share !== undefined ? `p${Number((100 * Number(share)).toFixed(3))}`
-    : wrapper !== undefined ? (wrapper === "histogram_avg" ? "mean" : "rate")
-    : rate !== undefined ? (type === "histogram" ? "distribution" : rate) : (aggregation ?? "value");
-  const built = { metric, filters, by: (by ?? "").split(",").filter((one) => one !== "").map(unquoted), shown, window };
+  const shown =
+    share !== undefined
+      ? `p${Number((100 * Number(share)).toFixed(3))}`
+      : wrapper !== undefined
+        ? wrapper === "histogram_avg"
+          ? "mean"
+          : "rate"
+        : rate !== undefined
+          ? type === "histogram"
+            ? "distribution"
+            : rate
+          : (aggregation ?? "value");
+  const built = {
+    metric,
+    filters,
+    by: (by ?? "")
+      .split(",")
+      .filter((one) => one !== "")
+      .map(unquoted),
+    shown,
+    window,
+  };
   // Whatever the pattern let through must be said by the choices as well.
   return compact(writeQuery(built, type)) === compact(text) ? built : undefined;
 }
 
-export function writeQuery({ metric, filters, by, shown, window }: BuiltQuery, type: MetricType): string {
-  const matchers = filters.map((one) => `${labelText(one.label)}${one.operator}${JSON.stringify(one.value)}`).join(", ");
+export function writeQuery(
+  { metric, filters, by, shown, window }: BuiltQuery,
+  type: MetricType,
+): string {
+  const matchers = filters
+    .map((one) => `${labelText(one.label)}${one.operator}${JSON.stringify(one.value)}`)
+    .join(", ");
   const selector = `${metric}${matchers === "" ? "" : `{${matchers}}`}`;
-  const grouped = (aggregation: string, inner: string) => `${aggregation}${by.length > 0 ? ` by (${by.map(labelText).join(", ")}) ` : ""}(${inner})`;
+  const grouped = (aggregation: string, inner: string) =>
+    `${aggregation}${by.length > 0 ? ` by (${by.map(labelText).join(", ")}) ` : ""}(${inner})`;
   if (type === "histogram") {
     const rates = grouped("sum", `rate(${selector}[${window}])`);
-    return shown === "distribution" ? rates : shown === "mean" ? `histogram_avg(${rates})` : shown === "rate" ? `histogram_count(${rates})` : `histogram_quantile(${Number((Number(shown.slice(1)) / 100).toFixed(5))}, ${rates})`;
+    return shown === "distribution"
+      ? rates
+      : shown === "mean"
+        ? `histogram_avg(${rates})`
+        : shown === "rate"
+          ? `histogram_count(${rates})`
+          : `histogram_quantile(${Number((Number(shown.slice(1)) / 100).toFixed(5))}, ${rates})`;
   }
   if (type === "counter") {
     return grouped("sum", `${shown}(${selector}[${window}])`);
   }
-  return shown === "value" && by.length === 0 ? selector : grouped(shown === "value" ? "avg" : shown, selector);
+  return shown === "value" && by.length === 0
+    ? selector
+    : grouped(shown === "value" ? "avg" : shown, selector);
 }
 
 /** Without the space that says nothing; inside quotation marks all of it is kept. */
 function compact(text: string): string {
-  return text.trim().split(/("(?:[^"\\]|\\.)*")/).map((part, index) => (index % 2 === 1 ? part : part.replace(/(?<=\w)\s+(?=\w)/g, " ").replace(/\s+(?!\w)|(?<!\w)\s+/g, ""))).join("");
+  return text
+    .trim()
+    .split(/("(?:[^"\\]|\\.)*")/)
+    .map((part, index) =>
+      index % 2 === 1
+        ? part
+        : part.replace(/(?<=\w)\s+(?=\w)/g, " ").replace(/\s+(?!\w)|(?<!\w)\s+/g, ""),
+    )
+    .join("");
 }
 
 function readMatchers(text: string): LabelFilter[] | undefined {
@@ -78,7 +133,11 @@ function readMatchers(text: string): LabelFilter[] | undefined {
     if (!match) {
       return undefined;
     }
-    filters.push({ label: unquoted(match[1]), operator: match[2] as LabelFilter["operator"], value: unquoted(match[3]) });
+    filters.push({
+      label: unquoted(match[1]),
+      operator: match[2] as LabelFilter["operator"],
+      value: unquoted(match[3]),
+    });
     rest = rest.slice(match[0].length);
   }
   return filters;

@@ -19,7 +19,9 @@ export function joinedSets(answers: readonly AnsweredQuery[]): JoinedSeries | un
   if (answers.length === 0) {
     return undefined;
   }
-  const names = answers.flatMap(({ letter, set }) => (answers.length === 1 ? set.names : set.names.map((name) => `${letter}: ${name}`)));
+  const names = answers.flatMap(({ letter, set }) =>
+    answers.length === 1 ? set.names : set.names.map((name) => `${letter}: ${name}`),
+  );
   const units = answers.flatMap(({ text, set }) => set.names.map(() => unitOfQuery(text)));
   const [{ set: first }] = answers;
   if (answers.length === 1) {
@@ -32,8 +34,16 @@ export function joinedSets(answers: readonly AnsweredQuery[]): JoinedSeries | un
     return all;
   };
   const set: SeriesSet = {
-    frame: { ...first.frame, labels: answers.flatMap((one) => one.set.frame.labels), values: columns((one) => one.frame.values) },
-    names, last: columns((one) => one.last), min: columns((one) => one.min), max: columns((one) => one.max), mean: columns((one) => one.mean),
+    frame: {
+      ...first.frame,
+      labels: answers.flatMap((one) => one.set.frame.labels),
+      values: columns((one) => one.frame.values),
+    },
+    names,
+    last: columns((one) => one.last),
+    min: columns((one) => one.min),
+    max: columns((one) => one.max),
+    mean: columns((one) => one.mean),
   };
   return { set, names, units };
 }

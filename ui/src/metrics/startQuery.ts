@@ -1,27 +1,46 @@
 import type { Metric } from "../api/metrics";
 
 /** Words that Prometheus's naming adds to a metric's own name: its unit, and what kind it is. */
-const ADDED = /^(?:_(?:days|hours|minutes|seconds|milliseconds|microseconds|nanoseconds|bytes|kibibytes|mebibytes|gibibytes|tebibytes|kilobytes|megabytes|gigabytes|terabytes|meters|volts|amperes|joules|watts|grams|celsius|hertz|percent|per|second|minute|hour|day|total|ratio))*$/;
+const ADDED =
+  /^(?:_(?:days|hours|minutes|seconds|milliseconds|microseconds|nanoseconds|bytes|kibibytes|mebibytes|gibibytes|tebibytes|kilobytes|megabytes|gigabytes|terabytes|meters|volts|amperes|joules|watts|grams|celsius|hertz|percent|per|second|minute|hour|day|total|ratio))*$/;
 
 /** The name that PromQL knows a metric by, found among all that it knows; undefined where none fits. */
-export function promqlName(metric: Pick<Metric, "name">, known: readonly string[]): string | undefined {
-  const base = metric.name.split(/[^A-Za-z0-9:]+/).filter((word) => word !== "").join("_");
-  const fitting = known.filter((name) => name.startsWith(base) && ADDED.test(name.slice(base.length)));
+export function promqlName(
+  metric: Pick<Metric, "name">,
+  known: readonly string[],
+): string | undefined {
+  const base = metric.name
+    .split(/[^A-Za-z0-9:]+/)
+    .filter((word) => word !== "")
+    .join("_");
+  const fitting = known.filter(
+    (name) => name.startsWith(base) && ADDED.test(name.slice(base.length)),
+  );
   return fitting.sort((a, b) => a.length - b.length)[0];
 }
 
 /** A first query for a metric: what people mostly want to see of its kind. */
-export function startQuery(metric: Pick<Metric, "name" | "type">, known: readonly string[]): string {
+export function startQuery(
+  metric: Pick<Metric, "name" | "type">,
+  known: readonly string[],
+): string {
   const selector = promqlName(metric, known) ?? `{${JSON.stringify(metric.name)}}`;
   switch (metric.type) {
-    case "counter": return `sum by (job) (rate(${selector}[5m]))`;
-    case "histogram": return `sum(rate(${selector}[5m]))`;
-    case "gauge": case "sum": case "summary": return selector;
+    case "counter":
+      return `sum by (job) (rate(${selector}[5m]))`;
+    case "histogram":
+      return `sum(rate(${selector}[5m]))`;
+    case "gauge":
+    case "sum":
+    case "summary":
+      return selector;
   }
 }
 
 /** Other questions that a query which gives a histogram leads to. */
-export function histogramQueries(query: string): readonly { readonly name: string; readonly query: string }[] {
+export function histogramQueries(
+  query: string,
+): readonly { readonly name: string; readonly query: string }[] {
   return [
     { name: "p50", query: `histogram_quantile(0.5, ${query})` },
     { name: "p99", query: `histogram_quantile(0.99, ${query})` },

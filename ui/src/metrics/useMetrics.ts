@@ -1,6 +1,13 @@
 import { keepPreviousData, useQueries, useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
-import { getCardinality, listLabelNames, listLabelValues, listMetrics, queryExemplars, type MetricType } from "../api/metrics";
+import {
+  getCardinality,
+  listLabelNames,
+  listLabelValues,
+  listMetrics,
+  queryExemplars,
+  type MetricType,
+} from "../api/metrics";
 import { gridOf, type TimeGrid } from "../api/queried";
 import { useSession } from "../app/session";
 import { askSeries } from "../series/askSeries";
@@ -16,7 +23,11 @@ const CATALOGUE_STALE_MILLIS = 60_000;
 
 /** The metrics that were seen in the range; the list does not follow every refresh. */
 export function useCatalogue() {
-  const { http, range, rangeText: { from, to } } = useSession();
+  const {
+    http,
+    range,
+    rangeText: { from, to },
+  } = useSession();
   return useQuery({
     queryKey: ["metrics", http.tenant, from, to],
     queryFn: ({ signal }) => listMetrics(http, range, signal),
@@ -27,7 +38,11 @@ export function useCatalogue() {
 
 /** The names that PromQL knows metrics by. */
 export function usePromqlNames(): readonly string[] {
-  const { http, range, rangeText: { from, to } } = useSession();
+  const {
+    http,
+    range,
+    rangeText: { from, to },
+  } = useSession();
   const names = useQuery({
     queryKey: ["metric names", http.tenant, from, to],
     queryFn: ({ signal }) => listLabelValues(http, "__name__", [], range, signal),
@@ -41,7 +56,11 @@ const NONE: readonly string[] = [];
 
 /** The labels of a selector's series. */
 export function useLabelNames(selector: string): readonly string[] {
-  const { http, range, rangeText: { from, to } } = useSession();
+  const {
+    http,
+    range,
+    rangeText: { from, to },
+  } = useSession();
   const names = useQuery({
     queryKey: ["label names", selector, http.tenant, from, to],
     enabled: selector !== "",
@@ -54,7 +73,11 @@ export function useLabelNames(selector: string): readonly string[] {
 
 /** The values that a label has in these series. */
 export function useLabelValues(label: string, selector: string): readonly string[] {
-  const { http, range, rangeText: { from, to } } = useSession();
+  const {
+    http,
+    range,
+    rangeText: { from, to },
+  } = useSession();
   const values = useQuery({
     queryKey: ["label values", label, selector, http.tenant, from, to],
     enabled: label !== "" && selector !== "",
@@ -76,13 +99,20 @@ export function useMetricType(expression: string): MetricType {
 
 export function useCardinality() {
   const { http, range, key } = useSession();
-  return useQuery({ queryKey: ["cardinality", ...key], queryFn: ({ signal }) => getCardinality(http, range, LISTED, signal), placeholderData: keepPreviousData });
+  return useQuery({
+    queryKey: ["cardinality", ...key],
+    queryFn: ({ signal }) => getCardinality(http, range, LISTED, signal),
+    placeholderData: keepPreviousData,
+  });
 }
 
 /** The times that charts have values for; the same object until the range changes. */
 export function useGrid(): TimeGrid {
   const { range } = useSession();
-  return useMemo(() => gridOf(range, Math.max(SECOND, stepNanosFor(Number(range.end - range.start), STEPS))), [range]);
+  return useMemo(
+    () => gridOf(range, Math.max(SECOND, stepNanosFor(Number(range.end - range.start), STEPS))),
+    [range],
+  );
 }
 
 /** The series of PromQL expressions at the times of a grid; as long as an answer is on its way, those of the one before. */
@@ -91,13 +121,18 @@ export function useSeriesOf(expressions: readonly string[], grid: TimeGrid) {
   return useQueries({
     queries: expressions.map((text) => ({
       queryKey: ["metric series", text, ...key],
-      queryFn: async ({ signal }: { signal: AbortSignal }) => ({ text, set: await askSeries(http.tenant, { language: "promql", text, grid }, signal) }),
+      queryFn: async ({ signal }: { signal: AbortSignal }) => ({
+        text,
+        set: await askSeries(http.tenant, { language: "promql", text, grid }, signal),
+      }),
       placeholderData: keepPreviousData,
       structuralSharing: false as const,
     })),
     // Parts that are equal stay the same objects, so that charts are drawn only when something has changed.
     combine: (results) => ({
-      answers: results.flatMap((one, index): AnsweredQuery[] => (one.data ? [{ letter: LETTERS[index], ...one.data }] : [])),
+      answers: results.flatMap((one, index): AnsweredQuery[] =>
+        one.data ? [{ letter: LETTERS[index], ...one.data }] : [],
+      ),
       errors: results.map((one) => one.error),
       isFetching: results.some((one) => one.isFetching),
       isStale: results.some((one) => one.isPlaceholderData),

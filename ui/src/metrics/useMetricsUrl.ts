@@ -13,8 +13,11 @@ export function useMetricsUrl() {
   const search = useSearch({ from: "/metrics/explore" });
   const navigate = useNavigate({ from: "/metrics/explore" });
   return useMemo(() => {
-    const expressions = [search.expr, search.expr2, search.expr3, search.expr4].filter((one) => one !== undefined);
-    const change = (part: MetricsSearch) => void navigate({ search: (before) => ({ ...before, ...part }) });
+    const expressions = [search.expr, search.expr2, search.expr3, search.expr4].filter(
+      (one) => one !== undefined,
+    );
+    const change = (part: MetricsSearch) =>
+      void navigate({ search: (before) => ({ ...before, ...part }) });
     const ask = (next: readonly string[], part: MetricsSearch = {}) => {
       const [expr, expr2, expr3, expr4] = next.map((one) => one.trim()).filter((one) => one !== "");
       change({ expr, expr2, expr3, expr4, ...part });
@@ -28,11 +31,13 @@ export function useMetricsUrl() {
       shared: keepShared(search),
       ask,
       /** Puts an expression in the place of another, or behind all. */
-      setExpression: (index: number, text: string) => ask(Object.assign([...expressions], { [index]: text })),
+      setExpression: (index: number, text: string) =>
+        ask(Object.assign([...expressions], { [index]: text })),
       setShape: (next: Shape) => change({ shape: next === "lines" ? undefined : next }),
       setUsual: (isOn: boolean) => change({ usual: isOn ? "on" : undefined }),
       setView: (view: MetricsSearch["view"]) => change({ view }),
-      zoomTo: (range: ResolvedRange) => change({ from: formatIso(range.start), to: formatIso(range.end) }),
+      zoomTo: (range: ResolvedRange) =>
+        change({ from: formatIso(range.start), to: formatIso(range.end) }),
     };
   }, [search, navigate]);
 }

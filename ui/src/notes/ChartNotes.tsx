@@ -4,5 +4,9 @@ const NoteLayer = lazy(() => import("./NoteLayer"));
 
 /** The notes over a chart, whose element is the parent. No chart waits for their code. */
 export function ChartNotes(props: ComponentProps<typeof NoteLayer>) {
-  return <Suspense><NoteLayer {...props} /></Suspense>;
+  return (
+    <Suspense>
+      <NoteLayer {...props} />
+    </Suspense>
+  );
 }

@@ -28,12 +28,31 @@ export function NoteDialog({ scope, first, close }: NoteDialogProps) {
     <div onPointerDown={stop} onPointerMove={stop} onPointerUp={stop} onSubmit={stop}>
       <Dialog label="Notes" close={close}>
         <div className={css.dialog}>
-          <NoteForm key={id} note={shown} newest={data?.notes.find((one) => one.id === id)} done={close} />
+          <NoteForm
+            key={id}
+            note={shown}
+            newest={data?.notes.find((one) => one.id === id)}
+            done={close}
+          />
           {error && <p className="errorText">The notes could not be listed: {error.message}</p>}
-          {data?.warnings.map((one) => <p key={one} className="warnText">{one}</p>)}
+          {data?.warnings.map((one) => (
+            <p key={one} className="warnText">
+              {one}
+            </p>
+          ))}
           {others.length > 0 && <h2 className="strong">Notes of this time</h2>}
-          {others.map((one) => <button key={one.id} type="button" onClick={() => show(one)}><p className="cut">{headline(one)}</p><span className="text3">{byline(one)}</span></button>)}
-          {data && data.total > data.notes.length && <p className="text3">{formatCount(data.total - data.notes.length)} earlier ones are left out: narrow the range.</p>}
+          {others.map((one) => (
+            <button key={one.id} type="button" onClick={() => show(one)}>
+              <p className="cut">{headline(one)}</p>
+              <span className="text3">{byline(one)}</span>
+            </button>
+          ))}
+          {data && data.total > data.notes.length && (
+            <p className="text3">
+              {formatCount(data.total - data.notes.length)} earlier ones are left out: narrow the
+              range.
+            </p>
+          )}
         </div>
       </Dialog>
     </div>,

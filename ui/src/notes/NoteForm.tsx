@@ -20,43 +20,98 @@ interface NoteFormProps {
 /** Makes, changes or deletes a note. Without the right to write it shows the note alone. */
 export function NoteForm({ note, newest, done }: NoteFormProps) {
   const { http, rangeText, refresh } = useSession();
-  const refusal = useRefusal("write") ?? (http.tenant.startsWith("_") ? "The server's own tenants take no notes." : undefined);
+  const refusal =
+    useRefusal("write") ??
+    (http.tenant.startsWith("_") ? "The server's own tenants take no notes." : undefined);
   const [fields, setFields] = useState(() => fieldsOf(note));
   const text = useRef<HTMLTextAreaElement>(null);
   useEffect(() => text.current?.focus(), []);
   const changing = useNoteChange();
   // A change of somebody else's is replaced only after it has been shown.
-  const theirs = changing.isError && "id" in note && newest?.version !== note.version ? newest : undefined;
+  const theirs =
+    changing.isError && "id" in note && newest?.version !== note.version ? newest : undefined;
   const saved = theirs ?? ("id" in note ? note : undefined);
-  const save = () => changing.mutate(async () => {
-    const read = readFields(fields, note, Date.now());
-    if (typeof read === "string") {
-      throw new Error(read);
-    }
-    await saveNote(http, read, saved);
-    // It may be later than the range on display.
-    if (rangeText.to === "now" && read.start !== note.start && read.start <= unixNanosOfMillis(Date.now())) {
-      refresh();
-    }
-  }, { onSuccess: done });
+  const save = () =>
+    changing.mutate(
+      async () => {
+        const read = readFields(fields, note, Date.now());
+        if (typeof read === "string") {
+          throw new Error(read);
+        }
+        await saveNote(http, read, saved);
+        // It may be later than the range on display.
+        if (
+          rangeText.to === "now" &&
+          read.start !== note.start &&
+          read.start <= unixNanosOfMillis(Date.now())
+        ) {
+          refresh();
+        }
+      },
+      { onSuccess: done },
+    );
   const bound = (name: keyof NoteFields) => ({
-    className: controls.input, value: fields[name], readOnly: refusal !== undefined,
-    onChange: (event: { readonly target: { readonly value: string } }) => setFields({ ...fields, [name]: event.target.value }),
+    className: controls.input,
+    value: fields[name],
+    readOnly: refusal !== undefined,
+    onChange: (event: { readonly target: { readonly value: string } }) =>
+      setFields({ ...fields, [name]: event.target.value }),
   });
   return (
-    <form onSubmit={(event) => { event.preventDefault(); save(); }}>
-      <h2 className="strong">{saved ? `Note${saved.principal && ` of ${plainText(saved.principal)}`}` : "New note"}</h2>
-      <textarea {...bound("text")} ref={text} aria-label="Text" placeholder="What happened" required maxLength={2_000} style={{ height: 64, padding: 8, resize: "none", fontFamily: "inherit" }} />
-      <label>From, {zoneName()}<input {...bound("start")} required /></label>
-      <label>To<input {...bound("end")} placeholder="only this time" /></label>
-      <label>Service<input {...bound("service")} placeholder="all" maxLength={200} /></label>
-      {changing.error && <p role="alert" className="errorText">{theirs ? `Somebody was faster: ${headline(theirs)} (${byline(theirs)}). Do it again to replace that.` : changing.error.message}</p>}
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        save();
+      }}
+    >
+      <h2 className="strong">
+        {saved ? `Note${saved.principal && ` of ${plainText(saved.principal)}`}` : "New note"}
+      </h2>
+      <textarea
+        {...bound("text")}
+        ref={text}
+        aria-label="Text"
+        placeholder="What happened"
+        required
+        maxLength={2_000}
+        style={{ height: 64, padding: 8, resize: "none", fontFamily: "inherit" }}
+      />
+      <label>
+        From, {zoneName()}
+        <input {...bound("start")} required />
+      </label>
+      <label>
+        To
+        <input {...bound("end")} placeholder="only this time" />
+      </label>
+      <label>
+        Service
+        <input {...bound("service")} placeholder="all" maxLength={200} />
+      </label>
+      {changing.error && (
+        <p role="alert" className="errorText">
+          {theirs
+            ? `Somebody was faster: ${headline(theirs)} (${byline(theirs)}). Do it again to replace that.`
+            : changing.error.message}
+        </p>
+      )}
       {refusal && <p className="text3">{refusal}</p>}
       <footer>
-        <Button type="submit" look="primary" disabled={refusal !== undefined || changing.isPending}>Save</Button>
-        <Button look="ghost" onClick={done}>Cancel</Button>
+        <Button type="submit" look="primary" disabled={refusal !== undefined || changing.isPending}>
+          Save
+        </Button>
+        <Button look="ghost" onClick={done}>
+          Cancel
+        </Button>
         <span className="grow" />
-        {saved && <Button disabled={refusal !== undefined || changing.isPending} onClick={() => changing.mutate(() => deleteNote(http, saved), { onSuccess: done })}>Delete</Button>}
+        {saved && (
+          <Button
+            disabled={refusal !== undefined || changing.isPending}
+            onClick={() => changing.mutate(() => deleteNote(http, saved), { onSuccess: done })}
+          >
+            Delete
+          </Button>
+        )}
       </footer>
     </form>
   );

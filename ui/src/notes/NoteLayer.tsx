@@ -29,7 +29,15 @@ export default function NoteLayer({ range, left, right, marked }: NoteLayerProps
   const openAt = useEffectEvent(({ clientX }: MouseEvent) => {
     const { x, width } = layer.current?.getBoundingClientRect() ?? new DOMRect();
     if (clientX >= x && clientX < x + width) {
-      open({ text: "", service, start: unixNanos(range.start + BigInt(Math.floor(((clientX - x) / width) * Number(range.end - range.start)))), end: undefined });
+      open({
+        text: "",
+        service,
+        start: unixNanos(
+          range.start +
+            BigInt(Math.floor(((clientX - x) / width) * Number(range.end - range.start))),
+        ),
+        end: undefined,
+      });
     }
   });
   useEffect(() => {
@@ -39,11 +47,22 @@ export default function NoteLayer({ range, left, right, marked }: NoteLayerProps
     return () => chart?.removeEventListener("dblclick", listen);
   }, []);
   // The end is not in the range.
-  const proposed = { text: "", service, start: marked?.start ?? unixNanos(range.end - 1n), end: marked?.end };
+  const proposed = {
+    text: "",
+    service,
+    start: marked?.start ?? unixNanos(range.end - 1n),
+    end: marked?.end,
+  };
   return (
     <div ref={layer} className={css.layer} style={{ left, right }}>
       <NoteMarks notes={notes} range={range} open={open} />
-      <Button icon aria-label={`Notes: ${notes.length}`} title="Notes; a double click on the chart makes one" onPointerDown={(event) => event.stopPropagation()} onClick={() => open(proposed)}>
+      <Button
+        icon
+        aria-label={`Notes: ${notes.length}`}
+        title="Notes; a double click on the chart makes one"
+        onPointerDown={(event) => event.stopPropagation()}
+        onClick={() => open(proposed)}
+      >
         <Flag size={13} aria-hidden="true" />
       </Button>
       {opened && <NoteDialog scope={scope} first={opened} close={() => open(undefined)} />}

@@ -13,10 +13,31 @@ interface NoteMarksProps {
 
 /** A line or a band for each note, with a flag for the pointer. Keys reach the notes through their dialog. */
 export function NoteMarks({ notes, range, open }: NoteMarksProps) {
-  const percent = (time: UnixNanos) => Math.min(100, Math.max(0, (100 * Number(time - range.start)) / Math.max(1, Number(range.end - range.start))));
-  return notes.filter(({ start, end }) => start <= range.end && (end ?? start) >= range.start).map((note) => (
-    <div key={note.id} className={css.mark} data-note style={{ left: `${percent(note.start)}%`, right: `${100 - percent(note.end ?? note.start)}%` }}>
-      <i title={`${headline(note)}\n${byline(note)}`} onPointerDown={(event) => event.stopPropagation()} onClick={() => open(note)} />
-    </div>
-  ));
+  const percent = (time: UnixNanos) =>
+    Math.min(
+      100,
+      Math.max(
+        0,
+        (100 * Number(time - range.start)) / Math.max(1, Number(range.end - range.start)),
+      ),
+    );
+  return notes
+    .filter(({ start, end }) => start <= range.end && (end ?? start) >= range.start)
+    .map((note) => (
+      <div
+        key={note.id}
+        className={css.mark}
+        data-note
+        style={{
+          left: `${percent(note.start)}%`,
+          right: `${100 - percent(note.end ?? note.start)}%`,
+        }}
+      >
+        <i
+          title={`${headline(note)}\n${byline(note)}`}
+          onPointerDown={(event) => event.stopPropagation()}
+          onClick={() => open(note)}
+        />
+      </div>
+    ));
 }

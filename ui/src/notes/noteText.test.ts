@@ -4,7 +4,12 @@ import { chooseZone } from "../time/zone";
 import { fieldsOf, readFields, timeText } from "./noteText";
 
 const NOW = 1_700_000_600_000;
-const NOTE = { text: "deploy", service: "", start: unixNanos(1_700_000_000_123_456_789n), end: undefined };
+const NOTE = {
+  text: "deploy",
+  service: "",
+  start: unixNanos(1_700_000_000_123_456_789n),
+  end: undefined,
+};
 chooseZone("UTC");
 
 test("a time that is not touched keeps its nanoseconds; one that is typed is read", () => {

@@ -16,14 +16,21 @@ export function fieldsOf({ text, service, start, end }: NoteContent): NoteFields
  *
  * @param before what the form began with: a time that was not touched keeps its nanoseconds
  */
-export function readFields(fields: NoteFields, before: NoteContent, nowMillis: number): NoteContent | string {
+export function readFields(
+  fields: NoteFields,
+  before: NoteContent,
+  nowMillis: number,
+): NoteContent | string {
   const shown = fieldsOf(before);
-  const timeOf = (name: "start" | "end"): UnixNanos | undefined => (fields[name] === shown[name] ? before[name] : resolveTyped(fields[name], nowMillis));
+  const timeOf = (name: "start" | "end"): UnixNanos | undefined =>
+    fields[name] === shown[name] ? before[name] : resolveTyped(fields[name], nowMillis);
   const [start, end] = [timeOf("start"), timeOf("end")];
   if (start === undefined || (end === undefined && fields.end.trim() !== "")) {
     return `${start === undefined ? `From: ${fields.start}` : `To: ${fields.end}`} (expected: now, now-10m, or such as ${shown.start})`;
   }
-  return end !== undefined && end < start ? `To: ${fields.end} (expected: not before ${fields.start})` : { text: fields.text, service: fields.service.trim(), start, end };
+  return end !== undefined && end < start
+    ? `To: ${fields.end} (expected: not before ${fields.start})`
+    : { text: fields.text, service: fields.service.trim(), start, end };
 }
 
 /** `2026-11-24 09:31:02 to 09:40:00` */

@@ -24,5 +24,8 @@ export function useNotes({ range, services }: NoteScope) {
 /** Whatever comes of a change, the notes on display are asked for again. */
 export function useNoteChange() {
   const queries = useQueryClient();
-  return useMutation({ mutationFn: (change: () => Promise<void>) => change(), onSettled: () => queries.invalidateQueries({ queryKey: ["notes"] }) });
+  return useMutation({
+    mutationFn: (change: () => Promise<void>) => change(),
+    onSettled: () => queries.invalidateQueries({ queryKey: ["notes"] }),
+  });
 }

@@ -28,7 +28,9 @@ import { useLogs } from "../logs/useLogs";
 import { useLogsUrl } from "../logs/useLogsUrl";
 import css from "../logs/logs.module.css";
 
-const LogSeries = lazy(() => import("../logs/LogSeries").then((module) => ({ default: module.LogSeries })));
+const LogSeries = lazy(() =>
+  import("../logs/LogSeries").then((module) => ({ default: module.LogSeries })),
+);
 
 const KEYS = [
   { keys: ["j", "k"], does: "move" },
@@ -46,55 +48,127 @@ export function LogsPage() {
   const { language, query } = url;
   const isFollowing = usePageVisible() && live && url.view === undefined;
   const { range, isHeld } = useHeldRange(isFollowing);
-  const source = useMemo(() => (language === "logql" ? logqlSource : searchSource)(http, query, range), [language, http, query, range]);
+  const source = useMemo(
+    () => (language === "logql" ? logqlSource : searchSource)(http, query, range),
+    [language, http, query, range],
+  );
   const { newest, histogram, loader } = useLogs(source, current);
   const { facets, isStale } = useFacets(source);
   const place = useListPlace(url);
   const [inView, setInView] = useState<ResolvedRange>();
   const followed = useFollowed(isHeld, newest.isPlaceholderData ? undefined : newest.data);
-  const stop = () => { setLive(false); refresh(); };
+  const stop = () => {
+    setLive(false);
+    refresh();
+  };
   useKeys({ l: () => (live ? stop() : setLive(true)) });
   const problem = useMemo(() => problemIn(newest.error, query), [newest.error, query]);
   const statistics = newest.data?.statistics;
-  const isEmpty = newest.data?.records.length === 0 && newest.data.isWhole && newest.data.series === undefined;
+  const isEmpty =
+    newest.data?.records.length === 0 && newest.data.isWhole && newest.data.series === undefined;
   return (
     <>
       <h1 className="hidden">Logs</h1>
-      <LogQueryBar query={query} language={language} run={url.ask} setLanguage={url.setLanguage} problem={problem}>
+      <LogQueryBar
+        query={query}
+        language={language}
+        run={url.ask}
+        setLanguage={url.setLanguage}
+        problem={problem}
+      >
         <SavedSearches page="logs" />
-        <AddToDashboard isIcon shared={url.shared} panel={{ title: "", show: newest.data?.series ? "lines" : "logs", queries: [{ language, text: query }] }} />
-        <CreateAlert isIcon queries={[logRule(language, query, newest.data?.series !== undefined)]} />
+        <AddToDashboard
+          isIcon
+          shared={url.shared}
+          panel={{
+            title: "",
+            show: newest.data?.series ? "lines" : "logs",
+            queries: [{ language, text: query }],
+          }}
+        />
+        <CreateAlert
+          isIcon
+          queries={[logRule(language, query, newest.data?.series !== undefined)]}
+        />
       </LogQueryBar>
       <LoadingBar on={newest.isFetching || histogram.isFetching} />
       <div className={css.page}>
         <FacetPanel facets={facets} isStale={isStale} toggle={url.toggleFacet} />
         <section className={css.surface} aria-label="Results">
           <PartialStrip statistics={statistics} />
-          {newest.error && !problem && <Failure what="The search failed" error={newest.error} retry={() => void newest.refetch()} />}
-          {problem && <Message title="The query is not understood"><p>{problem.message}</p></Message>}
+          {newest.error && !problem && (
+            <Failure
+              what="The search failed"
+              error={newest.error}
+              retry={() => void newest.refetch()}
+            />
+          )}
+          {problem && (
+            <Message title="The query is not understood">
+              <p>{problem.message}</p>
+            </Message>
+          )}
           {newest.isPending && <PendingRows />}
           {newest.data?.series && !newest.error && (
-            <Suspense fallback={<LoadingBar on />}><LogSeries series={newest.data.series} source={newest.data.source} zoomTo={url.zoomTo} /></Suspense>
+            <Suspense fallback={<LoadingBar on />}>
+              <LogSeries
+                series={newest.data.series}
+                source={newest.data.source}
+                zoomTo={url.zoomTo}
+              />
+            </Suspense>
           )}
           {newest.data && !newest.data.series && !newest.error && (
             <>
-              <LogHistogramPlot histogram={histogram.data} inView={url.view || followed ? undefined : inView} zoomTo={url.zoomTo} jumpTo={place.jumpTo} />
-              {followed
-                ? <LiveRecords key={keyOf(followed.source).join()} source={followed.source} begun={followed.records} url={url} stop={stop} />
-                : <LogToolbar view={url.view} setView={url.setView}><ExportLogs key={keyOf(source).join()} source={source} /></LogToolbar>}
-              {url.view === "patterns" && <LogPatterns source={source} choose={url.choosePattern} />}
+              <LogHistogramPlot
+                histogram={histogram.data}
+                inView={url.view || followed ? undefined : inView}
+                zoomTo={url.zoomTo}
+                jumpTo={place.jumpTo}
+              />
+              {followed ? (
+                <LiveRecords
+                  key={keyOf(followed.source).join()}
+                  source={followed.source}
+                  begun={followed.records}
+                  url={url}
+                  stop={stop}
+                />
+              ) : (
+                <LogToolbar view={url.view} setView={url.setView}>
+                  <ExportLogs key={keyOf(source).join()} source={source} />
+                </LogToolbar>
+              )}
+              {url.view === "patterns" && (
+                <LogPatterns source={source} choose={url.choosePattern} />
+              )}
               {url.view === "fields" && <LogFields source={source} choose={url.toggleFacet} />}
-              {url.view === undefined && !followed && isEmpty && <EmptyLogs source={source} reading={newest.data.reading} ask={url.ask} zoomTo={url.zoomTo} />}
+              {url.view === undefined && !followed && isEmpty && (
+                <EmptyLogs
+                  source={source}
+                  reading={newest.data.reading}
+                  ask={url.ask}
+                  zoomTo={url.zoomTo}
+                />
+              )}
               {url.view === undefined && !followed && !isEmpty && loader && (
                 <div className={`${css.records} ${newest.isPlaceholderData ? css.stale : ""}`}>
-                  <StoredRecords loader={loader} url={url} target={place.target} moved={place.moved} setInView={setInView} />
+                  <StoredRecords
+                    loader={loader}
+                    url={url}
+                    target={place.target}
+                    moved={place.moved}
+                    setInView={setInView}
+                  />
                 </div>
               )}
             </>
           )}
         </section>
       </div>
-      <StatusBar keys={KEYS}><Cost statistics={statistics} /></StatusBar>
+      <StatusBar keys={KEYS}>
+        <Cost statistics={statistics} />
+      </StatusBar>
     </>
   );
 }

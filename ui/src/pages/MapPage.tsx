@@ -19,7 +19,12 @@ import { ServiceMap } from "../services/ServiceMap";
 import { useServiceGraph, useServiceRows } from "../services/useServices";
 import css from "../services/services.module.css";
 
-const KEYS = [{ keys: ["←", "→"], does: "caller, call" }, { keys: ["↑", "↓"], does: "beside" }, { keys: ["Enter"], does: "open service" }, { keys: ["t"], does: "as table" }];
+const KEYS = [
+  { keys: ["←", "→"], does: "caller, call" },
+  { keys: ["↑", "↓"], does: "beside" },
+  { keys: ["Enter"], does: "open service" },
+  { keys: ["t"], does: "as table" },
+];
 const NOTHING = { text: "", language: "filter" } as const;
 /** Beyond so many nodes their figures go, so that the names stay readable. */
 const ROOMY_MAX = 16;
@@ -32,39 +37,81 @@ export function MapPage() {
   const result = useServiceGraph();
   const rows = useServiceRows(undefined).data?.rows;
   const open = useOpenIncidents().data?.incidents;
-  const verdicts = useMemo(() => new Map<string, Verdict>([
-    ...(rows ?? []).map((row) => [row.name, row.verdict] as const), ...(open ?? []).flatMap((one) => one.findings.map(({ service }) => [service, "failing"] as const)),
-  ]), [rows, open]);
+  const verdicts = useMemo(
+    () =>
+      new Map<string, Verdict>([
+        ...(rows ?? []).map((row) => [row.name, row.verdict] as const),
+        ...(open ?? []).flatMap((one) =>
+          one.findings.map(({ service }) => [service, "failing"] as const),
+        ),
+      ]),
+    [rows, open],
+  );
   const [filter, setFilter] = useState("");
   const [asTable, setAsTable] = useRemembered("map as table", false);
   const whole = result.data?.graph;
-  const graph = useMemo(() => whole && withName(whole, filter.trim().toLowerCase()), [whole, filter]);
+  const graph = useMemo(
+    () => whole && withName(whole, filter.trim().toLowerCase()),
+    [whole, filter],
+  );
   const seconds = Number(range.end - range.start) / 1e9;
-  const openService = (service: string) => void navigate({ to: "/services/$service", params: { service }, search: shared });
+  const openService = (service: string) =>
+    void navigate({ to: "/services/$service", params: { service }, search: shared });
   useKeys({ t: () => setAsTable(!asTable) });
   return (
     <>
       <header className={css.head}>
         <h1>Map</h1>
-        <span className="text3">{graph && `${formatCount(graph.nodes.size)} services, databases and topics`}</span>
+        <span className="text3">
+          {graph && `${formatCount(graph.nodes.size)} services, databases and topics`}
+        </span>
         <span className="grow" />
-        <input className={controls.input} value={filter} onChange={(event) => setFilter(event.target.value)} placeholder="Find by name" aria-label="Find by name" data-query />
+        <input
+          className={controls.input}
+          value={filter}
+          onChange={(event) => setFilter(event.target.value)}
+          placeholder="Find by name"
+          aria-label="Find by name"
+          data-query
+        />
         <div className={controls.segments} role="group" aria-label="Form">
-          <button type="button" aria-pressed={!asTable} onClick={() => setAsTable(false)}>Map</button>
-          <button type="button" aria-pressed={asTable} onClick={() => setAsTable(true)}>Table</button>
+          <button type="button" aria-pressed={!asTable} onClick={() => setAsTable(false)}>
+            Map
+          </button>
+          <button type="button" aria-pressed={asTable} onClick={() => setAsTable(true)}>
+            Table
+          </button>
         </div>
       </header>
       <OpenIncidents shared={shared} />
       <LoadingBar on={result.isFetching} />
       <PartialStrip statistics={result.data?.statistics} />
-      {result.error && !whole ? <Failure what="The map could not be made" error={result.error} retry={() => void result.refetch()} />
-        : whole?.nodes.size === 0 ? <EmptyResult query={NOTHING} change={() => undefined} />
-        : graph && asTable ? <CallTable graph={graph} seconds={seconds} />
-        : graph && (
-          <ServiceMap graph={graph} look={graph.nodes.size > ROOMY_MAX ? DENSE : ROOMY} seconds={seconds} verdicts={verdicts} focus={undefined} chosen={undefined}
-            open={(node) => node.type === "service" && openService(node.name)} />
-        )}
-      <StatusBar keys={KEYS}><Cost statistics={result.data?.statistics} /></StatusBar>
+      {result.error && !whole ? (
+        <Failure
+          what="The map could not be made"
+          error={result.error}
+          retry={() => void result.refetch()}
+        />
+      ) : whole?.nodes.size === 0 ? (
+        <EmptyResult query={NOTHING} change={() => undefined} />
+      ) : graph && asTable ? (
+        <CallTable graph={graph} seconds={seconds} />
+      ) : (
+        graph && (
+          <ServiceMap
+            graph={graph}
+            look={graph.nodes.size > ROOMY_MAX ? DENSE : ROOMY}
+            seconds={seconds}
+            verdicts={verdicts}
+            focus={undefined}
+            chosen={undefined}
+            open={(node) => node.type === "service" && openService(node.name)}
+          />
+        )
+      )}
+      <StatusBar keys={KEYS}>
+        <Cost statistics={result.data?.statistics} />
+      </StatusBar>
     </>
   );
 }
@@ -74,7 +121,9 @@ function withName({ nodes, edges }: ServiceGraph, name: string): ServiceGraph {
   if (name === "") {
     return { nodes, edges };
   }
-  const found = new Set([...nodes.values()].filter((one) => one.name.toLowerCase().includes(name)).map((one) => one.id));
+  const found = new Set(
+    [...nodes.values()].filter((one) => one.name.toLowerCase().includes(name)).map((one) => one.id),
+  );
   const kept = edges.filter((edge) => found.has(edge.from) || found.has(edge.to));
   const ids = new Set([...found, ...kept.flatMap((edge) => [edge.from, edge.to])]);
   return { nodes: new Map([...nodes].filter(([id]) => ids.has(id))), edges: kept };

@@ -33,7 +33,12 @@ import { useCatalogue, useGrid, usePromqlNames, useSeriesOf } from "../metrics/u
 import { LETTERS, useMetricsUrl, type MetricsUrl } from "../metrics/useMetricsUrl";
 import css from "../metrics/metrics.module.css";
 
-const KEYS = [{ keys: ["Enter"], does: "run" }, { keys: ["t"], does: "chart as table" }, { keys: ["/"], does: "query" }, { keys: ["?"], does: "all" }];
+const KEYS = [
+  { keys: ["Enter"], does: "run" },
+  { keys: ["t"], does: "chart as table" },
+  { keys: ["/"], does: "query" },
+  { keys: ["?"], does: "all" },
+];
 
 /** Metrics: the catalogue, and what PromQL makes of them. */
 export function MetricsPage() {
@@ -45,7 +50,9 @@ export function MetricsPage() {
   const choose = (metric: Metric) => url.setExpression(0, startQuery(metric, names));
   const joined = useMemo(() => joinedSets(answers), [answers]);
   // What is wrong with a query is said below it.
-  const failure = errors.find((one, index) => one !== null && problemIn(one, url.expressions[index]) === undefined);
+  const failure = errors.find(
+    (one, index) => one !== null && problemIn(one, url.expressions[index]) === undefined,
+  );
   return (
     <>
       <h1 className="hidden">Metrics</h1>
@@ -59,25 +66,46 @@ export function MetricsPage() {
           <MetricNames metrics={metrics} choose={choose} />
           <section className={`${css.surface} ${isStale ? css.stale : ""}`} aria-label="Results">
             {failure && <Failure what="The query failed" error={failure} retry={retry} />}
-            {!failure && !joined && errors.some((one) => one !== null) && <Message title="The query is not understood"><p>What is wrong with it is said above.</p></Message>}
+            {!failure && !joined && errors.some((one) => one !== null) && (
+              <Message title="The query is not understood">
+                <p>What is wrong with it is said above.</p>
+              </Message>
+            )}
             {!failure && joined && <Answers url={url} answers={answers} joined={joined} />}
           </section>
         </div>
       )}
-      <StatusBar keys={KEYS}>{joined && url.expressions.length > 0 && <QueryCost answers={answers} />}</StatusBar>
+      <StatusBar keys={KEYS}>
+        {joined && url.expressions.length > 0 && <QueryCost answers={answers} />}
+      </StatusBar>
     </>
   );
 }
 
-const CATALOGUES = [[undefined, "Metrics"], ["cardinality", "Cardinality"]] as const;
+const CATALOGUES = [
+  [undefined, "Metrics"],
+  ["cardinality", "Cardinality"],
+] as const;
 
 /** Before anything is asked: what there is. */
-function Beginning({ url, choose }: { readonly url: MetricsUrl; readonly choose: (metric: Metric) => void }) {
+function Beginning({
+  url,
+  choose,
+}: {
+  readonly url: MetricsUrl;
+  readonly choose: (metric: Metric) => void;
+}) {
   const { nowMillis } = useSession();
   const catalogue = useCatalogue();
   const isCardinality = url.view === "cardinality";
   if (catalogue.error) {
-    return <Failure what="The metrics could not be listed" error={catalogue.error} retry={() => void catalogue.refetch()} />;
+    return (
+      <Failure
+        what="The metrics could not be listed"
+        error={catalogue.error}
+        retry={() => void catalogue.refetch()}
+      />
+    );
   }
   if (catalogue.data?.metrics.length === 0) {
     return <EmptyMetrics />;
@@ -85,17 +113,38 @@ function Beginning({ url, choose }: { readonly url: MetricsUrl; readonly choose:
   return (
     <section className={css.surface} aria-label="Catalogue">
       <div className={css.toolbar}>
-        <Tabs label="View" tabs={CATALOGUES} chosen={isCardinality ? "cardinality" : undefined} choose={url.setView} />
+        <Tabs
+          label="View"
+          tabs={CATALOGUES}
+          chosen={isCardinality ? "cardinality" : undefined}
+          choose={url.setView}
+        />
       </div>
-      {isCardinality ? <CardinalityView shared={url.shared} /> : catalogue.data && <MetricTable metrics={catalogue.data.metrics} choose={choose} nowMillis={nowMillis} />}
+      {isCardinality ? (
+        <CardinalityView shared={url.shared} />
+      ) : (
+        catalogue.data && (
+          <MetricTable metrics={catalogue.data.metrics} choose={choose} nowMillis={nowMillis} />
+        )
+      )}
     </section>
   );
 }
 
-const VIEWS = [[undefined, "Series"], ["values", "Values"], ["exemplars", "Exemplars"], ["explain", "Explain the query"]] as const;
+const VIEWS = [
+  [undefined, "Series"],
+  ["values", "Values"],
+  ["exemplars", "Exemplars"],
+  ["explain", "Explain the query"],
+] as const;
 const DISTRIBUTION_VIEWS = VIEWS.slice(2);
 const NONE: readonly string[] = [];
-const SHAPES: readonly (readonly [Shape, string])[] = [["lines", "Lines"], ["area", "Area"], ["stacked", "Stacked"], ["bars", "Bars"]];
+const SHAPES: readonly (readonly [Shape, string])[] = [
+  ["lines", "Lines"],
+  ["area", "Area"],
+  ["stacked", "Stacked"],
+  ["bars", "Bars"],
+];
 
 interface AnswersProps {
   readonly url: MetricsUrl;
@@ -108,7 +157,10 @@ function Answers({ url, answers, joined }: AnswersProps) {
   const histograms = answers.filter((one) => one.set.frame.histograms);
   // Lines that stand on each other are not where their values are.
   const canBeUsual = joined.names.length > 0 && url.shape !== "stacked";
-  const usual = useUsual(url.isUsual && canBeUsual ? answers.map((one) => one.text) : NONE, joined.set.frame.grid);
+  const usual = useUsual(
+    url.isUsual && canBeUsual ? answers.map((one) => one.text) : NONE,
+    joined.set.frame.grid,
+  );
   const notes = answers.flatMap((one) => [...one.set.frame.warnings, ...one.set.frame.infos]);
   useKeys({ t: () => url.setView(url.view === "values" ? undefined : "values") });
   const isNothing = joined.names.length === 0 && histograms.length === 0;
@@ -119,44 +171,125 @@ function Answers({ url, answers, joined }: AnswersProps) {
     <>
       {notes.length > 0 && <Strip>{[...new Set(notes)].join(" ")}</Strip>}
       {usual.error && <Strip>It is not known what is usual: {usual.error.message}</Strip>}
-      {isNothing ? <Message title="No series"><p>Nothing in this range fits the query.</p></Message> : (
+      {isNothing ? (
+        <Message title="No series">
+          <p>Nothing in this range fits the query.</p>
+        </Message>
+      ) : (
         <>
           <div className={css.plotHead}>
-            <b className="strong">{joined.names.length > 0 ? `${formatCount(joined.names.length)} series` : "Distribution"}</b>
-            <span className="text3">a value each {formatStep(joined.set.frame.grid.stepNanos)}</span>
+            <b className="strong">
+              {joined.names.length > 0
+                ? `${formatCount(joined.names.length)} series`
+                : "Distribution"}
+            </b>
+            <span className="text3">
+              a value each {formatStep(joined.set.frame.grid.stepNanos)}
+            </span>
             {usual.values.some((one) => one !== undefined) && <UsualLegend />}
             <span className="grow" />
-            {canBeUsual && <Button look="ghost" aria-pressed={url.isUsual} onClick={() => url.setUsual(!url.isUsual)}><Waves size={13} aria-hidden="true" />What is usual</Button>}
-            {histograms.length === 1 && histogramQueries(histograms[0].text).map((one) => <Button key={one.name} look="ghost" onClick={() => url.setExpression(LETTERS.indexOf(histograms[0].letter), one.query)}>{one.name}</Button>)}
-            <AddToDashboard shared={url.shared} panel={{
-              title: "", show: joined.names.length === 0 ? "heatmap" : url.shape, queries: answers.map((one) => ({ language: "promql", text: one.text })), ...(url.isUsual && { usual: true }),
-            }} />
-            <CreateAlert queries={answers.map((one): RuleQuery => ({ language: "promql", text: one.text, name: one.text.slice(0, 80), isUsual: url.isUsual }))} />
+            {canBeUsual && (
+              <Button
+                look="ghost"
+                aria-pressed={url.isUsual}
+                onClick={() => url.setUsual(!url.isUsual)}
+              >
+                <Waves size={13} aria-hidden="true" />
+                What is usual
+              </Button>
+            )}
+            {histograms.length === 1 &&
+              histogramQueries(histograms[0].text).map((one) => (
+                <Button
+                  key={one.name}
+                  look="ghost"
+                  onClick={() =>
+                    url.setExpression(LETTERS.indexOf(histograms[0].letter), one.query)
+                  }
+                >
+                  {one.name}
+                </Button>
+              ))}
+            <AddToDashboard
+              shared={url.shared}
+              panel={{
+                title: "",
+                show: joined.names.length === 0 ? "heatmap" : url.shape,
+                queries: answers.map((one) => ({ language: "promql", text: one.text })),
+                ...(url.isUsual && { usual: true }),
+              }}
+            />
+            <CreateAlert
+              queries={answers.map((one): RuleQuery => ({
+                language: "promql",
+                text: one.text,
+                name: one.text.slice(0, 80),
+                isUsual: url.isUsual,
+              }))}
+            />
             {joined.names.length > 0 && (
               <div className={controls.segments} role="group" aria-label="Shape">
-                {SHAPES.map(([shape, name]) => <button key={shape} type="button" aria-pressed={url.shape === shape} onClick={() => url.setShape(shape)}>{name}</button>)}
+                {SHAPES.map(([shape, name]) => (
+                  <button
+                    key={shape}
+                    type="button"
+                    aria-pressed={url.shape === shape}
+                    onClick={() => url.setShape(shape)}
+                  >
+                    {name}
+                  </button>
+                ))}
               </div>
             )}
           </div>
-          <div className={css.charts}><MetricCharts answers={answers} joined={joined} choice={choice} shape={url.shape} shared={url.shared} usual={usual.values} zoomTo={url.zoomTo} /></div>
+          <div className={css.charts}>
+            <MetricCharts
+              answers={answers}
+              joined={joined}
+              choice={choice}
+              shape={url.shape}
+              shared={url.shared}
+              usual={usual.values}
+              zoomTo={url.zoomTo}
+            />
+          </div>
         </>
       )}
       <div className={css.toolbar}>
-        <Tabs label="View" tabs={isDistribution ? DISTRIBUTION_VIEWS : VIEWS} chosen={view === "cardinality" ? undefined : view} choose={url.setView} />
+        <Tabs
+          label="View"
+          tabs={isDistribution ? DISTRIBUTION_VIEWS : VIEWS}
+          chosen={view === "cardinality" ? undefined : view}
+          choose={url.setView}
+        />
       </div>
-      {view === "values" && <ValueTable grid={joined.set.frame.grid} lines={choice.lines} unitOf={(line) => joined.units[joined.names.indexOf(line.name)] ?? ""} />}
+      {view === "values" && (
+        <ValueTable
+          grid={joined.set.frame.grid}
+          lines={choice.lines}
+          unitOf={(line) => joined.units[joined.names.indexOf(line.name)] ?? ""}
+        />
+      )}
       {view === "explain" && <ExplainQuery answers={answers} />}
-      {view === "exemplars" && <ExemplarList expression={measuredOf(answers)?.text ?? ""} shared={url.shared} />}
-      {view === undefined && joined.names.length > 0 && <SeriesList set={joined.set} names={joined.names} units={joined.units} choice={choice} />}
+      {view === "exemplars" && (
+        <ExemplarList expression={measuredOf(answers)?.text ?? ""} shared={url.shared} />
+      )}
+      {view === undefined && joined.names.length > 0 && (
+        <SeriesList set={joined.set} names={joined.names} units={joined.units} choice={choice} />
+      )}
     </>
   );
 }
 
 function QueryCost({ answers }: { readonly answers: readonly AnsweredQuery[] }) {
-  const sum = (of: (answer: AnsweredQuery) => number) => answers.reduce((all, one) => all + of(one), 0);
+  const sum = (of: (answer: AnsweredQuery) => number) =>
+    answers.reduce((all, one) => all + of(one), 0);
   return (
     <>
-      <span><b>{formatCount(sum((one) => one.set.frame.evaluation.seriesCount))}</b> series selected, <b>{formatCount(sum((one) => one.set.frame.evaluation.sampleCount))}</b> samples</span>
+      <span>
+        <b>{formatCount(sum((one) => one.set.frame.evaluation.seriesCount))}</b> series selected,{" "}
+        <b>{formatCount(sum((one) => one.set.frame.evaluation.sampleCount))}</b> samples
+      </span>
       <b>{formatDuration(sum((one) => one.set.frame.evaluation.nanos))}</b>
     </>
   );

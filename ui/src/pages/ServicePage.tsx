@@ -32,7 +32,12 @@ import css from "../services/services.module.css";
 const ExplainPanel = lazy(() => import("../explain/ExplainPanel"));
 const RuntimePanels = lazy(() => import("../dashboards/ready/RuntimePanels"));
 
-const KEYS = [{ keys: ["j", "k"], does: "move" }, { keys: ["Enter"], does: "traces of the operation" }, { keys: ["Esc"], does: "clear the marked time" }, { keys: ["?"], does: "all" }];
+const KEYS = [
+  { keys: ["j", "k"], does: "move" },
+  { keys: ["Enter"], does: "traces of the operation" },
+  { keys: ["Esc"], does: "clear the marked time" },
+  { keys: ["?"], does: "all" },
+];
 
 /** One service: rate, errors and durations beside those of an earlier time, and what belongs to them. */
 export function ServicePage() {
@@ -40,30 +45,79 @@ export function ServicePage() {
   const search = useSearch({ from: "/services/$service" });
   const navigate = useNavigate({ from: "/services/$service" });
   const { range } = useSession();
-  const shared = useMemo(() => keepShared({ from: search.from, to: search.to, tenant: search.tenant }), [search.from, search.to, search.tenant]);
+  const shared = useMemo(
+    () => keepShared({ from: search.from, to: search.to, tenant: search.tenant }),
+    [search.from, search.to, search.tenant],
+  );
   const operations = useOperationFigures(service, search.cmp);
   const condition = `service:${quoteIfNeeded(service)}`;
-  const own = search.op === undefined ? condition : `${condition} ${conditionText("name", search.op, false)}`;
-  const query = search.op === undefined ? `{ ${entryCondition(service, operations.data?.now ?? [])} }` : spanset(own, "short");
+  const own =
+    search.op === undefined ? condition : `${condition} ${conditionText("name", search.op, false)}`;
+  const query =
+    search.op === undefined
+      ? `{ ${entryCondition(service, operations.data?.now ?? [])} }`
+      : spanset(own, "short");
   const now = useHeat({ range, query }, operations.data !== undefined);
-  const before = useHeat({ range: operations.data?.baseline ?? range, query }, operations.data !== undefined);
+  const before = useHeat(
+    { range: operations.data?.baseline ?? range, query },
+    operations.data !== undefined,
+  );
   const changes = useChanges(service, search.cmp);
-  const usual = useExpectation({ service, operation: search.op ?? "", kind: undefined, range }).data;
+  const usual = useExpectation({
+    service,
+    operation: search.op ?? "",
+    kind: undefined,
+    range,
+  }).data;
   const deploys = useDeploys().data?.filter((one) => one.service === service);
   const box = readBox(search.box);
-  const go = (change: Partial<ServiceSearch>, replace = false) => void navigate({ search: (old) => ({ ...old, ...change }), replace });
-  const toTraces = (conditions: readonly string[]) => void navigate({
-    to: "/traces", search: { ...shared, ...(box && { from: formatIso(box.start), to: formatIso(box.end) }), q: [own, ...conditions].join(" "), spans: "all" },
-  });
-  const selection: Selection | undefined = box && { items: "spans", part: { range: box, query }, whole: { range, query }, apart: ["service", "service.name"] };
+  const go = (change: Partial<ServiceSearch>, replace = false) =>
+    void navigate({ search: (old) => ({ ...old, ...change }), replace });
+  const toTraces = (conditions: readonly string[]) =>
+    void navigate({
+      to: "/traces",
+      search: {
+        ...shared,
+        ...(box && { from: formatIso(box.start), to: formatIso(box.end) }),
+        q: [own, ...conditions].join(" "),
+        spans: "all",
+      },
+    });
+  const selection: Selection | undefined = box && {
+    items: "spans",
+    part: { range: box, query },
+    whole: { range, query },
+    apart: ["service", "service.name"],
+  };
   useKeys({ Escape: () => box && go({ box: undefined }) });
   return (
     <>
       <header className={css.head}>
-        <Link to="/services" search={{ ...shared, cmp: search.cmp, svc: service }} className="text3">Services</Link><span className="text3" aria-hidden="true">/</span>
-        {search.op === undefined ? <h1 className="cut">{plainText(service)}</h1> : (
+        <Link
+          to="/services"
+          search={{ ...shared, cmp: search.cmp, svc: service }}
+          className="text3"
+        >
+          Services
+        </Link>
+        <span className="text3" aria-hidden="true">
+          /
+        </span>
+        {search.op === undefined ? (
+          <h1 className="cut">{plainText(service)}</h1>
+        ) : (
           <>
-            <Link to="/services/$service" params={{ service }} search={{ ...shared, cmp: search.cmp }} className="text3">{plainText(service)}</Link><span className="text3" aria-hidden="true">/</span>
+            <Link
+              to="/services/$service"
+              params={{ service }}
+              search={{ ...shared, cmp: search.cmp }}
+              className="text3"
+            >
+              {plainText(service)}
+            </Link>
+            <span className="text3" aria-hidden="true">
+              /
+            </span>
             <h1 className="cut">{plainText(search.op)}</h1>
           </>
         )}
@@ -71,29 +125,69 @@ export function ServicePage() {
         <span className="grow" />
         <ComparisonPicker chosen={search.cmp} />
         <CreateAlert queries={operationQueries(service, search.op)} />
-        <Link to="/traces" search={{ ...shared, q: own }} className={controls.button}>Traces</Link>
-        <Link to="/logs" search={{ ...shared, q: condition }} className={controls.button}>Logs</Link>
+        <Link to="/traces" search={{ ...shared, q: own }} className={controls.button}>
+          Traces
+        </Link>
+        <Link to="/logs" search={{ ...shared, q: condition }} className={controls.button}>
+          Logs
+        </Link>
       </header>
       <LoadingBar on={now.isFetching || operations.isFetching} />
       <div className={css.service} data-explaining={selection !== undefined || undefined}>
         <div className={css.serviceMain}>
-          <ServiceCharts now={now} before={before.data?.heat} usual={usual} deploys={deploys ?? []} box={box} select={(next) => go({ box: next && boxText(next) }, box !== undefined)}>
+          <ServiceCharts
+            now={now}
+            before={before.data?.heat}
+            usual={usual}
+            deploys={deploys ?? []}
+            box={box}
+            select={(next) => go({ box: next && boxText(next) }, box !== undefined)}
+          >
             {box && (
               <>
-                <Button onClick={() => go({ from: formatIso(box.start), to: formatIso(box.end), box: undefined })}>Zoom</Button>
+                <Button
+                  onClick={() =>
+                    go({ from: formatIso(box.start), to: formatIso(box.end), box: undefined })
+                  }
+                >
+                  Zoom
+                </Button>
                 <Button onClick={() => toTraces([])}>Traces</Button>
-                <Button look="ghost" onClick={() => go({ box: undefined })}>Clear</Button>
+                <Button look="ghost" onClick={() => go({ box: undefined })}>
+                  Clear
+                </Button>
               </>
             )}
           </ServiceCharts>
-          <OperationTable service={service} chosen={search.op} result={operations} shared={shared} />
-          <Suspense><RuntimePanels service={service} shared={shared} /></Suspense>
+          <OperationTable
+            service={service}
+            chosen={search.op}
+            result={operations}
+            shared={shared}
+          />
+          <Suspense>
+            <RuntimePanels service={service} shared={shared} />
+          </Suspense>
         </div>
         {selection ? (
-          <Suspense><ExplainPanel selections={[selection]} title="the marked time" close={() => go({ box: undefined })} choose={(choice) => toTraces([traceCondition(choice)])} chooseConditions={toTraces} /></Suspense>
-        ) : <ServiceSide service={service} changes={changes} deploys={deploys} shared={shared} />}
+          <Suspense>
+            <ExplainPanel
+              selections={[selection]}
+              title="the marked time"
+              close={() => go({ box: undefined })}
+              choose={(choice) => toTraces([traceCondition(choice)])}
+              chooseConditions={toTraces}
+            />
+          </Suspense>
+        ) : (
+          <ServiceSide service={service} changes={changes} deploys={deploys} shared={shared} />
+        )}
       </div>
-      <StatusBar keys={KEYS}><span>Dashed: {baselineName(range, search.cmp, operations.data?.baseline)}</span>{usual?.isLearned && <UsualLegend />}<Cost statistics={now.data?.statistics} /></StatusBar>
+      <StatusBar keys={KEYS}>
+        <span>Dashed: {baselineName(range, search.cmp, operations.data?.baseline)}</span>
+        {usual?.isLearned && <UsualLegend />}
+        <Cost statistics={now.data?.statistics} />
+      </StatusBar>
     </>
   );
 }

@@ -21,7 +21,14 @@ import { boxCondition, boxText, type Box } from "../traces/box";
 import { Facets } from "../traces/Facets";
 import { wholeSteps } from "../traces/heat";
 import { Results } from "../traces/Results";
-import { asked, plotted, selectionsOf, viewOf, withErrors, type TraceView } from "../traces/traceView";
+import {
+  asked,
+  plotted,
+  selectionsOf,
+  viewOf,
+  withErrors,
+  type TraceView,
+} from "../traces/traceView";
 import { isFilter, useHeat, useSpanSeries, useTraceSearch } from "../traces/useTraceSearch";
 import css from "../traces/traces.module.css";
 
@@ -50,50 +57,157 @@ export function TracesPage() {
   const result = useTraceSearch(asked(view, range), view.order, isAsked);
   const heat = useHeat(plotted(view, range), isAsked);
   const series = useSpanSeries(view.query.text, isSeries);
-  const data = useLasting(JSON.stringify([view.query, view.order, search.box, search.tenant]), result.data);
+  const data = useLasting(
+    JSON.stringify([view.query, view.order, search.box, search.tenant]),
+    result.data,
+  );
   const traces = useMemo(() => data?.pages.flatMap((page) => page.traces) ?? [], [data]);
-  const shared = useMemo(() => keepShared({ from: search.from, to: search.to, tenant: search.tenant }), [search.from, search.to, search.tenant]);
+  const shared = useMemo(
+    () => keepShared({ from: search.from, to: search.to, tenant: search.tenant }),
+    [search.from, search.to, search.tenant],
+  );
 
-  const go = (change: Partial<TracesSearch>, replace = false) => void navigate({ search: (before) => ({ ...before, ...change }), replace });
-  const ask = ({ language, text }: TraceQuery) => go({ q: text || undefined, lang: language === "traceql" && text !== "" ? "traceql" : undefined, group: undefined });
+  const go = (change: Partial<TracesSearch>, replace = false) =>
+    void navigate({ search: (before) => ({ ...before, ...change }), replace });
+  const ask = ({ language, text }: TraceQuery) =>
+    go({
+      q: text || undefined,
+      lang: language === "traceql" && text !== "" ? "traceql" : undefined,
+      group: undefined,
+    });
   const narrow = (condition: string) => ask(withCondition(view.query, condition));
-  const select = (box: Box | undefined) => go({ box: box && boxText(box), explain: box && "on" }, box !== undefined && view.box !== undefined);
-  const selections = isAsked && view.explaining ? selectionsOf(view, range, result.isPlaceholderData ? NO_TRACES : traces) : [];
+  const select = (box: Box | undefined) =>
+    go(
+      { box: box && boxText(box), explain: box && "on" },
+      box !== undefined && view.box !== undefined,
+    );
+  const selections =
+    isAsked && view.explaining
+      ? selectionsOf(view, range, result.isPlaceholderData ? NO_TRACES : traces)
+      : [];
   useKeys({
     t: () => go({ plot: view.plot === "table" ? undefined : "table" }, true),
-    Escape: () => (view.explaining !== undefined ? go({ explain: undefined }) : view.box || view.group ? go({ box: undefined, group: undefined }) : undefined),
+    Escape: () =>
+      view.explaining !== undefined
+        ? go({ explain: undefined })
+        : view.box || view.group
+          ? go({ box: undefined, group: undefined })
+          : undefined,
   });
-  const explainErrors = () => { const { text, language } = withErrors(view.query); go({ q: text, lang: language === "traceql" ? "traceql" : undefined, explain: "errors", box: undefined, group: undefined }); };
+  const explainErrors = () => {
+    const { text, language } = withErrors(view.query);
+    go({
+      q: text,
+      lang: language === "traceql" ? "traceql" : undefined,
+      explain: "errors",
+      box: undefined,
+      group: undefined,
+    });
+  };
   const boxActions = view.box && (
     <>
-      {!view.explaining && <Button look="primary" onClick={() => go({ explain: "on" })}>Explain</Button>}
-      <Button onClick={() => go({ from: formatIso(view.box!.start), to: formatIso(view.box!.end), box: undefined, explain: undefined })} title="Make this the time range">Zoom</Button>
-      {view.box.durations && <Button onClick={() => go({ ...withDurations(view, view.box!), box: undefined, explain: undefined })} title="Ask for these durations">Filter</Button>}
-      <Button look="ghost" onClick={() => go({ box: undefined, explain: undefined })}>Clear</Button>
+      {!view.explaining && (
+        <Button look="primary" onClick={() => go({ explain: "on" })}>
+          Explain
+        </Button>
+      )}
+      <Button
+        onClick={() =>
+          go({
+            from: formatIso(view.box!.start),
+            to: formatIso(view.box!.end),
+            box: undefined,
+            explain: undefined,
+          })
+        }
+        title="Make this the time range"
+      >
+        Zoom
+      </Button>
+      {view.box.durations && (
+        <Button
+          onClick={() =>
+            go({ ...withDurations(view, view.box!), box: undefined, explain: undefined })
+          }
+          title="Ask for these durations"
+        >
+          Filter
+        </Button>
+      )}
+      <Button look="ghost" onClick={() => go({ box: undefined, explain: undefined })}>
+        Clear
+      </Button>
     </>
   );
   return (
     <>
       <h1 className="hidden">Traces</h1>
-      <FilterBar key={`${view.query.language} ${view.query.text}`} query={view.query} run={ask} failure={(isSeries ? series : result).error}>
+      <FilterBar
+        key={`${view.query.language} ${view.query.text}`}
+        query={view.query}
+        run={ask}
+        failure={(isSeries ? series : result).error}
+      >
         <SavedSearches page="traces" />
-        <AddToDashboard isIcon shared={shared} panel={{ title: "", show: isSeries ? "lines" : "traces", queries: [{ language: "traceql", text: inLanguage(view.query, "traceql", "").text || "{}" }] }} />
-        <CreateAlert isIcon queries={[traceRule(inLanguage(view.query, "traceql", "").text || "{}", isSeries)]} />
+        <AddToDashboard
+          isIcon
+          shared={shared}
+          panel={{
+            title: "",
+            show: isSeries ? "lines" : "traces",
+            queries: [
+              { language: "traceql", text: inLanguage(view.query, "traceql", "").text || "{}" },
+            ],
+          }}
+        />
+        <CreateAlert
+          isIcon
+          queries={[traceRule(inLanguage(view.query, "traceql", "").text || "{}", isSeries)]}
+        />
       </FilterBar>
       <LoadingBar on={result.isFetching || heat.isFetching || series.isFetching} />
       <div className={css.page} data-explaining={selections.length > 0 || undefined}>
         <Facets query={view.query} change={ask} />
-        {isSeries ? <Suspense><SeriesResult query={view.query.text} result={series} /></Suspense> : (
-          <Results view={view} range={range} result={result} data={data} heat={heat} traces={traces} shared={shared} actions={{ go, ask, narrow, select, explainErrors }}>{boxActions}</Results>
+        {isSeries ? (
+          <Suspense>
+            <SeriesResult query={view.query.text} result={series} />
+          </Suspense>
+        ) : (
+          <Results
+            view={view}
+            range={range}
+            result={result}
+            data={data}
+            heat={heat}
+            traces={traces}
+            shared={shared}
+            actions={{ go, ask, narrow, select, explainErrors }}
+          >
+            {boxActions}
+          </Results>
         )}
         {selections.length > 0 && (
           <Suspense>
-            <ExplainPanel key={view.group} selections={selections} title={view.explaining === "errors" ? "what failed beside all others" : view.group && view.list === "groups" ? view.group : `the marked ${view.rootsOnly ? "traces" : "spans"}`}
-              close={() => go({ explain: undefined })} choose={(choice) => narrow(traceCondition(choice))} chooseConditions={(conditions) => narrow(conditions.join(" "))} />
+            <ExplainPanel
+              key={view.group}
+              selections={selections}
+              title={
+                view.explaining === "errors"
+                  ? "what failed beside all others"
+                  : view.group && view.list === "groups"
+                    ? view.group
+                    : `the marked ${view.rootsOnly ? "traces" : "spans"}`
+              }
+              close={() => go({ explain: undefined })}
+              choose={(choice) => narrow(traceCondition(choice))}
+              chooseConditions={(conditions) => narrow(conditions.join(" "))}
+            />
           </Suspense>
         )}
       </div>
-      <StatusBar keys={KEYS}><Cost statistics={data?.pages.at(-1)?.statistics} /></StatusBar>
+      <StatusBar keys={KEYS}>
+        <Cost statistics={data?.pages.at(-1)?.statistics} />
+      </StatusBar>
     </>
   );
 }
@@ -105,6 +219,12 @@ function withDurations({ query, rootsOnly }: TraceView, box: Box): Partial<Trace
     return {};
   }
   return rootsOnly
-    ? { q: narrowed(spansOf(query), boxCondition(box, "traceDuration")), lang: "traceql", spans: "roots" }
-    : { q: withCondition(query, `duration:>=${durations.from}ns duration:<${durations.to}ns`).text };
+    ? {
+        q: narrowed(spansOf(query), boxCondition(box, "traceDuration")),
+        lang: "traceql",
+        spans: "roots",
+      }
+    : {
+        q: withCondition(query, `duration:>=${durations.from}ns duration:<${durations.to}ns`).text,
+      };
 }

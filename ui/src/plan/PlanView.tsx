@@ -13,19 +13,40 @@ interface PlanViewProps {
 /** What a query asks of the stores, and how much of them may have it. */
 export function PlanView({ language, query }: PlanViewProps) {
   const { http, range, key } = useSession();
-  const plan = useQuery({ queryKey: ["plan", language, query, ...key], queryFn: ({ signal }) => getQueryPlan(http, language, query, range, signal), retry: false });
-  return plan.error ? <p className={css.none}>Its plan is not known: {plan.error.message}</p> : plan.data ? <PlanSteps steps={plan.data.steps} /> : null;
+  const plan = useQuery({
+    queryKey: ["plan", language, query, ...key],
+    queryFn: ({ signal }) => getQueryPlan(http, language, query, range, signal),
+    retry: false,
+  });
+  return plan.error ? (
+    <p className={css.none}>Its plan is not known: {plan.error.message}</p>
+  ) : plan.data ? (
+    <PlanSteps steps={plan.data.steps} />
+  ) : null;
 }
 
 export function PlanSteps({ steps }: { readonly steps: readonly PlanStep[] }) {
   return (
     <div className={css.steps}>
-      <div className={css.head}><span>Plan</span><span>Asks for</span><span className="number">Candidates</span></div>
+      <div className={css.head}>
+        <span>Plan</span>
+        <span>Asks for</span>
+        <span className="number">Candidates</span>
+      </div>
       {steps.map((step, index) => (
         <div key={index} className={css.step}>
           <span style={{ paddingLeft: step.depth * 16 }}>{plainText(step.operation)}</span>
-          <code className="cut" title={step.detail}>{plainText(step.detail)}</code>
-          <span className="number">{step.units > 0 && <>{formatCount(step.candidates)} <span className="text3">of {formatCount(step.units)}</span></>}</span>
+          <code className="cut" title={step.detail}>
+            {plainText(step.detail)}
+          </code>
+          <span className="number">
+            {step.units > 0 && (
+              <>
+                {formatCount(step.candidates)}{" "}
+                <span className="text3">of {formatCount(step.units)}</span>
+              </>
+            )}
+          </span>
         </div>
       ))}
     </div>

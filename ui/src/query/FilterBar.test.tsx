@@ -1,6 +1,11 @@
 // @vitest-environment jsdom
 import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
-import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from "@tanstack/react-router";
+import {
+  createMemoryHistory,
+  createRootRoute,
+  createRouter,
+  RouterProvider,
+} from "@tanstack/react-router";
 import { cleanup, configure, render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -9,12 +14,25 @@ import { FilterBar } from "./FilterBar";
 import type { TraceQuery } from "./traceQuery";
 
 const ANSWERS: Readonly<Record<string, object>> = {
-  ListAttributeKeys: { keys: [{ key: "order.symbol", level: "ATTRIBUTE_LEVEL_ITEM", types: ["string"] }] },
-  ListAttributeValues: { values: [{ value: { stringValue: "VOD.L" }, count: "3" }, { value: { stringValue: "a b" }, count: "1" }] },
+  ListAttributeKeys: {
+    keys: [{ key: "order.symbol", level: "ATTRIBUTE_LEVEL_ITEM", types: ["string"] }],
+  },
+  ListAttributeValues: {
+    values: [
+      { value: { stringValue: "VOD.L" }, count: "3" },
+      { value: { stringValue: "a b" }, count: "1" },
+    ],
+  },
 };
 
 configure({ asyncUtilTimeout: 30_000 });
-beforeEach(() => vi.stubGlobal("fetch", async (path: string) => new Response(JSON.stringify(ANSWERS[path.slice(path.lastIndexOf("/") + 1)] ?? {}))));
+beforeEach(() =>
+  vi.stubGlobal(
+    "fetch",
+    async (path: string) =>
+      new Response(JSON.stringify(ANSWERS[path.slice(path.lastIndexOf("/") + 1)] ?? {})),
+  ),
+);
 afterEach(() => {
   cleanup();
   vi.unstubAllGlobals();
@@ -23,9 +41,19 @@ afterEach(() => {
 /** The bar within what every page has around it. */
 async function show(query: TraceQuery) {
   const run = vi.fn();
-  const route = createRootRoute({ component: () => <SessionProvider><FilterBar query={query} run={run} /></SessionProvider> });
+  const route = createRootRoute({
+    component: () => (
+      <SessionProvider>
+        <FilterBar query={query} run={run} />
+      </SessionProvider>
+    ),
+  });
   const router = createRouter({ routeTree: route, history: createMemoryHistory() });
-  render(<QueryClientProvider client={new QueryClient()}><RouterProvider router={router as never} /></QueryClientProvider>);
+  render(
+    <QueryClientProvider client={new QueryClient()}>
+      <RouterProvider router={router as never} />
+    </QueryClientProvider>,
+  );
   return { run, input: await screen.findByRole<HTMLInputElement>("combobox", { name: "Query" }) };
 }
 

@@ -83,7 +83,9 @@ export function FilterBar({ query, run, failure, children }: FilterBarProps) {
     const length = suggestions.length;
     if (shown && (event.key === "ArrowDown" || event.key === "ArrowUp")) {
       event.preventDefault();
-      setActive((active + (event.key === "ArrowDown" ? 1 : active < 0 ? length : length - 1)) % length);
+      setActive(
+        (active + (event.key === "ArrowDown" ? 1 : active < 0 ? length : length - 1)) % length,
+      );
     } else if (shown && event.key === "Tab" && !event.shiftKey) {
       event.preventDefault();
       take(suggestions[Math.max(0, active)]);
@@ -115,7 +117,9 @@ export function FilterBar({ query, run, failure, children }: FilterBarProps) {
               ref={input}
               value={text}
               data-query
-              onChange={(event) => edit(event.target.value, event.target.selectionStart ?? event.target.value.length)}
+              onChange={(event) =>
+                edit(event.target.value, event.target.selectionStart ?? event.target.value.length)
+              }
               onSelect={(event) => setCursor(event.currentTarget.selectionStart ?? 0)}
               onKeyDown={onKeyDown}
               onFocus={() => setOpen(true)}
@@ -135,23 +139,59 @@ export function FilterBar({ query, run, failure, children }: FilterBarProps) {
           <span className={css.hint}>? for syntax</span>
         </div>
         <div className={controls.segments} role="group" aria-label="Language">
-          <button type="button" aria-pressed={language === "filter"} onClick={() => speak("filter")}>Filter</button>
-          <button type="button" aria-pressed={language === "traceql"} onClick={() => speak("traceql")}>TraceQL</button>
+          <button
+            type="button"
+            aria-pressed={language === "filter"}
+            onClick={() => speak("filter")}
+          >
+            Filter
+          </button>
+          <button
+            type="button"
+            aria-pressed={language === "traceql"}
+            onClick={() => speak("traceql")}
+          >
+            TraceQL
+          </button>
         </div>
-        <Button look="primary" onClick={submit}>Run</Button>
+        <Button look="primary" onClick={submit}>
+          Run
+        </Button>
         {children}
-        {shown && <SuggestionList id={listId} list={suggestions} prefix={place.prefix} active={active} take={take} left={TEXT_LEFT_PIXELS + place.from * LETTER_PIXELS} />}
+        {shown && (
+          <SuggestionList
+            id={listId}
+            list={suggestions}
+            prefix={place.prefix}
+            active={active}
+            take={take}
+            left={TEXT_LEFT_PIXELS + place.from * LETTER_PIXELS}
+          />
+        )}
       </div>
       {problem && !open && <Problem text={text} problem={problem} />}
     </>
   );
 }
 
-function Problem({ text, problem: { place, message } }: { readonly text: string; readonly problem: QueryProblem }) {
+function Problem({
+  text,
+  problem: { place, message },
+}: {
+  readonly text: string;
+  readonly problem: QueryProblem;
+}) {
   const wrong = text.slice(place.start, place.end);
   return (
     <div className={css.error} role="alert">
-      At character {place.start + 1}{wrong && <> (<code>{wrong}</code>)</>}: {message}
+      At character {place.start + 1}
+      {wrong && (
+        <>
+          {" "}
+          (<code>{wrong}</code>)
+        </>
+      )}
+      : {message}
     </div>
   );
 }
@@ -174,7 +214,9 @@ function QueryText({ language, text, problem, children }: QueryTextProps) {
     <div className={css.text} onScrollCapture={follow} onKeyUp={follow}>
       <div ref={overlay} className={css.overlay} aria-hidden="true">
         {parts.map((part) => (
-          <span key={part.start} className={CLASSES[part.kind]}>{text.slice(part.start, part.end)}</span>
+          <span key={part.start} className={CLASSES[part.kind]}>
+            {text.slice(part.start, part.end)}
+          </span>
         ))}
       </div>
       {children}

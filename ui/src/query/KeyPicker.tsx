@@ -23,8 +23,15 @@ export function KeyPicker({ chosen, choose, label }: KeyPickerProps) {
   const [text, setText] = useState("");
   const [active, setActive] = useState(0);
   const listId = useId();
-  const keys = useQuery({ queryKey: ["attribute keys", ...key], queryFn: ({ signal }) => listAttributeKeys(http, range, signal), enabled: open, placeholderData: keepPreviousData });
-  const found = suggestKeys(text, keys.data ?? [], 40).filter((one) => one.text !== "operation" && one.text !== "duration");
+  const keys = useQuery({
+    queryKey: ["attribute keys", ...key],
+    queryFn: ({ signal }) => listAttributeKeys(http, range, signal),
+    enabled: open,
+    placeholderData: keepPreviousData,
+  });
+  const found = suggestKeys(text, keys.data ?? [], 40).filter(
+    (one) => one.text !== "operation" && one.text !== "duration",
+  );
   const take = (index: number) => {
     const one = found[index];
     if (one) {
@@ -35,24 +42,69 @@ export function KeyPicker({ chosen, choose, label }: KeyPickerProps) {
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === "ArrowDown" || event.key === "ArrowUp") {
       event.preventDefault();
-      setActive((active + (event.key === "ArrowDown" ? 1 : found.length - 1)) % Math.max(1, found.length));
+      setActive(
+        (active + (event.key === "ArrowDown" ? 1 : found.length - 1)) % Math.max(1, found.length),
+      );
     } else if (event.key === "Enter") {
       event.preventDefault();
       take(active);
     }
   };
   return (
-    <Popover.Root open={open} onOpenChange={(next) => { setOpen(next); setText(""); setActive(0); }}>
+    <Popover.Root
+      open={open}
+      onOpenChange={(next) => {
+        setOpen(next);
+        setText("");
+        setActive(0);
+      }}
+    >
       <Popover.Trigger className={controls.button}>
-        <span className="text3">{label}</span>{" "}<span className="mono">{plainText(chosen)}</span><ChevronDown size={12} aria-hidden="true" />
+        <span className="text3">{label}</span> <span className="mono">{plainText(chosen)}</span>
+        <ChevronDown size={12} aria-hidden="true" />
       </Popover.Trigger>
-      <Popover.Content className={`${controls.float} ${css.picker}`} align="start" sideOffset={4} aria-label={label}>
-        <input className={controls.input} value={text} onChange={(event) => { setText(event.target.value); setActive(0); }} onKeyDown={onKeyDown} placeholder="Field or attribute"
-          role="combobox" aria-label="Field or attribute" aria-expanded="true" aria-controls={listId} aria-activedescendant={found.length > 0 ? `${listId}-${active}` : undefined} autoFocus spellCheck={false} />
-        <div id={listId} role="listbox" aria-label="Fields and attributes" className={css.pickerList}>
+      <Popover.Content
+        className={`${controls.float} ${css.picker}`}
+        align="start"
+        sideOffset={4}
+        aria-label={label}
+      >
+        <input
+          className={controls.input}
+          value={text}
+          onChange={(event) => {
+            setText(event.target.value);
+            setActive(0);
+          }}
+          onKeyDown={onKeyDown}
+          placeholder="Field or attribute"
+          role="combobox"
+          aria-label="Field or attribute"
+          aria-expanded="true"
+          aria-controls={listId}
+          aria-activedescendant={found.length > 0 ? `${listId}-${active}` : undefined}
+          autoFocus
+          spellCheck={false}
+        />
+        <div
+          id={listId}
+          role="listbox"
+          aria-label="Fields and attributes"
+          className={css.pickerList}
+        >
           {found.map((one, index) => (
-            <div key={`${one.text} ${one.detail}`} id={`${listId}-${index}`} className={css.option} role="option" aria-selected={index === active} onPointerMove={() => setActive(index)} onClick={() => take(index)}>
-              <small>{one.type}</small><span className="mono cut">{plainText(one.text)}</span><small>{one.detail}</small>
+            <div
+              key={`${one.text} ${one.detail}`}
+              id={`${listId}-${index}`}
+              className={css.option}
+              role="option"
+              aria-selected={index === active}
+              onPointerMove={() => setActive(index)}
+              onClick={() => take(index)}
+            >
+              <small>{one.type}</small>
+              <span className="mono cut">{plainText(one.text)}</span>
+              <small>{one.detail}</small>
             </div>
           ))}
         </div>

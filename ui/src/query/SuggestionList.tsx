@@ -16,7 +16,10 @@ interface SuggestionListProps {
 
 export function SuggestionList({ id, list, prefix, active, take, left }: SuggestionListProps) {
   return (
-    <div className={`${controls.float} ${css.list}`} style={{ left: Math.min(left, window.innerWidth - 720) }}>
+    <div
+      className={`${controls.float} ${css.list}`}
+      style={{ left: Math.min(left, window.innerWidth - 720) }}
+    >
       <div id={id} role="listbox" aria-label="Completions">
         {list.map((one, index) => (
           <div
@@ -31,17 +34,29 @@ export function SuggestionList({ id, list, prefix, active, take, left }: Suggest
             }}
           >
             <small>{one.type}</small>
-            <span className="mono cut"><Emphasised text={one.text} part={prefix} /></span>
+            <span className="mono cut">
+              <Emphasised text={one.text} part={prefix} />
+            </span>
             <small>{one.detail}</small>
           </div>
         ))}
       </div>
-      <div className={css.foot}><Kbd>Tab</Kbd> complete <Kbd>Enter</Kbd> run</div>
+      <div className={css.foot}>
+        <Kbd>Tab</Kbd> complete <Kbd>Enter</Kbd> run
+      </div>
     </div>
   );
 }
 
 function Emphasised({ text, part }: { readonly text: string; readonly part: string }) {
   const at = part === "" ? -1 : text.toLowerCase().indexOf(part.toLowerCase());
-  return at < 0 ? text : <>{text.slice(0, at)}<b>{text.slice(at, at + part.length)}</b>{text.slice(at + part.length)}</>;
+  return at < 0 ? (
+    text
+  ) : (
+    <>
+      {text.slice(0, at)}
+      <b>{text.slice(at, at + part.length)}</b>
+      {text.slice(at + part.length)}
+    </>
+  );
 }

@@ -4,7 +4,11 @@ import { INTRINSICS, LEVEL_PREFIXES } from "./filter";
 import { quoteIfNeeded } from "./syntax";
 
 /** What the cursor stands in: the text from `from` to `to` is replaced by what is chosen. */
-export type CompletionPlace = { readonly prefix: string; readonly from: number; readonly to: number } & (
+export type CompletionPlace = {
+  readonly prefix: string;
+  readonly from: number;
+  readonly to: number;
+} & (
   | { readonly kind: "key" }
   | { readonly kind: "value"; readonly key: string }
   /** One of a few words, such as the functions of TraceQL. */
@@ -19,14 +23,21 @@ export interface Suggestion {
   readonly detail: string;
 }
 
-const KEY_AND_VALUE = /^-?("[^"]*"|[^\s()":=<>~!]+)(:(?:!=|!~|>=|<=|=|>|<|~)?|!=|!~|=~|>=|<=|=|>|<|~)"?([^"]*)$/;
+const KEY_AND_VALUE =
+  /^-?("[^"]*"|[^\s()":=<>~!]+)(:(?:!=|!~|>=|<=|=|>|<|~)?|!=|!~|=~|>=|<=|=|>|<|~)"?([^"]*)$/;
 
 export function placeAt(text: string, cursor: number): CompletionPlace {
   const start = tokenStart(text, cursor);
   const token = text.slice(start, cursor);
   const match = KEY_AND_VALUE.exec(token);
   if (match) {
-    return { kind: "value", key: unquote(match[1]), prefix: match[3], from: start + token.length - match[3].length - (token.endsWith(`"${match[3]}`) ? 1 : 0), to: cursor };
+    return {
+      kind: "value",
+      key: unquote(match[1]),
+      prefix: match[3],
+      from: start + token.length - match[3].length - (token.endsWith(`"${match[3]}`) ? 1 : 0),
+      to: cursor,
+    };
   }
   const list = /([^\s()":=<>~!]+)!?[:=]\(([^()]*)$/.exec(text.slice(0, start));
   if (list) {
@@ -54,12 +65,19 @@ function unquote(text: string): string {
   return text.startsWith('"') ? text.slice(1, -1) : text;
 }
 
-const INTRINSIC_TYPES: Readonly<Record<string, string>> = { duration: "time", status: "enum", kind: "enum" };
+const INTRINSIC_TYPES: Readonly<Record<string, string>> = {
+  duration: "time",
+  status: "enum",
+  kind: "enum",
+};
 
 /** Keys for what is typed: those that begin with it first, then those that contain it; the span's own fields first. */
 export function suggestKeys(prefix: string, known: readonly KnownKey[], limit = 12): Suggestion[] {
   const own = Object.keys(INTRINSICS).map((name) => ({
-    text: name, insert: `${name}:`, type: INTRINSIC_TYPES[name] ?? "str", detail: "span field",
+    text: name,
+    insert: `${name}:`,
+    type: INTRINSIC_TYPES[name] ?? "str",
+    detail: "span field",
   }));
   const attributes = known.map((one) => ({
     text: one.key,
@@ -70,9 +88,16 @@ export function suggestKeys(prefix: string, known: readonly KnownKey[], limit = 
   return rank([...own, ...attributes], prefix).slice(0, limit);
 }
 
-export function suggestValues(prefix: string, values: readonly { text: string; count: number }[], limit = 12): Suggestion[] {
+export function suggestValues(
+  prefix: string,
+  values: readonly { text: string; count: number }[],
+  limit = 12,
+): Suggestion[] {
   const all = values.map((one) => ({
-    text: one.text, insert: `${quoteIfNeeded(one.text)} `, type: "", detail: one.count > 0 ? `${one.count} spans` : "",
+    text: one.text,
+    insert: `${quoteIfNeeded(one.text)} `,
+    type: "",
+    detail: one.count > 0 ? `${one.count} spans` : "",
   }));
   return rank(all, prefix).slice(0, limit);
 }
@@ -104,7 +129,11 @@ export function levelName(level: AttributeLevelJson): string {
   return name === "item" ? "span" : name;
 }
 
-const SHORT_TYPES: Readonly<Record<string, string>> = { string: "str", double: "f64", kvlist: "map" };
+const SHORT_TYPES: Readonly<Record<string, string>> = {
+  string: "str",
+  double: "f64",
+  kvlist: "map",
+};
 
 export function shortType(type: string): string {
   return SHORT_TYPES[type] ?? type;

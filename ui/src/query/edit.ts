@@ -4,7 +4,11 @@ import { quoteIfNeeded, type Expression } from "./syntax";
 /** The query's parts that all must hold, as they stand in the text. */
 export function topLevelParts(text: string): readonly Expression[] {
   const { expression } = parseQuery(text);
-  return expression === undefined ? [] : expression.kind === "all" ? expression.parts : [expression];
+  return expression === undefined
+    ? []
+    : expression.kind === "all"
+      ? expression.parts
+      : [expression];
 }
 
 export function withoutPart(text: string, part: { start: number; end: number }): string {
@@ -13,7 +17,8 @@ export function withoutPart(text: string, part: { start: number; end: number }):
 
 export function addCondition(text: string, condition: string): string {
   const { expression } = parseQuery(text);
-  const before = expression?.kind === "any" && !text.trim().startsWith("(") ? `(${text.trim()})` : text.trim();
+  const before =
+    expression?.kind === "any" && !text.trim().startsWith("(") ? `(${text.trim()})` : text.trim();
   return before === "" ? condition : `${before} ${condition}`;
 }
 
@@ -24,7 +29,9 @@ export function conditionText(key: string, value: string, negated: boolean): str
 /** The plain values of `key` that the query asks for at its top level. */
 export function valuesOf(text: string, key: string): readonly string[] {
   return topLevelParts(text).flatMap((part) =>
-    part.kind === "condition" && part.key.text === key && part.operator === "=" ? part.values.map((one) => one.text) : [],
+    part.kind === "condition" && part.key.text === key && part.operator === "="
+      ? part.values.map((one) => one.text)
+      : [],
   );
 }
 
@@ -40,5 +47,8 @@ export function toggleValue(text: string, key: string, value: string): string {
     return rest;
   }
   const quoted = after.map((one) => quoteIfNeeded(one));
-  return addCondition(rest, after.length === 1 ? `${key}:${quoted[0]}` : `${key}:(${quoted.join(" or ")})`);
+  return addCondition(
+    rest,
+    after.length === 1 ? `${key}:${quoted[0]}` : `${key}:(${quoted.join(" or ")})`,
+  );
 }

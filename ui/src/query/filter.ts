@@ -1,6 +1,18 @@
-import type { AttributeLevelJson, ComparisonJson, ConditionJson, FilterJson } from "../api/generated/heliograph/v1/common_pb";
+import type {
+  AttributeLevelJson,
+  ComparisonJson,
+  ConditionJson,
+  FilterJson,
+} from "../api/generated/heliograph/v1/common_pb";
 import type { AnyValueJson } from "../api/generated/opentelemetry/proto/common/v1/common_pb";
-import { parse, QueryError, type ConditionNode, type Expression, type Literal, type Operator } from "./syntax";
+import {
+  parse,
+  QueryError,
+  type ConditionNode,
+  type Expression,
+  type Literal,
+  type Operator,
+} from "./syntax";
 
 /** Fields of a span itself, by the names the language knows them. */
 export const INTRINSICS: Readonly<Record<string, string>> = {
@@ -28,7 +40,14 @@ export const LEVEL_PREFIXES: Readonly<Record<string, AttributeLevelJson>> = {
 };
 
 export const STATUSES: readonly string[] = ["error", "ok", "unset"];
-export const KINDS: readonly string[] = ["server", "client", "producer", "consumer", "internal", "unspecified"];
+export const KINDS: readonly string[] = [
+  "server",
+  "client",
+  "producer",
+  "consumer",
+  "internal",
+  "unspecified",
+];
 
 const COMPARISONS: Readonly<Record<Operator, ComparisonJson>> = {
   "=": "COMPARISON_EQUAL",
@@ -72,7 +91,9 @@ function toFilter(node: Expression): FilterJson {
     case "not":
       return { not: toFilter(node.part) };
     case "word":
-      return condition({ intrinsic: "name" }, "~", { stringValue: `(?i).*${escapeRegex(node.word.text)}.*` });
+      return condition({ intrinsic: "name" }, "~", {
+        stringValue: `(?i).*${escapeRegex(node.word.text)}.*`,
+      });
     case "condition":
       return conditionFilter(node);
   }
@@ -99,7 +120,9 @@ function fieldOf(key: Literal): Field {
   }
   const dot = key.text.indexOf(".");
   const level = dot > 0 && !key.quoted ? LEVEL_PREFIXES[key.text.slice(0, dot)] : undefined;
-  return level === undefined ? { attribute: key.text } : { attribute: key.text.slice(dot + 1), level };
+  return level === undefined
+    ? { attribute: key.text }
+    : { attribute: key.text.slice(dot + 1), level };
 }
 
 function valueFilter(field: Field, node: ConditionNode, value: Literal): FilterJson {
@@ -117,7 +140,12 @@ function valueFilter(field: Field, node: ConditionNode, value: Literal): FilterJ
 }
 
 /** A bare 200 means the number as well as the text, because the sender chose the type and the reader may not know it. */
-function equality(field: Field, operator: "=" | "!=", typed: AnyValueJson | undefined, value: Literal): FilterJson {
+function equality(
+  field: Field,
+  operator: "=" | "!=",
+  typed: AnyValueJson | undefined,
+  value: Literal,
+): FilterJson {
   const asText = condition(field, operator, { stringValue: value.text });
   if (typed === undefined) {
     return asText;
@@ -133,7 +161,9 @@ function typedValue(text: string): AnyValueJson | undefined {
   if (/^-?\d{1,18}$/.test(text)) {
     return { intValue: text };
   }
-  return /^-?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text) ? { doubleValue: Number(text) } : undefined;
+  return /^-?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text)
+    ? { doubleValue: Number(text) }
+    : undefined;
 }
 
 function intrinsicValue(name: string, node: ConditionNode, value: Literal): AnyValueJson {
@@ -152,13 +182,24 @@ function intrinsicValue(name: string, node: ConditionNode, value: Literal): AnyV
 }
 
 const DURATION_UNITS: Readonly<Record<string, number>> = {
-  ns: 1, us: 1e3, "µs": 1e3, "μs": 1e3, ms: 1e6, s: 1e9, m: 60e9, min: 60e9, h: 3600e9,
+  ns: 1,
+  us: 1e3,
+  µs: 1e3,
+  μs: 1e3,
+  ms: 1e6,
+  s: 1e9,
+  m: 60e9,
+  min: 60e9,
+  h: 3600e9,
 };
 
 function durationNanos(value: Literal): number {
   const match = /^(\d+(?:\.\d+)?)(ns|us|µs|μs|ms|s|min|m|h)$/.exec(value.text);
   if (!match) {
-    throw new QueryError(`duration: ${value.text} (expected: a number with ns, us, ms, s, m or h)`, value);
+    throw new QueryError(
+      `duration: ${value.text} (expected: a number with ns, us, ms, s, m or h)`,
+      value,
+    );
   }
   return Math.round(Number(match[1]) * DURATION_UNITS[match[2]]);
 }

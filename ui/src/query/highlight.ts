@@ -14,19 +14,36 @@ export function highlights(text: string): Highlight[] {
   const marks: Highlight[] = [];
   if (error) {
     const end = Math.max(error.place.end, error.place.start + 1);
-    marks.push({ kind: "error", start: Math.min(error.place.start, text.length), end: Math.min(end, text.length) });
+    marks.push({
+      kind: "error",
+      start: Math.min(error.place.start, text.length),
+      end: Math.min(end, text.length),
+    });
   } else if (expression) {
     collect(expression, marks);
   }
-  return fillGaps(marks.filter((one) => one.end > one.start), text.length);
+  return fillGaps(
+    marks.filter((one) => one.end > one.start),
+    text.length,
+  );
 }
 
-const KINDS: Readonly<Record<TokenKind, HighlightKind>> = { word: "key", attribute: "key", number: "value", string: "value", sign: "plain", broken: "plain" };
+const KINDS: Readonly<Record<TokenKind, HighlightKind>> = {
+  word: "key",
+  attribute: "key",
+  number: "value",
+  string: "value",
+  sign: "plain",
+  broken: "plain",
+};
 
 /** The same for TraceQL, whose errors the server finds. */
 export function traceqlHighlights(text: string, error: Place | undefined): Highlight[] {
   const marks = tokensOf(text).map((token): Highlight => {
-    const isWrong = error !== undefined && token.start < Math.max(error.end, error.start + 1) && token.end > error.start;
+    const isWrong =
+      error !== undefined &&
+      token.start < Math.max(error.end, error.start + 1) &&
+      token.end > error.start;
     return { kind: isWrong ? "error" : KINDS[token.kind], start: token.start, end: token.end };
   });
   return fillGaps(marks, text.length);
@@ -46,7 +63,9 @@ function collect(node: Expression, into: Highlight[]): void {
       break;
     case "condition":
       into.push({ kind: "key", start: node.key.start, end: node.key.end });
-      node.values.forEach((value) => into.push({ kind: "value", start: value.start, end: value.end }));
+      node.values.forEach((value) =>
+        into.push({ kind: "value", start: value.start, end: value.end }),
+      );
   }
 }
 

@@ -14,12 +14,18 @@ export function problemOf(query: TraceQuery, failure: unknown): QueryProblem | u
   if (query.language === "filter") {
     return parseQuery(query.text).error;
   }
-  const violation = failure instanceof ApiError ? failure.violations.find((one) => one.field === "query") : undefined;
+  const violation =
+    failure instanceof ApiError
+      ? failure.violations.find((one) => one.field === "query")
+      : undefined;
   const match = /^(\d+):(\d+): (?:parse error: )?([^]*)$/.exec(violation?.description ?? "");
   if (!match) {
     return violation && { place: { start: 0, end: 0 }, message: violation.description };
   }
-  const lineStart = query.text.split("\n").slice(0, Number(match[1]) - 1).reduce((sum, line) => sum + line.length + 1, 0);
+  const lineStart = query.text
+    .split("\n")
+    .slice(0, Number(match[1]) - 1)
+    .reduce((sum, line) => sum + line.length + 1, 0);
   const start = Math.min(query.text.length, lineStart + Number(match[2]) - 1);
   return { place: { start, end: start }, message: match[3] };
 }

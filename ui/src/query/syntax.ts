@@ -40,7 +40,10 @@ export type Expression =
 
 export class QueryError extends Error {
   override readonly name = "QueryError";
-  constructor(message: string, readonly place: Place) {
+  constructor(
+    message: string,
+    readonly place: Place,
+  ) {
     super(message);
   }
 }
@@ -122,8 +125,16 @@ class Reader {
     }
     this.skipBlanks();
     const values = this.values(operator);
-    const exists = operator === "=" && values.length === 1 && values[0].text === "*" && !values[0].quoted;
-    return { kind: "condition", key, operator: exists ? "exists" : operator, values: exists ? [] : values, start, end: this.at };
+    const exists =
+      operator === "=" && values.length === 1 && values[0].text === "*" && !values[0].quoted;
+    return {
+      kind: "condition",
+      key,
+      operator: exists ? "exists" : operator,
+      values: exists ? [] : values,
+      start,
+      end: this.at,
+    };
   }
 
   private operator(): Operator | undefined {
@@ -175,7 +186,8 @@ class Reader {
       if (next === '"') {
         return { text, quoted: true, start, end: this.at };
       }
-      text += next === "\\" && !this.atEnd && /["\\]/.test(this.peek()) ? this.text[this.at++] : next;
+      text +=
+        next === "\\" && !this.atEnd && /["\\]/.test(this.peek()) ? this.text[this.at++] : next;
     }
     throw new QueryError("the closing quote is missing", { start, end: this.text.length });
   }
@@ -209,7 +221,10 @@ class Reader {
 
   private seesWord(word: string): boolean {
     const next = this.text.slice(this.at, this.at + word.length + 1);
-    return next.slice(0, word.length).toLowerCase() === word && (next.length === word.length || /[\s(]/.test(next.slice(-1)));
+    return (
+      next.slice(0, word.length).toLowerCase() === word &&
+      (next.length === word.length || /[\s(]/.test(next.slice(-1)))
+    );
   }
 
   private takeWord(word: string): boolean {

@@ -19,17 +19,24 @@ export interface ServerQuery {
 }
 
 export function serverQuery(query: TraceQuery): ServerQuery {
-  return query.language === "filter" ? { filter: parseQuery(query.text).filter, query: "" } : { filter: undefined, query: query.text.trim() };
+  return query.language === "filter"
+    ? { filter: parseQuery(query.text).filter, query: "" }
+    : { filter: undefined, query: query.text.trim() };
 }
 
 /** The spans it is about, as TraceQL to which stages can be added. */
 export function spansOf(query: TraceQuery): string {
-  return query.language === "filter" ? spanset(query.text, "exact") : withoutHints(query.text).trim() || "{}";
+  return query.language === "filter"
+    ? spanset(query.text, "exact")
+    : withoutHints(query.text).trim() || "{}";
 }
 
 /** Adds a condition, written as in the filter bar. */
 export function withCondition(query: TraceQuery, condition: string): TraceQuery {
-  const text = query.language === "filter" ? addCondition(query.text, condition) : narrowed(query.text, spanCondition(condition, "short"));
+  const text =
+    query.language === "filter"
+      ? addCondition(query.text, condition)
+      : narrowed(query.text, spanCondition(condition, "short"));
   return { ...query, text };
 }
 
@@ -45,7 +52,11 @@ export function inLanguage(query: TraceQuery, language: Language, before: string
 }
 
 /** The values of a key that the query asks for, so that a list can mark them. */
-export function chosenValues(query: TraceQuery, key: string, known: readonly string[]): readonly string[] {
+export function chosenValues(
+  query: TraceQuery,
+  key: string,
+  known: readonly string[],
+): readonly string[] {
   return query.language === "filter"
     ? valuesOf(query.text, key)
     : known.filter((value) => placeOf(query.text, equality(key, value)) !== undefined);
@@ -58,7 +69,13 @@ export function withToggledValue(query: TraceQuery, key: string, value: string):
   }
   const condition = equality(key, value);
   const place = placeOf(query.text, condition);
-  return { ...query, text: place === undefined ? narrowed(query.text, condition) : without(query.text, place, condition.length) };
+  return {
+    ...query,
+    text:
+      place === undefined
+        ? narrowed(query.text, condition)
+        : without(query.text, place, condition.length),
+  };
 }
 
 function equality(key: string, value: string): string {
@@ -68,7 +85,9 @@ function equality(key: string, value: string): string {
 /** Where a condition stands as a whole: what follows it must not belong to its value. */
 function placeOf(text: string, condition: string): number | undefined {
   const at = text.indexOf(condition);
-  return at >= 0 && tokensOf(text).some((token) => token.end === at + condition.length) ? at : undefined;
+  return at >= 0 && tokensOf(text).some((token) => token.end === at + condition.length)
+    ? at
+    : undefined;
 }
 
 /** Takes a condition away together with the `&&` beside it. */

@@ -19,8 +19,24 @@ const FIELDS: Readonly<Record<string, string>> = {
   scope_version: "instrumentation:version",
 };
 
-const LEVELS: Readonly<Record<string, string>> = { resource: "resource", scope: "instrumentation", span: "span", event: "event", link: "link" };
-const OPERATORS: Readonly<Record<Operator, string>> = { "=": "=", "!=": "!=", "<": "<", "<=": "<=", ">": ">", ">=": ">=", "~": "=~", "!~": "!~", exists: "!=" };
+const LEVELS: Readonly<Record<string, string>> = {
+  resource: "resource",
+  scope: "instrumentation",
+  span: "span",
+  event: "event",
+  link: "link",
+};
+const OPERATORS: Readonly<Record<Operator, string>> = {
+  "=": "=",
+  "!=": "!=",
+  "<": "<",
+  "<=": "<=",
+  ">": ">",
+  ">=": ">=",
+  "~": "=~",
+  "!~": "!~",
+  exists: "!=",
+};
 
 /**
  * - `short`: an attribute without a level is the span's or its resource's, as people write it.
@@ -58,17 +74,24 @@ function conditionOf(node: Expression, form: Form): string {
 /** `&&` and `||` bind alike in TraceQL. */
 function inBrackets(part: Expression, form: Form): string {
   const text = conditionOf(part, form);
-  const isAlone = part.kind === "word" || part.kind === "not" || (part.kind === "condition" && !text.includes(" || ") && !text.includes(" && "));
+  const isAlone =
+    part.kind === "word" ||
+    part.kind === "not" ||
+    (part.kind === "condition" && !text.includes(" || ") && !text.includes(" && "));
   return isAlone ? text : `(${text})`;
 }
 
 function comparisonOf(node: ConditionNode, form: Form): string {
   const operator = OPERATORS[node.operator];
-  const values = node.operator === "exists" ? ["nil"] : node.values.flatMap((value) => valuesOf(node, value));
+  const values =
+    node.operator === "exists" ? ["nil"] : node.values.flatMap((value) => valuesOf(node, value));
   const negative = node.operator === "!=" || node.operator === "!~";
-  const one = (field: string) => values.map((value) => `${field} ${operator} ${value}`).join(negative ? " && " : " || ");
+  const one = (field: string) =>
+    values.map((value) => `${field} ${operator} ${value}`).join(negative ? " && " : " || ");
   const fields = fieldsOf(node.key, form);
-  return fields.length === 1 ? one(fields[0]) : fields.map((field) => (values.length > 1 ? `(${one(field)})` : one(field))).join(" || ");
+  return fields.length === 1
+    ? one(fields[0])
+    : fields.map((field) => (values.length > 1 ? `(${one(field)})` : one(field))).join(" || ");
 }
 
 /** A bare number means the number and the text, as in the filter bar. */
@@ -78,10 +101,16 @@ function valuesOf(node: ConditionNode, value: Literal): string[] {
     return [value.text.replace(/[µμ]s$/, "us").replace("min", "m")];
   }
   if (field === "status" || field === "kind") {
-    return node.operator === "~" || node.operator === "!~" ? [quoted(value.text)] : [value.text.toLowerCase()];
+    return node.operator === "~" || node.operator === "!~"
+      ? [quoted(value.text)]
+      : [value.text.toLowerCase()];
   }
-  const isNumber = field === undefined && !value.quoted && /^-?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i.test(value.text);
-  const isBoolean = field === undefined && !value.quoted && (value.text === "true" || value.text === "false");
+  const isNumber =
+    field === undefined &&
+    !value.quoted &&
+    /^-?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i.test(value.text);
+  const isBoolean =
+    field === undefined && !value.quoted && (value.text === "true" || value.text === "false");
   const isEquality = node.operator === "=" || node.operator === "!=";
   if (!isNumber && !isBoolean) {
     return [quoted(value.text)];
@@ -99,7 +128,9 @@ function fieldsOf(key: Literal, form: Form): string[] {
   if (level !== undefined) {
     return [attribute(level, key.text.slice(dot + 1))];
   }
-  return form === "short" ? [attribute("", key.text)] : ["", "event", "link", "instrumentation"].map((one) => attribute(one, key.text));
+  return form === "short"
+    ? [attribute("", key.text)]
+    : ["", "event", "link", "instrumentation"].map((one) => attribute(one, key.text));
 }
 
 /** The TraceQL field of a key of the filter bar. */
@@ -126,7 +157,10 @@ export function narrowed(query: string, added: string): string {
   if (tokens.length === 0) {
     return `{ ${condition} }`;
   }
-  const isOnePair = tokens[0].text === "{" && tokens.at(-1)?.text === "}" && tokens.filter((token) => token.text === "{").length === 1;
+  const isOnePair =
+    tokens[0].text === "{" &&
+    tokens.at(-1)?.text === "}" &&
+    tokens.filter((token) => token.text === "{").length === 1;
   if (!isOnePair) {
     return `${withoutHints(text)} | { ${condition} }`;
   }
@@ -143,6 +177,8 @@ function hasOr(condition: string): boolean {
 
 /** A query without `with (…)` at its end, behind which nothing may stand. */
 export function withoutHints(query: string): string {
-  const hint = tokensOf(query).find((token, index, all) => token.text === "with" && all[index + 1]?.text === "(");
+  const hint = tokensOf(query).find(
+    (token, index, all) => token.text === "with" && all[index + 1]?.text === "(",
+  );
   return hint === undefined ? query : query.slice(0, hint.start).trimEnd();
 }

@@ -9,10 +9,22 @@ const words = (text: string) => {
 
 describe("what could come next", () => {
   test("nothing yet: braces", () => expect(words("")).toEqual(["{ }"]));
-  test.each(["{ ", "{ a", "{ .a = 1 && ", "{ (", "{} | by(", "{} | rate() by (na", "{ !"])("a field in %s", (text) => expect(at(text).kind).toBe("key"));
+  test.each(["{ ", "{ a", "{ .a = 1 && ", "{ (", "{} | by(", "{} | rate() by (na", "{ !"])(
+    "a field in %s",
+    (text) => expect(at(text).kind).toBe("key"),
+  );
   test("a value behind a comparison", () => {
-    expect(at("{ resource.host.name = ")).toMatchObject({ kind: "value", key: "resource.host.name", prefix: "" });
-    expect(at('{ name = "GET /or')).toMatchObject({ kind: "value", key: "name", prefix: '"GET /or', from: 9 });
+    expect(at("{ resource.host.name = ")).toMatchObject({
+      kind: "value",
+      key: "resource.host.name",
+      prefix: "",
+    });
+    expect(at('{ name = "GET /or')).toMatchObject({
+      kind: "value",
+      key: "name",
+      prefix: '"GET /or',
+      from: 9,
+    });
     expect(at("{ status != er")).toMatchObject({ kind: "value", key: "status", prefix: "er" });
   });
   test("a comparison behind a field, a link behind a condition", () => {
@@ -30,11 +42,20 @@ describe("what could come next", () => {
 });
 
 test("attributes are written with their level, values in quotes where they are text", () => {
-  const known = [{ key: "host name", level: "ATTRIBUTE_LEVEL_RESOURCE" as const, types: ["string"] }];
-  expect(suggestFields("host", known)[0]).toMatchObject({ insert: 'resource."host name" ', type: "str" });
-  expect(suggestConstants('"l', ".a", [{ text: "le \"d", type: "str", count: 1 }])[0].insert).toBe('"le \\"d" ');
+  const known = [
+    { key: "host name", level: "ATTRIBUTE_LEVEL_RESOURCE" as const, types: ["string"] },
+  ];
+  expect(suggestFields("host", known)[0]).toMatchObject({
+    insert: 'resource."host name" ',
+    type: "str",
+  });
+  expect(suggestConstants('"l', ".a", [{ text: 'le "d', type: "str", count: 1 }])[0].insert).toBe(
+    '"le \\"d" ',
+  );
   expect(suggestConstants("", ".a", [{ text: "5", type: "int", count: 1 }])[0].insert).toBe("5 ");
-  expect(suggestConstants("", "status", [{ text: "error", type: "str", count: 0 }])[0].insert).toBe("error ");
+  expect(suggestConstants("", "status", [{ text: "error", type: "str", count: 0 }])[0].insert).toBe(
+    "error ",
+  );
 });
 
 test.each([

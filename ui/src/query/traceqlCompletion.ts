@@ -4,33 +4,66 @@ import { levelName, rank, shortType, type CompletionPlace, type Suggestion } fro
 import { attribute, quoted } from "./traceql";
 import { tokensOf, type Token } from "./traceqlTokens";
 
-const word = (text: string, detail: string, insert = `${text} `, type = ""): Suggestion => ({ text, insert, type, detail });
+const word = (text: string, detail: string, insert = `${text} `, type = ""): Suggestion => ({
+  text,
+  insert,
+  type,
+  detail,
+});
 
 const BEGIN = [word("{ }", "spans that match conditions", "{ ")];
 
 const COMPARISONS = [
-  word("=", "equal"), word("!=", "unequal"), word("=~", "matches a regular expression"), word("!~", "does not match"),
-  word(">", "greater"), word(">=", "greater or equal"), word("<", "less"), word("<=", "less or equal"),
+  word("=", "equal"),
+  word("!=", "unequal"),
+  word("=~", "matches a regular expression"),
+  word("!~", "does not match"),
+  word(">", "greater"),
+  word(">=", "greater or equal"),
+  word("<", "less"),
+  word("<=", "less or equal"),
 ];
 
-const BETWEEN_CONDITIONS = [word("&&", "and"), word("||", "or"), word("}", "end of the conditions")];
+const BETWEEN_CONDITIONS = [
+  word("&&", "and"),
+  word("||", "or"),
+  word("}", "end of the conditions"),
+];
 
 const BEHIND_SPANS = [
-  word("|", "do something with the spans"), word(">>", "that have below them"), word(">", "that have as children"), word("<<", "that are below"), word("~", "beside each other"),
-  word("&&", "in the same trace"), word("||", "either of them"),
+  word("|", "do something with the spans"),
+  word(">>", "that have below them"),
+  word(">", "that have as children"),
+  word("<<", "that are below"),
+  word("~", "beside each other"),
+  word("&&", "in the same trace"),
+  word("||", "either of them"),
 ];
 
 const FUNCTIONS = [
-  word("count()", "spans of a trace", "count() > "), word("avg(duration)", "of a trace's spans", "avg(duration) > "), word("max(duration)", "of a trace's spans", "max(duration) > "),
-  word("min(duration)", "of a trace's spans", "min(duration) > "), word("sum(duration)", "of a trace's spans", "sum(duration) > "),
-  word("by()", "groups of spans", "by("), word("select()", "fields to show", "select("), word("coalesce()", "one group again"),
-  word("rate()", "series: spans a second"), word("count_over_time()", "series: spans a step"),
-  word("quantile_over_time()", "series", "quantile_over_time(duration, .5, .99) "), word("histogram_over_time()", "series", "histogram_over_time(duration) "),
-  word("avg_over_time()", "series", "avg_over_time(duration) "), word("max_over_time()", "series", "max_over_time(duration) "),
-  word("min_over_time()", "series", "min_over_time(duration) "), word("sum_over_time()", "series", "sum_over_time(duration) "),
+  word("count()", "spans of a trace", "count() > "),
+  word("avg(duration)", "of a trace's spans", "avg(duration) > "),
+  word("max(duration)", "of a trace's spans", "max(duration) > "),
+  word("min(duration)", "of a trace's spans", "min(duration) > "),
+  word("sum(duration)", "of a trace's spans", "sum(duration) > "),
+  word("by()", "groups of spans", "by("),
+  word("select()", "fields to show", "select("),
+  word("coalesce()", "one group again"),
+  word("rate()", "series: spans a second"),
+  word("count_over_time()", "series: spans a step"),
+  word("quantile_over_time()", "series", "quantile_over_time(duration, .5, .99) "),
+  word("histogram_over_time()", "series", "histogram_over_time(duration) "),
+  word("avg_over_time()", "series", "avg_over_time(duration) "),
+  word("max_over_time()", "series", "max_over_time(duration) "),
+  word("min_over_time()", "series", "min_over_time(duration) "),
+  word("sum_over_time()", "series", "sum_over_time(duration) "),
 ];
 
-const BEHIND_FUNCTIONS = [word("by ()", "a series for each value", "by ("), word("|", "do more with it"), word("topk()", "the greatest series", "| topk(5)")];
+const BEHIND_FUNCTIONS = [
+  word("by ()", "a series for each value", "by ("),
+  word("|", "do more with it"),
+  word("topk()", "the greatest series", "| topk(5)"),
+];
 
 const COMPARISON = /^(?:=|!=|=~|!~|>|>=|<|<=)$/;
 const FIELD_BEGINS = /^(?:\{|\(|,|&&|\|\||!|[+\-*/%^])$/;
@@ -46,7 +79,10 @@ export function placeInTraceql(text: string, cursor: number): CompletionPlace {
   return { ...place, ...expected(before) };
 }
 
-type Expected = { readonly kind: "key" } | { readonly kind: "value"; readonly key: string } | { readonly kind: "word"; readonly words: readonly Suggestion[] };
+type Expected =
+  | { readonly kind: "key" }
+  | { readonly kind: "value"; readonly key: string }
+  | { readonly kind: "word"; readonly words: readonly Suggestion[] };
 
 function expected(before: readonly Token[]): Expected {
   const last = before.at(-1);
@@ -83,19 +119,42 @@ function isWithin(before: readonly Token[]): boolean {
     }
   });
   const inner = open.at(-1);
-  return inner !== undefined && (inner.text === "{" || before[before.indexOf(inner) - 1]?.kind === "word");
+  return (
+    inner !== undefined &&
+    (inner.text === "{" || before[before.indexOf(inner) - 1]?.kind === "word")
+  );
 }
 
 const FIELDS: readonly (readonly [name: string, type: string])[] = [
-  ["name", "str"], ["status", "enum"], ["kind", "enum"], ["duration", "time"], ["statusMessage", "str"], ["rootServiceName", "str"], ["rootName", "str"], ["traceDuration", "time"],
-  ["childCount", "int"], ["span:id", "str"], ["span:parentID", "str"], ["trace:id", "str"], ["event:name", "str"], ["instrumentation:name", "str"],
+  ["name", "str"],
+  ["status", "enum"],
+  ["kind", "enum"],
+  ["duration", "time"],
+  ["statusMessage", "str"],
+  ["rootServiceName", "str"],
+  ["rootName", "str"],
+  ["traceDuration", "time"],
+  ["childCount", "int"],
+  ["span:id", "str"],
+  ["span:parentID", "str"],
+  ["trace:id", "str"],
+  ["event:name", "str"],
+  ["instrumentation:name", "str"],
 ];
 
 const PREFIXES: Readonly<Record<string, string>> = {
-  ATTRIBUTE_LEVEL_RESOURCE: "resource", ATTRIBUTE_LEVEL_SCOPE: "instrumentation", ATTRIBUTE_LEVEL_ITEM: "span", ATTRIBUTE_LEVEL_EVENT: "event", ATTRIBUTE_LEVEL_LINK: "link",
+  ATTRIBUTE_LEVEL_RESOURCE: "resource",
+  ATTRIBUTE_LEVEL_SCOPE: "instrumentation",
+  ATTRIBUTE_LEVEL_ITEM: "span",
+  ATTRIBUTE_LEVEL_EVENT: "event",
+  ATTRIBUTE_LEVEL_LINK: "link",
 };
 
-export function suggestFields(prefix: string, known: readonly KnownKey[], limit = 12): Suggestion[] {
+export function suggestFields(
+  prefix: string,
+  known: readonly KnownKey[],
+  limit = 12,
+): Suggestion[] {
   const own = FIELDS.map(([name, type]) => word(name, "span field", `${name} `, type));
   const attributes = known.map((one) => {
     const text = attribute(PREFIXES[one.level] ?? "", one.key);
@@ -106,19 +165,43 @@ export function suggestFields(prefix: string, known: readonly KnownKey[], limit 
 
 const WORDS = /^(?:status|kind|span:status|span:kind)$/;
 
-export function suggestConstants(prefix: string, field: string, values: readonly KnownValue[], limit = 12): Suggestion[] {
+export function suggestConstants(
+  prefix: string,
+  field: string,
+  values: readonly KnownValue[],
+  limit = 12,
+): Suggestion[] {
   const typed = prefix.replace(/^["`]|["`]$/g, "");
   const all = values.map((one) => {
-    const isBare = WORDS.test(field) || one.type === "int" || one.type === "f64" || one.type === "bool";
-    return word(one.text, one.count > 0 ? `${one.count} spans` : "", `${isBare ? one.text : quoted(one.text)} `, WORDS.test(field) ? "" : one.type);
+    const isBare =
+      WORDS.test(field) || one.type === "int" || one.type === "f64" || one.type === "bool";
+    return word(
+      one.text,
+      one.count > 0 ? `${one.count} spans` : "",
+      `${isBare ? one.text : quoted(one.text)} `,
+      WORDS.test(field) ? "" : one.type,
+    );
   });
   return rank(all, typed).slice(0, limit);
 }
 
 const INTRINSICS: Readonly<Record<string, string>> = {
-  "resource.service.name": "service", name: "name", "span:name": "name", status: "status", "span:status": "status", kind: "kind", "span:kind": "kind",
-  statusMessage: "status_message", "span:statusMessage": "status_message", rootName: "name", rootServiceName: "service", "trace:rootName": "name", "trace:rootService": "service",
-  "event:name": "event_name", "instrumentation:name": "scope_name", "instrumentation:version": "scope_version",
+  "resource.service.name": "service",
+  name: "name",
+  "span:name": "name",
+  status: "status",
+  "span:status": "status",
+  kind: "kind",
+  "span:kind": "kind",
+  statusMessage: "status_message",
+  "span:statusMessage": "status_message",
+  rootName: "name",
+  rootServiceName: "service",
+  "trace:rootName": "name",
+  "trace:rootService": "service",
+  "event:name": "event_name",
+  "instrumentation:name": "scope_name",
+  "instrumentation:version": "scope_version",
 };
 
 /** Where the values of a field come from; undefined for fields whose values nobody lists. */
@@ -131,6 +214,13 @@ export function sourceOf(field: string): ValueSource | undefined {
   if (!match) {
     return undefined;
   }
-  const level = Object.entries(PREFIXES).find(([, prefix]) => prefix === match[1])?.[0] ?? "ATTRIBUTE_LEVEL_UNSPECIFIED";
-  return { key: match[2].replace(/"((?:[^"\\]|\\.)*)"/g, (_, name: string) => name.replace(/\\(.)/g, "$1")), level: level as AttributeLevelJson };
+  const level =
+    Object.entries(PREFIXES).find(([, prefix]) => prefix === match[1])?.[0] ??
+    "ATTRIBUTE_LEVEL_UNSPECIFIED";
+  return {
+    key: match[2].replace(/"((?:[^"\\]|\\.)*)"/g, (_, name: string) =>
+      name.replace(/\\(.)/g, "$1"),
+    ),
+    level: level as AttributeLevelJson,
+  };
 }

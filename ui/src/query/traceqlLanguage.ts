@@ -15,27 +15,56 @@ const ALL = 1_000;
 export function traceqlLanguage(http: HttpClient, range: ResolvedRange): EditorLanguage {
   let keys: Promise<KnownKey[]> | undefined;
   const known = () => (keys ??= listAttributeKeys(http, range));
-  return { load: async () => (await import("../editor/ownLanguage")).ownLanguage(marksOf, (context) => complete(context, http, range, known)) };
+  return {
+    load: async () =>
+      (await import("../editor/ownLanguage")).ownLanguage(marksOf, (context) =>
+        complete(context, http, range, known),
+      ),
+  };
 }
 
 function marksOf(text: string): Mark[] {
-  return tokensOf(text).flatMap(({ kind, start, end }): Mark[] => (kind === "attribute" ? [{ start, end, kind: "key" }] : kind === "word" ? [{ start, end, kind: "word" }] : []));
+  return tokensOf(text).flatMap(({ kind, start, end }): Mark[] =>
+    kind === "attribute"
+      ? [{ start, end, kind: "key" }]
+      : kind === "word"
+        ? [{ start, end, kind: "word" }]
+        : [],
+  );
 }
 
-async function complete(context: CompletionContext, http: HttpClient, range: ResolvedRange, known: () => Promise<KnownKey[]>): Promise<CompletionResult | null> {
+async function complete(
+  context: CompletionContext,
+  http: HttpClient,
+  range: ResolvedRange,
+  known: () => Promise<KnownKey[]>,
+): Promise<CompletionResult | null> {
   const place = placeInTraceql(context.state.doc.toString(), context.pos);
   if (place.prefix === "" && !context.explicit && place.kind === "word") {
     return null;
   }
-  const found = place.kind === "word" ? rank(place.words, place.prefix) : place.kind === "key" ? suggestFields(place.prefix, await known(), ALL) : await constants(place.key, place.prefix, http, range);
+  const found =
+    place.kind === "word"
+      ? rank(place.words, place.prefix)
+      : place.kind === "key"
+        ? suggestFields(place.prefix, await known(), ALL)
+        : await constants(place.key, place.prefix, http, range);
   return { from: place.from, to: place.to, options: found.map(completionOf), filter: false };
 }
 
-async function constants(field: string, prefix: string, http: HttpClient, range: ResolvedRange): Promise<Suggestion[]> {
+async function constants(
+  field: string,
+  prefix: string,
+  http: HttpClient,
+  range: ResolvedRange,
+): Promise<Suggestion[]> {
   const source = sourceOf(field);
   const fixed = field.endsWith("status") ? STATUSES : field.endsWith("kind") ? KINDS : undefined;
-  const values = fixed?.map((text) => ({ text, type: "str" as const, count: 0 }))
-    ?? (source ? await listAttributeValues(http, { source, contains: prefix.replace(/^["`]/, ""), range }) : []);
+  const values =
+    fixed?.map((text) => ({ text, type: "str" as const, count: 0 })) ??
+    (source
+      ? await listAttributeValues(http, { source, contains: prefix.replace(/^["`]/, ""), range })
+      : []);
   return suggestConstants(prefix, field, values);
 }
 

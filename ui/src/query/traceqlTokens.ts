@@ -24,7 +24,13 @@ const PATTERNS: readonly (readonly [TokenKind, RegExp])[] = [
   ["string", /"(?:[^"\\]|\\.)*"|`[^`]*`/y],
   ["broken", /["`][^]*/y],
   ["number", /(?:\d|\.\d)[\wµμ.]*(?:(?<=[eE])[+-]\d+)?/y],
-  ["attribute", new RegExp(String.raw`(?:(?:parent\.)?(?:span|resource|event|link|instrumentation)\.|\.)${NAME}*`, "y")],
+  [
+    "attribute",
+    new RegExp(
+      String.raw`(?:(?:parent\.)?(?:span|resource|event|link|instrumentation)\.|\.)${NAME}*`,
+      "y",
+    ),
+  ],
   ["word", /[A-Za-z_]\w*(?::\w*)?/y],
   ["sign", /[!&]?(?:>>|<<)|&&|\|\||[!&][><~]|!=|>=|<=|=~|[{}(),=<>~|+\-*/%^!]/y],
   ["broken", /[^]/y],
@@ -61,5 +67,8 @@ function tokenAt(text: string, start: number): Token {
 /** Whether the query makes series of spans, such as `{} | rate()`, instead of finding traces. */
 export function makesSeries(text: string): boolean {
   const tokens = tokensOf(text);
-  return tokens.some((token, index) => token.text === "|" && /^(?:rate|compare|\w+_over_time)$/.test(tokens[index + 1]?.text ?? ""));
+  return tokens.some(
+    (token, index) =>
+      token.text === "|" && /^(?:rate|compare|\w+_over_time)$/.test(tokens[index + 1]?.text ?? ""),
+  );
 }

@@ -1,4 +1,13 @@
-import { useCallback, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState, type ReactNode, type Ref } from "react";
+import {
+  useCallback,
+  useEffect,
+  useImperativeHandle,
+  useLayoutEffect,
+  useRef,
+  useState,
+  type ReactNode,
+  type Ref,
+} from "react";
 import { flushSync } from "react-dom";
 import { useSize } from "../styles/useSize";
 import { RowLayout } from "./rowLayout";
@@ -34,7 +43,15 @@ const TOP: ScrollPlace = { top: 0, scrollTop: 0 };
  * A list of any length of which only the visible rows exist. They stay in place while the browser scrolls and show what
  * belongs there before the next frame, so that no scrolling is faster than the list.
  */
-export function VirtualRows({ label, count, renderRow, opened, onView, rowPixels = ROW_PIXELS, ref }: VirtualRowsProps) {
+export function VirtualRows({
+  label,
+  count,
+  renderRow,
+  opened,
+  onView,
+  rowPixels = ROW_PIXELS,
+  ref,
+}: VirtualRowsProps) {
   const scroller = useRef<HTMLDivElement>(null);
   const { height } = useSize(scroller);
   const [openPixels, measureOpened] = useHeight();
@@ -61,11 +78,26 @@ export function VirtualRows({ label, count, renderRow, opened, onView, rowPixels
     }
   };
   return (
-    <div ref={scroller} className={css.scroller} role="region" aria-label={label} tabIndex={0} onScroll={onScroll}>
+    <div
+      ref={scroller}
+      className={css.scroller}
+      role="region"
+      aria-label={label}
+      tabIndex={0}
+      onScroll={onScroll}
+    >
       <div className={css.view} style={{ height }}>
         <div style={{ transform: `translateY(${-above}px)` }}>
           {Array.from({ length: end - first }, (_, k) => first + k).flatMap((index) =>
-            index === opened?.index ? [renderRow(index), <div key="opened" ref={measureOpened}>{opened.content}</div>] : [renderRow(index)])}
+            index === opened?.index
+              ? [
+                  renderRow(index),
+                  <div key="opened" ref={measureOpened}>
+                    {opened.content}
+                  </div>,
+                ]
+              : [renderRow(index)],
+          )}
         </div>
       </div>
       <div style={{ height: Math.max(0, map.spacerPixels - height) }} />

@@ -13,7 +13,9 @@ export class RowLayout {
   }
 
   topOf(index: number): number {
-    return index * this.rowPixels + (this.openIndex >= 0 && index > this.openIndex ? this.openPixels : 0);
+    return (
+      index * this.rowPixels + (this.openIndex >= 0 && index > this.openIndex ? this.openPixels : 0)
+    );
   }
 
   /** The row at a height; the open one where its opened part is. */
@@ -27,7 +29,10 @@ export class RowLayout {
   }
 
   /** The rows from `first` to before `end` that are seen from `top` on, and how far above it the first one begins. */
-  visible(top: number, viewPixels: number): { readonly first: number; readonly end: number; readonly above: number } {
+  visible(
+    top: number,
+    viewPixels: number,
+  ): { readonly first: number; readonly end: number; readonly above: number } {
     if (this.count === 0) {
       return { first: 0, end: 0, above: 0 };
     }

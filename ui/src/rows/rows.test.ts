@@ -19,7 +19,9 @@ describe("ScrollMap", () => {
   test("the bar reaches both ends and the same share of the content between them", () => {
     const travel = million.spacerPixels - 800;
     expect(million.moved({ top: 0, scrollTop: 0 }, travel).top).toBe(22 * 1_500_000 - 800);
-    expect(million.moved({ top: 0, scrollTop: 0 }, travel / 2).top).toBeCloseTo((22 * 1_500_000 - 800) / 2);
+    expect(million.moved({ top: 0, scrollTop: 0 }, travel / 2).top).toBeCloseTo(
+      (22 * 1_500_000 - 800) / 2,
+    );
     expect(million.moved({ top: 5e6, scrollTop: 1e6 }, 0)).toEqual({ top: 0, scrollTop: 0 });
   });
 
@@ -36,7 +38,9 @@ describe("RowLayout", () => {
 
   test("what is open moves the rows below it", () => {
     expect([open.topOf(10), open.topOf(11), open.height]).toEqual([220, 542, 2_500]);
-    expect([open.indexAt(241), open.indexAt(242), open.indexAt(541), open.indexAt(542)]).toEqual([10, 10, 10, 11]);
+    expect([open.indexAt(241), open.indexAt(242), open.indexAt(541), open.indexAt(542)]).toEqual([
+      10, 10, 10, 11,
+    ]);
   });
 
   test("the visible rows include one that is cut off at either end", () => {
@@ -46,6 +50,10 @@ describe("RowLayout", () => {
   });
 
   test("a row is shown with the least scrolling", () => {
-    expect([open.topToShow(3, 0, 220), open.topToShow(50, 0, 220), open.topToShow(2, 600, 220)]).toEqual([0, 1_202, 44]);
+    expect([
+      open.topToShow(3, 0, 220),
+      open.topToShow(50, 0, 220),
+      open.topToShow(2, 600, 220),
+    ]).toEqual([0, 1_202, 44]);
   });
 });

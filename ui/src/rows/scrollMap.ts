@@ -15,7 +15,10 @@ export interface ScrollPlace {
  * share of the content. Immutable.
  */
 export class ScrollMap {
-  constructor(readonly contentPixels: number, readonly viewPixels: number) {}
+  constructor(
+    readonly contentPixels: number,
+    readonly viewPixels: number,
+  ) {}
 
   get spacerPixels(): number {
     return Math.min(SPACER_PIXELS_MAX, this.contentPixels);

@@ -14,10 +14,20 @@ export function SavedSearches({ page }: { readonly page: SearchedPage }) {
   return (
     <Popover.Root open={isOpen} onOpenChange={setOpen}>
       <Popover.Trigger asChild>
-        <Button look="ghost" icon aria-label="Saved searches" title="Saved searches"><Bookmark size={15} aria-hidden="true" /></Button>
+        <Button look="ghost" icon aria-label="Saved searches" title="Saved searches">
+          <Bookmark size={15} aria-hidden="true" />
+        </Button>
       </Popover.Trigger>
-      <Popover.Content className={`${controls.float} ${css.saved}`} align="end" sideOffset={4} collisionPadding={8} aria-label="Saved searches">
-        <Suspense><SearchList page={page} close={() => setOpen(false)} /></Suspense>
+      <Popover.Content
+        className={`${controls.float} ${css.saved}`}
+        align="end"
+        sideOffset={4}
+        collisionPadding={8}
+        aria-label="Saved searches"
+      >
+        <Suspense>
+          <SearchList page={page} close={() => setOpen(false)} />
+        </Suspense>
       </Popover.Content>
     </Popover.Root>
   );

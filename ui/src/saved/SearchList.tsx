@@ -28,33 +28,70 @@ export default function SearchList({ page, close }: SearchListProps) {
   const refusal = useRefusal("write");
   const queries = useQueryClient();
   const key = ["saved searches", http.tenant, http.principal, page];
-  const found = useQuery({ queryKey: key, queryFn: ({ signal }) => listSearches(http, page, signal), staleTime: 0 });
-  const changing = useMutation({ mutationFn: (change: () => Promise<unknown>) => change(), onSettled: () => queries.invalidateQueries({ queryKey: key }) });
-  const open = (one: DocumentVersion) => changing.mutate(async () => {
-    router.history.push(BASE_PATH + await addressOf(http, page, one));
-    close();
+  const found = useQuery({
+    queryKey: key,
+    queryFn: ({ signal }) => listSearches(http, page, signal),
+    staleTime: 0,
   });
-  const groups = [["Everybody's", ""], ...(http.principal === "" ? [] : [["Yours", http.principal]])];
+  const changing = useMutation({
+    mutationFn: (change: () => Promise<unknown>) => change(),
+    onSettled: () => queries.invalidateQueries({ queryKey: key }),
+  });
+  const open = (one: DocumentVersion) =>
+    changing.mutate(async () => {
+      router.history.push(BASE_PATH + (await addressOf(http, page, one)));
+      close();
+    });
+  const groups = [
+    ["Everybody's", ""],
+    ...(http.principal === "" ? [] : [["Yours", http.principal]]),
+  ];
   const error = changing.error ?? found.error;
   return (
     <>
-      {refusal ? <p>You cannot save searches. {refusal}</p> : <SaveForm page={page} save={(save) => changing.mutate(save)} />}
-      {error && <p className="errorText" role="alert">{error.message}</p>}
+      {refusal ? (
+        <p>You cannot save searches. {refusal}</p>
+      ) : (
+        <SaveForm page={page} save={(save) => changing.mutate(save)} />
+      )}
+      {error && (
+        <p className="errorText" role="alert">
+          {error.message}
+        </p>
+      )}
       {page === "traces" && <BrowserSearches move={(move) => changing.mutate(move)} />}
       {groups.map(([name, owner]) => {
         const own = found.data?.filter((one) => one.key.owner === owner) ?? [];
-        return own.length > 0 && (
-          <section key={name} aria-label={name}>
-            <h3>{name}</h3>
-            <ul>
-              {own.map((one) => (
-                <li key={one.key.name}>
-                  <button type="button" onClick={() => open(one)} title={`Saved by ${whoMade(one)}`}><span className="cut">{plainText(one.title)}</span></button>
-                  <GuardedButton needs="write" look="ghost" icon aria-label={`Delete ${plainText(one.title)}`} onClick={() => changing.mutate(() => deleteDocument(http, one.key, one.version))}><Trash2 size={13} aria-hidden="true" /></GuardedButton>
-                </li>
-              ))}
-            </ul>
-          </section>
+        return (
+          own.length > 0 && (
+            <section key={name} aria-label={name}>
+              <h3>{name}</h3>
+              <ul>
+                {own.map((one) => (
+                  <li key={one.key.name}>
+                    <button
+                      type="button"
+                      onClick={() => open(one)}
+                      title={`Saved by ${whoMade(one)}`}
+                    >
+                      <span className="cut">{plainText(one.title)}</span>
+                    </button>
+                    <GuardedButton
+                      needs="write"
+                      look="ghost"
+                      icon
+                      aria-label={`Delete ${plainText(one.title)}`}
+                      onClick={() =>
+                        changing.mutate(() => deleteDocument(http, one.key, one.version))
+                      }
+                    >
+                      <Trash2 size={13} aria-hidden="true" />
+                    </GuardedButton>
+                  </li>
+                ))}
+              </ul>
+            </section>
+          )
         );
       })}
       {found.data?.length === 0 && <p>Nothing saved yet.</p>}
@@ -76,16 +113,48 @@ function SaveForm({ page, save }: SaveFormProps) {
   const submit = (event: React.FormEvent) => {
     event.preventDefault();
     if (title.trim() !== "") {
-      save(() => saveSearch(http, page, title.trim(), searchOf(address), isOwn ? http.principal : ""));
+      save(() =>
+        saveSearch(http, page, title.trim(), searchOf(address), isOwn ? http.principal : ""),
+      );
       setTitle("");
     }
   };
   return (
     <form onSubmit={submit}>
-      <input className={controls.input} value={title} onChange={(event) => setTitle(event.target.value)} placeholder="Name of this search" aria-label="Name of this search" />
-      <Button look="primary" type="submit">Save</Button>
-      {http.principal === "" ? <p>For everybody here. To keep some for yourself, <Link to="/settings/$section" params={{ section: "you" }} search={true} className="accentText">say who you are</Link>.</p>
-        : <label><input type="checkbox" checked={isOwn} onChange={(event) => setOwn(event.target.checked)} /> Only for {plainText(http.principal)}{!isVerified && "; nobody checks who that is"}</label>}
+      <input
+        className={controls.input}
+        value={title}
+        onChange={(event) => setTitle(event.target.value)}
+        placeholder="Name of this search"
+        aria-label="Name of this search"
+      />
+      <Button look="primary" type="submit">
+        Save
+      </Button>
+      {http.principal === "" ? (
+        <p>
+          For everybody here. To keep some for yourself,{" "}
+          <Link
+            to="/settings/$section"
+            params={{ section: "you" }}
+            search={true}
+            className="accentText"
+          >
+            say who you are
+          </Link>
+          .
+        </p>
+      ) : (
+        <label>
+          <input
+            type="checkbox"
+            checked={isOwn}
+            onChange={(event) => setOwn(event.target.checked)}
+          />{" "}
+          Only for {plainText(http.principal)}
+          {!isVerified && "; nobody checks who that is"}
+        </label>
+      )}
     </form>
   );
 }
@@ -103,7 +172,9 @@ function BrowserSearches({ move }: { readonly move: (move: () => Promise<void>) 
   return own.length === 0 ? null : (
     <p className={css.browser} role="status">
       Only in this browser: {own.map((one) => plainText(one.name)).join(", ")}
-      <GuardedButton needs="write" onClick={() => move(toServer)}>Move {own.length === 1 ? "it" : "them"} to the server</GuardedButton>
+      <GuardedButton needs="write" onClick={() => move(toServer)}>
+        Move {own.length === 1 ? "it" : "them"} to the server
+      </GuardedButton>
     </p>
   );
 }

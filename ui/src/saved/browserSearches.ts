@@ -22,7 +22,12 @@ export function forgetSearch(search: BrowserSearch): void {
 export function readSearches(text: string | null): BrowserSearch[] {
   try {
     const list: unknown = JSON.parse(text ?? "[]");
-    return Array.isArray(list) ? list.filter((one): one is BrowserSearch => typeof one?.name === "string" && typeof one?.search === "string") : [];
+    return Array.isArray(list)
+      ? list.filter(
+          (one): one is BrowserSearch =>
+            typeof one?.name === "string" && typeof one?.search === "string",
+        )
+      : [];
   } catch {
     return [];
   }

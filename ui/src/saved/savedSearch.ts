@@ -1,4 +1,10 @@
-import { freeName, getDocument, listDocuments, putDocument, type DocumentVersion } from "../api/documents";
+import {
+  freeName,
+  getDocument,
+  listDocuments,
+  putDocument,
+  type DocumentVersion,
+} from "../api/documents";
 import type { HttpClient } from "../api/http";
 
 const KIND = "saved-search";
@@ -8,14 +14,24 @@ const PATHS = { traces: "/traces", logs: "/logs", metrics: "/metrics/explore" } 
 export type SearchedPage = keyof typeof PATHS;
 
 /** The searches of a page that everybody here sees, and those that one person keeps for himself. */
-export async function listSearches(http: HttpClient, page: SearchedPage, signal?: AbortSignal): Promise<DocumentVersion[]> {
+export async function listSearches(
+  http: HttpClient,
+  page: SearchedPage,
+  signal?: AbortSignal,
+): Promise<DocumentVersion[]> {
   const { documents } = await listDocuments(http, KIND, http.principal, signal);
-  return documents.filter((one) => one.folder === page).sort((a, b) => a.title.localeCompare(b.title, "en", { numeric: true }));
+  return documents
+    .filter((one) => one.folder === page)
+    .sort((a, b) => a.title.localeCompare(b.title, "en", { numeric: true }));
 }
 
 /** What of an address is the search: not the tenant, nor where in the answer the reader is. Relative ranges stay relative. */
 export function searchOf(address: string): string {
-  return address.replace(/^\?/, "").split("&").filter((part) => !/^(?:tenant|at|open)=/.test(part)).join("&");
+  return address
+    .replace(/^\?/, "")
+    .split("&")
+    .filter((part) => !/^(?:tenant|at|open)=/.test(part))
+    .join("&");
 }
 
 /**
@@ -23,15 +39,32 @@ export function searchOf(address: string): string {
  *
  * @param owner empty for everybody's
  */
-export async function saveSearch(http: HttpClient, page: SearchedPage, title: string, search: string, owner: string): Promise<void> {
+export async function saveSearch(
+  http: HttpClient,
+  page: SearchedPage,
+  title: string,
+  search: string,
+  owner: string,
+): Promise<void> {
   const known = (await listSearches(http, page)).filter((one) => one.key.owner === owner);
   const same = known.find((one) => one.title === title);
-  const name = same?.key.name ?? freeName(`${page} ${title}`, (wanted) => known.some((one) => one.key.name === wanted));
-  await putDocument(http, { kind: KIND, name, owner }, { version: 1, title, folder: page, search }, same?.version ?? 0);
+  const name =
+    same?.key.name ??
+    freeName(`${page} ${title}`, (wanted) => known.some((one) => one.key.name === wanted));
+  await putDocument(
+    http,
+    { kind: KIND, name, owner },
+    { version: 1, title, folder: page, search },
+    same?.version ?? 0,
+  );
 }
 
 /** The address that a saved search leads to. */
-export async function addressOf(http: HttpClient, page: SearchedPage, { key }: DocumentVersion): Promise<string> {
+export async function addressOf(
+  http: HttpClient,
+  page: SearchedPage,
+  { key }: DocumentVersion,
+): Promise<string> {
   const { search } = (await getDocument(http, key)).json as { readonly search?: unknown };
   return `${PATHS[page]}?${String(search ?? "")}${http.tenant === "" ? "" : `&tenant=${encodeURIComponent(http.tenant)}`}`;
 }

@@ -29,14 +29,21 @@ const LINES_SHOWN = 12;
 /** The values at the time under the pointer, the greatest first, beside and never over what is pointed at. */
 export function ChartNote({ pointed, grid, lines, unit, width }: ChartNoteProps) {
   const time = unixNanos(grid.start + BigInt(pointed.index) * BigInt(grid.stepNanos));
-  const values = lines.map((line) => ({ line, value: line.values[pointed.index] })).filter((one) => !Number.isNaN(one.value)).sort((a, b) => b.value - a.value);
-  const place = pointed.x > width / 2 ? { right: width - pointed.x - 56 + 20 } : { left: pointed.x + 56 + 20 };
+  const values = lines
+    .map((line) => ({ line, value: line.values[pointed.index] }))
+    .filter((one) => !Number.isNaN(one.value))
+    .sort((a, b) => b.value - a.value);
+  const place =
+    pointed.x > width / 2 ? { right: width - pointed.x - 56 + 20 } : { left: pointed.x + 56 + 20 };
   if (pointed.exemplar) {
     const { exemplar } = pointed;
     return (
       <div className={`${controls.float} ${css.note}`} style={place}>
         <b className="medium">Exemplar</b>
-        <span className={css.noteLine}><span className="mono">{exemplar.traceId.slice(0, 8)}</span><b>{formatQuantity(exemplar.value, unit)}</b></span>
+        <span className={css.noteLine}>
+          <span className="mono">{exemplar.traceId.slice(0, 8)}</span>
+          <b>{formatQuantity(exemplar.value, unit)}</b>
+        </span>
         <span className="text3">{formatWall(exemplar.time).slice(11)}</span>
         <span className="text3">Click opens the trace</span>
       </div>
@@ -45,11 +52,20 @@ export function ChartNote({ pointed, grid, lines, unit, width }: ChartNoteProps)
   const parts = timeParts(time);
   return (
     <div className={`${controls.float} ${css.note}`} style={place}>
-      <span className="text3">{parts.hourMinute}{parts.secondMillis.replace(".000", "")}</span>
+      <span className="text3">
+        {parts.hourMinute}
+        {parts.secondMillis.replace(".000", "")}
+      </span>
       {values.slice(0, LINES_SHOWN).map(({ line, value }) => (
-        <span key={line.name} className={css.noteLine}><i style={{ background: line.colour }} /><span className="cut">{plainText(line.name)}</span><b>{formatQuantity(value, unit)}</b></span>
+        <span key={line.name} className={css.noteLine}>
+          <i style={{ background: line.colour }} />
+          <span className="cut">{plainText(line.name)}</span>
+          <b>{formatQuantity(value, unit)}</b>
+        </span>
       ))}
-      {values.length > LINES_SHOWN && <span className="text3">{values.length - LINES_SHOWN} more</span>}
+      {values.length > LINES_SHOWN && (
+        <span className="text3">{values.length - LINES_SHOWN} more</span>
+      )}
       {values.length === 0 && <span className="text3">no value</span>}
     </div>
   );

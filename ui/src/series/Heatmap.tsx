@@ -32,7 +32,10 @@ export function Heatmap({ label, heat, grid, range, unit, zoomTo, exemplars }: H
   const canvas = useRef<HTMLCanvasElement>(null);
   const { width, height } = useSize(box);
   const palette = usePalette();
-  const scale = useMemo(() => new HeatScale(heat, grid, range, width, height), [heat, grid, range, width, height]);
+  const scale = useMemo(
+    () => new HeatScale(heat, grid, range, width, height),
+    [heat, grid, range, width, height],
+  );
   const [pointer, setPointer] = useState<{ readonly x: number; readonly y: number }>();
   const [from, setFrom] = useState<number>();
   useLayoutEffect(() => {
@@ -47,23 +50,47 @@ export function Heatmap({ label, heat, grid, range, unit, zoomTo, exemplars }: H
   };
   const release = () => {
     if (from !== undefined && pointer && Math.abs(pointer.x - from) > DRAG_PIXELS) {
-      const [start, end] = [from, pointer.x].sort((a, b) => a - b).map((x) => unixNanosOfMillis(scale.secondsAt(x) * 1e3));
+      const [start, end] = [from, pointer.x]
+        .sort((a, b) => a - b)
+        .map((x) => unixNanosOfMillis(scale.secondsAt(x) * 1e3));
       zoomTo?.({ start, end });
     }
     setFrom(undefined);
   };
   return (
-    <div ref={box} className={`${css.chart} ${css.heat}`}
-      onPointerDown={(event) => { event.currentTarget.setPointerCapture(event.pointerId); setFrom(at(event).x); }}
+    <div
+      ref={box}
+      className={`${css.chart} ${css.heat}`}
+      onPointerDown={(event) => {
+        event.currentTarget.setPointerCapture(event.pointerId);
+        setFrom(at(event).x);
+      }}
       onPointerMove={(event) => setPointer(at(event))}
       onPointerLeave={() => setPointer(undefined)}
       onPointerUp={release}
     >
       <canvas ref={canvas} role="img" aria-label={label} />
       <ChartNotes range={range} left={LEFT} right={RIGHT} />
-      {exemplars?.list.filter((one) => one.time >= range.start && one.time < range.end).map((one) => <ExemplarDot key={`${one.spanId} ${one.time}`} exemplar={one} scale={scale} unit={unit} open={exemplars.open} />)}
-      {from !== undefined && pointer && <i className={css.brush} style={{ left: Math.min(from, pointer.x), width: Math.abs(pointer.x - from) }} />}
-      {pointer && from === undefined && <CellNote scale={scale} x={pointer.x} y={pointer.y} unit={unit} />}
+      {exemplars?.list
+        .filter((one) => one.time >= range.start && one.time < range.end)
+        .map((one) => (
+          <ExemplarDot
+            key={`${one.spanId} ${one.time}`}
+            exemplar={one}
+            scale={scale}
+            unit={unit}
+            open={exemplars.open}
+          />
+        ))}
+      {from !== undefined && pointer && (
+        <i
+          className={css.brush}
+          style={{ left: Math.min(from, pointer.x), width: Math.abs(pointer.x - from) }}
+        />
+      )}
+      {pointer && from === undefined && (
+        <CellNote scale={scale} x={pointer.x} y={pointer.y} unit={unit} />
+      )}
     </div>
   );
 }
@@ -77,13 +104,30 @@ interface ExemplarDotProps {
 
 function ExemplarDot({ exemplar, scale, unit, open }: ExemplarDotProps) {
   return (
-    <button type="button" className={css.dot} tabIndex={-1} style={{ left: scale.x(Number(exemplar.time) / 1e9), top: scale.y(exemplar.value) }}
-      onPointerDown={(event) => event.stopPropagation()} onClick={() => open(exemplar)}
-      aria-label={`Trace ${exemplar.traceId.slice(0, 8)}`} title={`${formatQuantity(exemplar.value, unit)}, trace ${exemplar.traceId.slice(0, 8)}`} />
+    <button
+      type="button"
+      className={css.dot}
+      tabIndex={-1}
+      style={{ left: scale.x(Number(exemplar.time) / 1e9), top: scale.y(exemplar.value) }}
+      onPointerDown={(event) => event.stopPropagation()}
+      onClick={() => open(exemplar)}
+      aria-label={`Trace ${exemplar.traceId.slice(0, 8)}`}
+      title={`${formatQuantity(exemplar.value, unit)}, trace ${exemplar.traceId.slice(0, 8)}`}
+    />
   );
 }
 
-function CellNote({ scale, x, y, unit }: { readonly scale: HeatScale; readonly x: number; readonly y: number; readonly unit: string }) {
+function CellNote({
+  scale,
+  x,
+  y,
+  unit,
+}: {
+  readonly scale: HeatScale;
+  readonly x: number;
+  readonly y: number;
+  readonly unit: string;
+}) {
   const cell = scale.cellAt(x, y);
   if (cell < 0) {
     return null;
@@ -92,7 +136,9 @@ function CellNote({ scale, x, y, unit }: { readonly scale: HeatScale; readonly x
   const place = x > scale.width / 2 ? { right: scale.width - x + 16 } : { left: x + 16 };
   return (
     <div className={`${controls.float} ${css.note}`} style={{ ...place, top: Math.max(4, y - 20) }}>
-      <span>{formatQuantity(lower[cell], unit)} to {formatQuantity(upper[cell], unit)}</span>
+      <span>
+        {formatQuantity(lower[cell], unit)} to {formatQuantity(upper[cell], unit)}
+      </span>
       <b className="medium">{formatQuantity(count[cell], "")}</b>
     </div>
   );

@@ -9,7 +9,12 @@ import { orderedBy, type Column, type SeriesSet } from "./seriesSet";
 import type { SeriesChoice } from "./useSeriesChoice";
 import css from "./series.module.css";
 
-const COLUMNS: readonly (readonly [Column, string])[] = [["last", "Last"], ["min", "Least"], ["mean", "Mean"], ["max", "Greatest"]];
+const COLUMNS: readonly (readonly [Column, string])[] = [
+  ["last", "Last"],
+  ["min", "Least"],
+  ["mean", "Mean"],
+  ["max", "Greatest"],
+];
 
 interface SeriesListProps {
   readonly set: SeriesSet;
@@ -21,37 +26,89 @@ interface SeriesListProps {
 
 /** All series of an answer, also those that the chart has no room for; choosing some draws only these. */
 export function SeriesList({ set, names, units, choice }: SeriesListProps) {
-  const [order, setOrder] = useState<{ column: Column | "name"; isAscending: boolean }>({ column: "max", isAscending: false });
+  const [order, setOrder] = useState<{ column: Column | "name"; isAscending: boolean }>({
+    column: "max",
+    isAscending: false,
+  });
   const [wanted, setWanted] = useState("");
   const sorted = useMemo(() => orderedBy(set, order.column, order.isAscending), [set, order]);
   const text = wanted.trim().toLowerCase();
-  const shown = useMemo(() => (text === "" ? sorted : sorted.filter((index) => names[index].toLowerCase().includes(text))), [sorted, names, text]);
-  const sort = (column: Column | "name") => setOrder((before) => ({ column, isAscending: before.column === column ? !before.isAscending : column === "name" }));
+  const shown = useMemo(
+    () =>
+      text === "" ? sorted : sorted.filter((index) => names[index].toLowerCase().includes(text)),
+    [sorted, names, text],
+  );
+  const sort = (column: Column | "name") =>
+    setOrder((before) => ({
+      column,
+      isAscending: before.column === column ? !before.isAscending : column === "name",
+    }));
   const Arrow = order.isAscending ? ChevronUp : ChevronDown;
   const head = (column: Column | "name", name: string) => (
-    <button key={column} type="button" onClick={() => sort(column)} aria-pressed={order.column === column}>{name}{order.column === column && <Arrow size={11} aria-hidden="true" />}</button>
+    <button
+      key={column}
+      type="button"
+      onClick={() => sort(column)}
+      aria-pressed={order.column === column}
+    >
+      {name}
+      {order.column === column && <Arrow size={11} aria-hidden="true" />}
+    </button>
   );
   return (
     <div className={css.list}>
       <div className={css.listHead}>
         <span>
           {head("name", "Series")}
-          <input className={controls.input} value={wanted} onChange={(event) => setWanted(event.target.value)} placeholder={`Find among ${formatCount(names.length)}`} aria-label="Find series" spellCheck={false} />
-          {choice.isChosen && <button type="button" className="accentText" onClick={choice.clear}>Draw all</button>}
-          {choice.leftOut > 0 && <span>the {formatCount(choice.lines.length)} greatest are drawn</span>}
+          <input
+            className={controls.input}
+            value={wanted}
+            onChange={(event) => setWanted(event.target.value)}
+            placeholder={`Find among ${formatCount(names.length)}`}
+            aria-label="Find series"
+            spellCheck={false}
+          />
+          {choice.isChosen && (
+            <button type="button" className="accentText" onClick={choice.clear}>
+              Draw all
+            </button>
+          )}
+          {choice.leftOut > 0 && (
+            <span>the {formatCount(choice.lines.length)} greatest are drawn</span>
+          )}
         </span>
         {COLUMNS.map(([column, name]) => head(column, name))}
       </div>
-      <VirtualRows label="Series" count={shown.length} renderRow={(place) => {
-        const index = shown[place];
-        const colour = choice.colourOf(index);
-        return (
-          <button key={index} type="button" className={css.series} onClick={(event) => choice.choose(index, event.shiftKey || event.ctrlKey || event.metaKey)} data-drawn={colour !== undefined || undefined} title="Draw only this one; with Ctrl more than one">
-            <span><i style={{ background: colour ?? "transparent" }} /><span className="mono cut">{plainText(names[index])}</span></span>
-            {COLUMNS.map(([column]) => <span key={column} className="number">{formatQuantity(set[column][index], units[index])}</span>)}
-          </button>
-        );
-      }} />
+      <VirtualRows
+        label="Series"
+        count={shown.length}
+        renderRow={(place) => {
+          const index = shown[place];
+          const colour = choice.colourOf(index);
+          return (
+            <button
+              key={index}
+              type="button"
+              className={css.series}
+              onClick={(event) =>
+                choice.choose(index, event.shiftKey || event.ctrlKey || event.metaKey)
+              }
+              data-drawn={colour !== undefined || undefined}
+              title="Draw only this one; with Ctrl more than one"
+            >
+              <span>
+                <i style={{ background: colour ?? "transparent" }} />
+                <span className="mono cut">{plainText(names[index])}</span>
+              </span>
+              {COLUMNS.map(([column]) => (
+                <span key={column} className="number">
+                  {formatQuantity(set[column][index], units[index])}
+                </span>
+              ))}
+            </button>
+          );
+        }}
+      />
     </div>
   );
 }

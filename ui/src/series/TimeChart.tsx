@@ -38,7 +38,18 @@ interface TimeChartProps {
 }
 
 /** Values over time. Dragging narrows the range; a diamond is an exemplar and opens its trace. */
-export function TimeChart({ label, grid, range, lines, unit, shape = "lines", zoomTo, exemplars, ground = BARE, moveLimit }: TimeChartProps) {
+export function TimeChart({
+  label,
+  grid,
+  range,
+  lines,
+  unit,
+  shape = "lines",
+  zoomTo,
+  exemplars,
+  ground = BARE,
+  moveLimit,
+}: TimeChartProps) {
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box);
   const palette = usePalette();
@@ -55,13 +66,35 @@ export function TimeChart({ label, grid, range, lines, unit, shape = "lines", zo
     // The library comes with the first chart.
     void import("./openChart").then(({ openChart }) => {
       if (!isOver && box.current) {
-        const style = { palette, unit, shape, usual: ground.usual ?? NO_BANDS, moments: ground.moments, limit: ground.limit, from: Number(range.start) / 1e9, to: Number(range.end) / 1e9, width, height };
-        close = openChart(box.current, chartData(grid, lines, shape), lines, style, list && { list, isMeasured }, {
-          point: setPointed,
-          select: (from, to) => latest.current.zoomTo?.({ start: unixNanosOfMillis(from * 1e3), end: unixNanosOfMillis(to * 1e3) }),
-          moveLimit: (value) => latest.current.moveLimit?.(value),
-          click: (exemplar) => latest.current.exemplars?.open(exemplar),
-        });
+        const style = {
+          palette,
+          unit,
+          shape,
+          usual: ground.usual ?? NO_BANDS,
+          moments: ground.moments,
+          limit: ground.limit,
+          from: Number(range.start) / 1e9,
+          to: Number(range.end) / 1e9,
+          width,
+          height,
+        };
+        close = openChart(
+          box.current,
+          chartData(grid, lines, shape),
+          lines,
+          style,
+          list && { list, isMeasured },
+          {
+            point: setPointed,
+            select: (from, to) =>
+              latest.current.zoomTo?.({
+                start: unixNanosOfMillis(from * 1e3),
+                end: unixNanosOfMillis(to * 1e3),
+              }),
+            moveLimit: (value) => latest.current.moveLimit?.(value),
+            click: (exemplar) => latest.current.exemplars?.open(exemplar),
+          },
+        );
       }
     });
     return () => {
@@ -73,7 +106,9 @@ export function TimeChart({ label, grid, range, lines, unit, shape = "lines", zo
     <div className={css.chart} data-exemplar={pointed?.exemplar !== undefined || undefined}>
       <div ref={box} className={css.chartBox} role="img" aria-label={label} />
       {!moveLimit && <ChartNotes range={range} left={AXIS_PIXELS} right={END_PIXELS} />}
-      {pointed && <ChartNote pointed={pointed} grid={grid} lines={lines} unit={unit} width={width} />}
+      {pointed && (
+        <ChartNote pointed={pointed} grid={grid} lines={lines} unit={unit} width={width} />
+      )}
     </div>
   );
 }

@@ -20,19 +20,36 @@ interface ValueTableProps {
 /** The chart's values as text, the latest first: for those who cannot see it, and to read numbers off. */
 export function ValueTable({ grid, lines, unitOf }: ValueTableProps) {
   const shown = lines.slice(0, LINES_SHOWN);
-  const columns = { gridTemplateColumns: `140px repeat(${Math.max(1, shown.length)}, minmax(0, 1fr))` };
+  const columns = {
+    gridTemplateColumns: `140px repeat(${Math.max(1, shown.length)}, minmax(0, 1fr))`,
+  };
   return (
     <div className={css.list}>
-      <div className={css.valueHead} style={columns}><span>Time, {zoneName()}</span>{shown.map((line) => <span key={line.name} className="cut number" title={line.name}>{plainText(line.name)}</span>)}</div>
-      <VirtualRows label="Values" count={grid.steps} renderRow={(row) => {
-        const step = grid.steps - 1 - row;
-        return (
-          <div key={step} className={css.values} style={columns}>
-            <Timestamp time={unixNanos(grid.start + BigInt(step) * BigInt(grid.stepNanos))} />
-            {shown.map((line) => <span key={line.name} className="number">{formatQuantity(line.values[step], unitOf(line))}</span>)}
-          </div>
-        );
-      }} />
+      <div className={css.valueHead} style={columns}>
+        <span>Time, {zoneName()}</span>
+        {shown.map((line) => (
+          <span key={line.name} className="cut number" title={line.name}>
+            {plainText(line.name)}
+          </span>
+        ))}
+      </div>
+      <VirtualRows
+        label="Values"
+        count={grid.steps}
+        renderRow={(row) => {
+          const step = grid.steps - 1 - row;
+          return (
+            <div key={step} className={css.values} style={columns}>
+              <Timestamp time={unixNanos(grid.start + BigInt(step) * BigInt(grid.stepNanos))} />
+              {shown.map((line) => (
+                <span key={line.name} className="number">
+                  {formatQuantity(line.values[step], unitOf(line))}
+                </span>
+              ))}
+            </div>
+          );
+        }}
+      />
     </div>
   );
 }

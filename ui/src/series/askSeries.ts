@@ -12,7 +12,11 @@ let worker: Worker | undefined;
 let lastId = 0;
 
 /** The series that a query gives in any language; rejects with an ApiError. */
-export function askSeries(tenant: string, query: SeriesQuery, signal: AbortSignal): Promise<SeriesSet> {
+export function askSeries(
+  tenant: string,
+  query: SeriesQuery,
+  signal: AbortSignal,
+): Promise<SeriesSet> {
   return new Promise((resolve, reject) => {
     const id = ++lastId;
     const tell = (request: SeriesRequest) => workerFor().postMessage(request);
@@ -35,7 +39,9 @@ function workerFor(): Worker {
       if ("set" in data) {
         waiting?.resolve(data.set);
       } else {
-        waiting?.reject(new ApiError(data.httpStatus, data.message, data.requestId, data.violations));
+        waiting?.reject(
+          new ApiError(data.httpStatus, data.message, data.requestId, data.violations),
+        );
       }
     };
   }

@@ -18,7 +18,11 @@ const COLOUR_ALPHA = 0.12;
 const MARK_PIXELS = 3;
 
 /** The band behind the lines, broken where nothing is known. */
-export function drawBand({ ctx, data: [times], valToPos }: uPlot, { low, high, colour }: Band, palette: Palette): void {
+export function drawBand(
+  { ctx, data: [times], valToPos }: uPlot,
+  { low, high, colour }: Band,
+  palette: Palette,
+): void {
   ctx.save();
   ctx.fillStyle = colour ?? palette.text3;
   ctx.globalAlpha = colour === undefined ? ALPHA : COLOUR_ALPHA;
@@ -30,8 +34,12 @@ export function drawBand({ ctx, data: [times], valToPos }: uPlot, { low, high, c
     if (to > from) {
       const places = Array.from({ length: to - from }, (_, index) => from + index);
       ctx.beginPath();
-      places.forEach((k) => ctx.lineTo(valToPos(times[k], "x", true), valToPos(high[k], "y", true)));
-      places.reverse().forEach((k) => ctx.lineTo(valToPos(times[k], "x", true), valToPos(low[k], "y", true)));
+      places.forEach((k) =>
+        ctx.lineTo(valToPos(times[k], "x", true), valToPos(high[k], "y", true)),
+      );
+      places
+        .reverse()
+        .forEach((k) => ctx.lineTo(valToPos(times[k], "x", true), valToPos(low[k], "y", true)));
       ctx.fill();
       from = to;
     }
@@ -40,17 +48,32 @@ export function drawBand({ ctx, data: [times], valToPos }: uPlot, { low, high, c
 }
 
 /** Marks at the foot where a line left its band. */
-export function drawLeft({ ctx, bbox, data: [times], valToPos }: uPlot, { left = [] }: Band, palette: Palette): void {
+export function drawLeft(
+  { ctx, bbox, data: [times], valToPos }: uPlot,
+  { left = [] }: Band,
+  palette: Palette,
+): void {
   const height = MARK_PIXELS * (devicePixelRatio || 1);
   const step = times.length < 2 ? 0 : valToPos(times[1], "x", true) - valToPos(times[0], "x", true);
   ctx.save();
   ctx.fillStyle = palette.error;
-  left.forEach((k) => ctx.fillRect(valToPos(times[k], "x", true) - step / 2, bbox.top + bbox.height - height, Math.max(height, step), height));
+  left.forEach((k) =>
+    ctx.fillRect(
+      valToPos(times[k], "x", true) - step / 2,
+      bbox.top + bbox.height - height,
+      Math.max(height, step),
+      height,
+    ),
+  );
   ctx.restore();
 }
 
 /** A line across the values where something began. */
-export function drawMoments({ ctx, bbox, valToPos }: uPlot, moments: readonly UnixNanos[], palette: Palette): void {
+export function drawMoments(
+  { ctx, bbox, valToPos }: uPlot,
+  moments: readonly UnixNanos[],
+  palette: Palette,
+): void {
   const ratio = devicePixelRatio || 1;
   ctx.save();
   ctx.strokeStyle = palette.error;
@@ -67,8 +90,17 @@ export function drawMoments({ ctx, bbox, valToPos }: uPlot, moments: readonly Un
 }
 
 /** The least and the greatest value that the lines, the bands and a limit have together. */
-export function withBands(min: number | null, max: number | null, bands: readonly Band[], limit = NaN): readonly [number | null, number | null] {
-  const known = [...bands.flatMap(({ low, high }) => [...low, ...high]), limit].filter((one) => Number.isFinite(one));
+export function withBands(
+  min: number | null,
+  max: number | null,
+  bands: readonly Band[],
+  limit = NaN,
+): readonly [number | null, number | null] {
+  const known = [...bands.flatMap(({ low, high }) => [...low, ...high]), limit].filter((one) =>
+    Number.isFinite(one),
+  );
   const all = [...known, ...(min === null ? [] : [min]), ...(max === null ? [] : [max])];
-  return all.length === 0 ? [null, null] : [all.reduce((a, b) => Math.min(a, b)), all.reduce((a, b) => Math.max(a, b))];
+  return all.length === 0
+    ? [null, null]
+    : [all.reduce((a, b) => Math.min(a, b)), all.reduce((a, b) => Math.max(a, b))];
 }

@@ -27,15 +27,23 @@ function secondsOf(grid: TimeGrid): number[] {
 }
 
 export function chartData(grid: TimeGrid, lines: readonly Line[], shape: Shape): uPlot.AlignedData {
-  const columns = lines.map((line) => Array.from(line.values, (value) => (Number.isFinite(value) ? value : null)));
+  const columns = lines.map((line) =>
+    Array.from(line.values, (value) => (Number.isFinite(value) ? value : null)),
+  );
   const own = lines.filter((line) => !line.isLimit).length;
-  return [secondsOf(grid), ...(shape === "stacked" ? [...stacked(columns.slice(0, own)), ...columns.slice(own)] : columns)];
+  return [
+    secondsOf(grid),
+    ...(shape === "stacked" ? [...stacked(columns.slice(0, own)), ...columns.slice(own)] : columns),
+  ];
 }
 
 /** Each column on top of those behind it, so that the first one is the highest and is drawn first. */
 function stacked(columns: readonly (number | null)[][]): (number | null)[][] {
   const sum = (columns[0] ?? []).map(() => 0);
-  return [...columns].reverse().map((column) => column.map((value, k) => (value === null ? null : (sum[k] += value)))).reverse();
+  return [...columns]
+    .reverse()
+    .map((column) => column.map((value, k) => (value === null ? null : (sum[k] += value))))
+    .reverse();
 }
 
 /** Points without neighbours, which a line would not show. */
@@ -52,14 +60,26 @@ export function isolated(values: ArrayLike<number | null | undefined>): number[]
 /** A time in the chosen zone with as much detail as the distance of ticks needs. */
 export function tickText(seconds: number, stepSeconds: number): string {
   const iso = wallClock(Math.round(seconds * 1e3));
-  return stepSeconds >= 86_400 ? iso.slice(5, 10) : stepSeconds >= 60 ? (iso.slice(11, 16) === "00:00" ? iso.slice(5, 10) : iso.slice(11, 16)) : stepSeconds >= 1 ? iso.slice(11, 19) : iso.slice(11, 23);
+  return stepSeconds >= 86_400
+    ? iso.slice(5, 10)
+    : stepSeconds >= 60
+      ? iso.slice(11, 16) === "00:00"
+        ? iso.slice(5, 10)
+        : iso.slice(11, 16)
+      : stepSeconds >= 1
+        ? iso.slice(11, 19)
+        : iso.slice(11, 23);
 }
 
-const STEPS_SECONDS = [1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200, 86_400, 172_800, 604_800];
+const STEPS_SECONDS = [
+  1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200, 86_400,
+  172_800, 604_800,
+];
 
 /** A step of time that people use, of which about `count` fit into a range. */
 export function stepNanosFor(rangeNanos: number, count: number): number {
   const exact = rangeNanos / count / 1e9;
-  const seconds = STEPS_SECONDS.find((one) => one >= exact) ?? STEPS_SECONDS[STEPS_SECONDS.length - 1];
+  const seconds =
+    STEPS_SECONDS.find((one) => one >= exact) ?? STEPS_SECONDS[STEPS_SECONDS.length - 1];
   return exact < 0.5 ? Math.max(1, Math.ceil(exact * 1e3)) * 1e6 : seconds * 1e9;
 }

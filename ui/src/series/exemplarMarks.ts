@@ -24,11 +24,19 @@ export interface ExemplarMark {
  *
  * @param isMeasured whether the axis has the exemplars' unit
  */
-export function exemplarMarks(plot: uPlot, exemplars: readonly MetricExemplar[], isMeasured: boolean): ExemplarMark[] {
+export function exemplarMarks(
+  plot: uPlot,
+  exemplars: readonly MetricExemplar[],
+  isMeasured: boolean,
+): ExemplarMark[] {
   const height = plot.over.clientHeight;
   return exemplars.map((exemplar) => {
     const y = isMeasured ? plot.valToPos(exemplar.value, "y") : height;
-    return { exemplar, x: plot.valToPos(Number(exemplar.time) / 1e9, "x"), y: Math.min(height - SIZE - 1, Math.max(SIZE + 1, y)) };
+    return {
+      exemplar,
+      x: plot.valToPos(Number(exemplar.time) / 1e9, "x"),
+      y: Math.min(height - SIZE - 1, Math.max(SIZE + 1, y)),
+    };
   });
 }
 
@@ -53,7 +61,11 @@ export function drawExemplars(plot: uPlot, marks: readonly ExemplarMark[], palet
   ctx.restore();
 }
 
-export function markNear(marks: readonly ExemplarMark[], x: number, y: number): ExemplarMark | undefined {
+export function markNear(
+  marks: readonly ExemplarMark[],
+  x: number,
+  y: number,
+): ExemplarMark | undefined {
   let nearest: ExemplarMark | undefined;
   let least = REACH_PIXELS;
   for (const mark of marks) {

@@ -6,20 +6,56 @@ import { heatOf } from "./heat";
 const grid = gridOf({ start: unixNanos(0n), end: unixNanos(2n) }, 1);
 const cells = (frame: ReturnType<typeof readFrame>) => {
   const heat = heatOf(frame);
-  return heat && [...heat.cells.count].map((count, k) => `${heat.cells.step[k]}: ${heat.cells.lower[k]}-${heat.cells.upper[k]} ${count}`);
+  return (
+    heat &&
+    [...heat.cells.count].map(
+      (count, k) => `${heat.cells.step[k]}: ${heat.cells.lower[k]}-${heat.cells.upper[k]} ${count}`,
+    )
+  );
 };
 
 test("classic buckets lose what those below them count", () => {
-  const series = [["+Inf", 9], ["0.1", 4], ["0.5", 7]].map(([le, value]) => ({ labels: { le: String(le) }, timesUnixNano: ["1"], values: [Number(value)] }));
-  expect(cells(readFrame({ series }, grid))).toEqual(["1: 0-0.1 4", "1: 0.1-0.5 3", "1: 0.5-Infinity 2"]);
+  const series = [
+    ["+Inf", 9],
+    ["0.1", 4],
+    ["0.5", 7],
+  ].map(([le, value]) => ({
+    labels: { le: String(le) },
+    timesUnixNano: ["1"],
+    values: [Number(value)],
+  }));
+  expect(cells(readFrame({ series }, grid))).toEqual([
+    "1: 0-0.1 4",
+    "1: 0.1-0.5 3",
+    "1: 0.5-Infinity 2",
+  ]);
 });
 
 test("native histograms of several series are added up", () => {
-  const histogram = (count: number) => ({ labels: {}, histograms: [{ timeUnixNano: "2", buckets: [{ lower: 1, upper: 2, count }] }] });
+  const histogram = (count: number) => ({
+    labels: {},
+    histograms: [{ timeUnixNano: "2", buckets: [{ lower: 1, upper: 2, count }] }],
+  });
   expect(cells(readFrame({ series: [histogram(2), histogram(3)] }, grid))).toEqual(["2: 1-2 5"]);
 });
 
 test("other series are no histogram", () => {
-  expect(heatOf(readFrame({ series: [{ labels: { le: "1" }, timesUnixNano: ["1"], values: [1] }] }, grid))).toBeUndefined();
-  expect(heatOf(readFrame({ series: [{ labels: { a: "1" }, timesUnixNano: ["1"], values: [1] }, { labels: { a: "2" }, timesUnixNano: ["1"], values: [1] }] }, grid))).toBeUndefined();
+  expect(
+    heatOf(
+      readFrame({ series: [{ labels: { le: "1" }, timesUnixNano: ["1"], values: [1] }] }, grid),
+    ),
+  ).toBeUndefined();
+  expect(
+    heatOf(
+      readFrame(
+        {
+          series: [
+            { labels: { a: "1" }, timesUnixNano: ["1"], values: [1] },
+            { labels: { a: "2" }, timesUnixNano: ["1"], values: [1] },
+          ],
+        },
+        grid,
+      ),
+    ),
+  ).toBeUndefined();
 });

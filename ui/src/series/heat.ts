@@ -20,7 +20,8 @@ export function heatOf(frame: SeriesFrame): Heat | undefined {
   const high = bounds.reduce((a, b) => Math.max(a, b), 0);
   // Buckets that begin at zero or have no end get as much room as half their bound.
   return {
-    cells, most: cells.count.reduce((a, b) => Math.max(a, b), 0),
+    cells,
+    most: cells.count.reduce((a, b) => Math.max(a, b), 0),
     low: cells.lower.some((one) => one <= 0) || low === high ? low / 2 : low,
     high: cells.upper.some((one) => one === Infinity) ? high * 2 : high,
   };
@@ -30,7 +31,12 @@ export function heatOf(frame: SeriesFrame): Heat | undefined {
 function summed(cells: HistogramCells): HistogramCells {
   const found = new Map<string, { step: number; lower: number; upper: number; count: number }>();
   cells.count.forEach((count, index) => {
-    const cell = { step: cells.step[index], lower: cells.lower[index], upper: cells.upper[index], count };
+    const cell = {
+      step: cells.step[index],
+      lower: cells.lower[index],
+      upper: cells.upper[index],
+      count,
+    };
     const key = `${cell.step} ${cell.lower} ${cell.upper}`;
     const before = found.get(key);
     if (before) {
@@ -44,7 +50,9 @@ function summed(cells: HistogramCells): HistogramCells {
 
 /** Classic buckets count everything up to their bound, so each one is more than the one before by its own. */
 function bucketCells(frame: SeriesFrame): HistogramCells | undefined {
-  const bounds = frame.labels.map((labels) => (labels.le === "+Inf" ? Infinity : Number(labels.le)));
+  const bounds = frame.labels.map((labels) =>
+    labels.le === "+Inf" ? Infinity : Number(labels.le),
+  );
   if (bounds.length < 2 || bounds.some(Number.isNaN) || new Set(bounds).size !== bounds.length) {
     return undefined;
   }
@@ -55,7 +63,12 @@ function bucketCells(frame: SeriesFrame): HistogramCells | undefined {
     order.forEach((series, place) => {
       const upTo = valuesOf(frame, series)[step];
       if (upTo > below) {
-        cells.push({ step, lower: place === 0 ? 0 : bounds[order[place - 1]], upper: bounds[series], count: upTo - below });
+        cells.push({
+          step,
+          lower: place === 0 ? 0 : bounds[order[place - 1]],
+          upper: bounds[series],
+          count: upTo - below,
+        });
         below = upTo;
       }
     });
@@ -63,9 +76,13 @@ function bucketCells(frame: SeriesFrame): HistogramCells | undefined {
   return columns(cells);
 }
 
-function columns(cells: readonly { step: number; lower: number; upper: number; count: number }[]): HistogramCells {
+function columns(
+  cells: readonly { step: number; lower: number; upper: number; count: number }[],
+): HistogramCells {
   return {
-    step: Uint32Array.from(cells, (one) => one.step), lower: Float64Array.from(cells, (one) => one.lower),
-    upper: Float64Array.from(cells, (one) => one.upper), count: Float64Array.from(cells, (one) => one.count),
+    step: Uint32Array.from(cells, (one) => one.step),
+    lower: Float64Array.from(cells, (one) => one.lower),
+    upper: Float64Array.from(cells, (one) => one.upper),
+    count: Float64Array.from(cells, (one) => one.count),
   };
 }

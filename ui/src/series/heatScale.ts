@@ -14,7 +14,13 @@ export const RIGHT = 12;
 export class HeatScale {
   private readonly logLow: number;
   private readonly logHigh: number;
-  constructor(readonly heat: Heat, readonly grid: TimeGrid, readonly range: ResolvedRange, readonly width: number, readonly height: number) {
+  constructor(
+    readonly heat: Heat,
+    readonly grid: TimeGrid,
+    readonly range: ResolvedRange,
+    readonly width: number,
+    readonly height: number,
+  ) {
     this.logLow = Math.log(heat.low);
     this.logHigh = Math.log(heat.high);
   }
@@ -22,12 +28,19 @@ export class HeatScale {
   /** @param seconds Unix time */
   x(seconds: number): number {
     const start = Number(this.range.start) / 1e9;
-    return LEFT + ((seconds - start) / (Number(this.range.end) / 1e9 - start)) * (this.width - LEFT - RIGHT);
+    return (
+      LEFT +
+      ((seconds - start) / (Number(this.range.end) / 1e9 - start)) * (this.width - LEFT - RIGHT)
+    );
   }
 
   secondsAt(x: number): number {
     const start = Number(this.range.start) / 1e9;
-    return start + ((Math.min(Math.max(x, LEFT), this.width - RIGHT) - LEFT) / (this.width - LEFT - RIGHT)) * (Number(this.range.end) / 1e9 - start);
+    return (
+      start +
+      ((Math.min(Math.max(x, LEFT), this.width - RIGHT) - LEFT) / (this.width - LEFT - RIGHT)) *
+        (Number(this.range.end) / 1e9 - start)
+    );
   }
 
   y(value: number): number {
@@ -38,8 +51,13 @@ export class HeatScale {
   /** The cell at a place; -1 for none. */
   cellAt(x: number, y: number): number {
     const { cells } = this.heat;
-    const step = Math.ceil((this.secondsAt(x) - Number(this.grid.start) / 1e9) / (this.grid.stepNanos / 1e9));
-    return cells.step.findIndex((one, index) => one === step && y <= this.y(cells.lower[index]) && y >= this.y(cells.upper[index]));
+    const step = Math.ceil(
+      (this.secondsAt(x) - Number(this.grid.start) / 1e9) / (this.grid.stepNanos / 1e9),
+    );
+    return cells.step.findIndex(
+      (one, index) =>
+        one === step && y <= this.y(cells.lower[index]) && y >= this.y(cells.upper[index]),
+    );
   }
 
   /** Bounds to mark: those of powers of ten, with 2 and 5 where there is room. */
@@ -47,12 +65,26 @@ export class HeatScale {
     const powers = (this.logHigh - this.logLow) / Math.LN10;
     const steps = powers < 2 ? [1, 2, 5] : [1];
     const first = Math.floor(this.logLow / Math.LN10);
-    return Array.from({ length: Math.ceil(powers) + 2 }, (_, k) => steps.map((step) => step * 10 ** (first + k))).flat().filter((one) => one >= this.heat.low && one <= this.heat.high);
+    return Array.from({ length: Math.ceil(powers) + 2 }, (_, k) =>
+      steps.map((step) => step * 10 ** (first + k)),
+    )
+      .flat()
+      .filter((one) => one >= this.heat.low && one <= this.heat.high);
   }
 }
 
-export function drawHeat(context: CanvasRenderingContext2D, scale: HeatScale, unit: string, palette: Palette): void {
-  const { heat: { cells, most }, grid, width, height } = scale;
+export function drawHeat(
+  context: CanvasRenderingContext2D,
+  scale: HeatScale,
+  unit: string,
+  palette: Palette,
+): void {
+  const {
+    heat: { cells, most },
+    grid,
+    width,
+    height,
+  } = scale;
   context.clearRect(0, 0, width, height);
   const start = Number(grid.start) / 1e9;
   const step = grid.stepNanos / 1e9;
@@ -61,7 +93,12 @@ export function drawHeat(context: CanvasRenderingContext2D, scale: HeatScale, un
     const left = Math.max(LEFT, scale.x(start + (cells.step[index] - 1) * step));
     const top = scale.y(cells.upper[index]);
     context.fillStyle = palette.heat[heatLevel(cells.count[index], most)];
-    context.fillRect(left, top, Math.max(1, right - left + 0.3), Math.max(1, scale.y(cells.lower[index]) - top - 0.5));
+    context.fillRect(
+      left,
+      top,
+      Math.max(1, right - left + 0.3),
+      Math.max(1, scale.y(cells.lower[index]) - top - 0.5),
+    );
   }
   drawAxes(context, scale, unit, palette);
 }
@@ -71,7 +108,12 @@ function heatLevel(count: number, most: number): number {
   return Math.max(0, Math.min(6, Math.floor(6.99 * (1 + Math.log10(count / most) / 3))));
 }
 
-function drawAxes(context: CanvasRenderingContext2D, scale: HeatScale, unit: string, palette: Palette): void {
+function drawAxes(
+  context: CanvasRenderingContext2D,
+  scale: HeatScale,
+  unit: string,
+  palette: Palette,
+): void {
   const { width, height, range } = scale;
   context.font = `11px ${palette.fontUi}`;
   context.textBaseline = "middle";
@@ -84,8 +126,13 @@ function drawAxes(context: CanvasRenderingContext2D, scale: HeatScale, unit: str
   context.fillRect(LEFT, height - BOTTOM, width - LEFT - RIGHT, 1);
   context.fillStyle = palette.text3;
   context.textAlign = "center";
-  const step = stepNanosFor(Number(range.end - range.start), Math.max(2, (width - LEFT) / 90)) / 1e9;
-  for (let time = Math.ceil(Number(range.start) / 1e9 / step) * step; time < Number(range.end) / 1e9; time += step) {
+  const step =
+    stepNanosFor(Number(range.end - range.start), Math.max(2, (width - LEFT) / 90)) / 1e9;
+  for (
+    let time = Math.ceil(Number(range.start) / 1e9 / step) * step;
+    time < Number(range.end) / 1e9;
+    time += step
+  ) {
     context.fillText(tickText(time, step), scale.x(time), height - BOTTOM + 13);
   }
 }

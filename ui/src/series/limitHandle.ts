@@ -16,7 +16,8 @@ export function openLimit(plot: uPlot, { value, move }: Limit): void {
   line.title = "Drag to change the limit";
   line.style.top = `${plot.valToPos(value, "y")}px`;
   let from: number | undefined;
-  const follow = ({ clientY }: PointerEvent) => Math.min(plot.over.clientHeight, Math.max(0, clientY - plot.over.getBoundingClientRect().top));
+  const follow = ({ clientY }: PointerEvent) =>
+    Math.min(plot.over.clientHeight, Math.max(0, clientY - plot.over.getBoundingClientRect().top));
   // The chart begins to select a range of time when the pointer goes down on it.
   line.addEventListener("mousedown", (event) => event.stopPropagation());
   line.addEventListener("pointerdown", (event) => {

@@ -7,7 +7,13 @@ import { currentZone } from "../time/zone";
 import { drawBand, drawLeft, drawMoments, withBands, type Band } from "./band";
 import { AXIS_PIXELS, END_PIXELS, isolated, tickText, type Line, type Shape } from "./chartData";
 import type { Pointed } from "./ChartNote";
-import { drawExemplars, exemplarMarks, markNear, type ExemplarMark, type Exemplars } from "./exemplarMarks";
+import {
+  drawExemplars,
+  exemplarMarks,
+  markNear,
+  type ExemplarMark,
+  type Exemplars,
+} from "./exemplarMarks";
 import { openLimit } from "./limitHandle";
 import { formatQuantity } from "./quantity";
 
@@ -40,29 +46,52 @@ const DRAG_PIXELS = 4;
 
 /** Draws a chart into an element until the returned function is called. */
 export function openChart(
-  box: HTMLElement, data: uPlot.AlignedData, lines: readonly Line[], style: ChartStyle, exemplars: Pick<Exemplars, "list" | "isMeasured"> | undefined, events: ChartEvents,
+  box: HTMLElement,
+  data: uPlot.AlignedData,
+  lines: readonly Line[],
+  style: ChartStyle,
+  exemplars: Pick<Exemplars, "list" | "isMeasured"> | undefined,
+  events: ChartEvents,
 ): () => void {
   let marks: ExemplarMark[] = [];
-  const plot = new uPlot(chartOptions(lines, style, {
-    ready: [(drawn) => style.limit !== undefined && openLimit(drawn, { value: style.limit, move: events.moveLimit })],
-    drawAxes: [(drawn) => style.usual.forEach((band) => drawBand(drawn, band, style.palette))],
-    draw: [(drawn) => {
-      drawMoments(drawn, style.moments, style.palette);
-      style.usual.forEach((band) => drawLeft(drawn, band, style.palette));
-      marks = exemplarMarks(drawn, exemplars?.list ?? [], exemplars?.isMeasured ?? false);
-      drawExemplars(drawn, marks, style.palette);
-    }],
-    setCursor: [({ cursor: { left = -1, top = -1, idx } }) => {
-      events.point(left < 0 || idx == null ? undefined : { index: idx, x: left, exemplar: markNear(marks, left, top)?.exemplar });
-    }],
-    setSelect: [(drawn) => {
-      const { left, width } = drawn.select;
-      if (width > DRAG_PIXELS) {
-        events.select(drawn.posToVal(left, "x"), drawn.posToVal(left + width, "x"));
-        drawn.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
-      }
-    }],
-  }), data, box);
+  const plot = new uPlot(
+    chartOptions(lines, style, {
+      ready: [
+        (drawn) =>
+          style.limit !== undefined &&
+          openLimit(drawn, { value: style.limit, move: events.moveLimit }),
+      ],
+      drawAxes: [(drawn) => style.usual.forEach((band) => drawBand(drawn, band, style.palette))],
+      draw: [
+        (drawn) => {
+          drawMoments(drawn, style.moments, style.palette);
+          style.usual.forEach((band) => drawLeft(drawn, band, style.palette));
+          marks = exemplarMarks(drawn, exemplars?.list ?? [], exemplars?.isMeasured ?? false);
+          drawExemplars(drawn, marks, style.palette);
+        },
+      ],
+      setCursor: [
+        ({ cursor: { left = -1, top = -1, idx } }) => {
+          events.point(
+            left < 0 || idx == null
+              ? undefined
+              : { index: idx, x: left, exemplar: markNear(marks, left, top)?.exemplar },
+          );
+        },
+      ],
+      setSelect: [
+        (drawn) => {
+          const { left, width } = drawn.select;
+          if (width > DRAG_PIXELS) {
+            events.select(drawn.posToVal(left, "x"), drawn.posToVal(left + width, "x"));
+            drawn.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
+          }
+        },
+      ],
+    }),
+    data,
+    box,
+  );
   plot.over.addEventListener("click", ({ offsetX, offsetY }) => {
     const mark = markNear(marks, offsetX, offsetY);
     if (mark) {
@@ -73,7 +102,11 @@ export function openChart(
 }
 
 /** The library's options for a chart in the look of the other plots. */
-function chartOptions(lines: readonly Line[], style: ChartStyle, hooks: uPlot.Hooks.Arrays): uPlot.Options {
+function chartOptions(
+  lines: readonly Line[],
+  style: ChartStyle,
+  hooks: uPlot.Hooks.Arrays,
+): uPlot.Options {
   const { palette, unit, shape, from, to } = style;
   const font = `11px ${palette.fontUi}`;
   const grid = { stroke: palette.lineBorder, width: 1 };
@@ -83,25 +116,80 @@ function chartOptions(lines: readonly Line[], style: ChartStyle, hooks: uPlot.Ho
     height: style.height,
     padding: [8, END_PIXELS, 0, 0],
     legend: { show: false },
-    tzDate: (seconds) => (currentZone() === "UTC" ? uPlot.tzDate(new Date(seconds * 1e3), "Etc/UTC") : new Date(seconds * 1e3)),
-    scales: { x: { range: [from, to] }, y: { range: (_, least, most) => {
-      const [min, max] = withBands(least, most, style.usual, style.limit);
-      return min === null || max === null || (min === 0 && max === 0) ? [0, 1] : uPlot.rangeNum(shape === "lines" ? min : Math.min(0, min), max, 0.08, true);
-    } } },
-    cursor: { drag: { x: true, y: false, setScale: false }, focus: { prox: 1e6 }, points: { size: 6, width: 1 }, y: false },
+    tzDate: (seconds) =>
+      currentZone() === "UTC"
+        ? uPlot.tzDate(new Date(seconds * 1e3), "Etc/UTC")
+        : new Date(seconds * 1e3),
+    scales: {
+      x: { range: [from, to] },
+      y: {
+        range: (_, least, most) => {
+          const [min, max] = withBands(least, most, style.usual, style.limit);
+          return min === null || max === null || (min === 0 && max === 0)
+            ? [0, 1]
+            : uPlot.rangeNum(shape === "lines" ? min : Math.min(0, min), max, 0.08, true);
+        },
+      },
+    },
+    cursor: {
+      drag: { x: true, y: false, setScale: false },
+      focus: { prox: 1e6 },
+      points: { size: 6, width: 1 },
+      y: false,
+    },
     focus: { alpha: 1 },
     axes: [
-      { stroke: palette.text3, font, grid: { show: false }, ticks: { stroke: palette.lineControl, width: 1, size: 4 }, size: 24, gap: 3, space: 90, values: (_, splits, _axis, _space, step) => splits.map((one) => tickText(one, step)) },
-      { stroke: palette.text3, font, grid, ticks: { show: false }, size: AXIS_PIXELS, gap: 6, space: 34, values: (_, splits) => splits.map((one) => formatQuantity(one, unit)) },
+      {
+        stroke: palette.text3,
+        font,
+        grid: { show: false },
+        ticks: { stroke: palette.lineControl, width: 1, size: 4 },
+        size: 24,
+        gap: 3,
+        space: 90,
+        values: (_, splits, _axis, _space, step) => splits.map((one) => tickText(one, step)),
+      },
+      {
+        stroke: palette.text3,
+        font,
+        grid,
+        ticks: { show: false },
+        size: AXIS_PIXELS,
+        gap: 6,
+        space: 34,
+        values: (_, splits) => splits.map((one) => formatQuantity(one, unit)),
+      },
     ],
-    series: [{}, ...lines.map((line): uPlot.Series => (line.isLimit ? { label: line.name, stroke: line.colour, width: 1, dash: [4, 4], points: { show: false } } : {
-      label: line.name,
-      stroke: line.colour,
-      width: shape === "bars" ? 0 : 1.25,
-      fill: shape === "lines" ? undefined : `color-mix(in srgb, ${line.colour} ${shape === "area" ? 16 : 60}%, transparent)`,
-      paths,
-      points: { show: shape !== "bars", size: 4, fill: line.colour, width: 0, filter: (plot, series) => isolated(plot.data[series]) },
-    }))],
+    series: [
+      {},
+      ...lines.map((line): uPlot.Series =>
+        line.isLimit
+          ? {
+              label: line.name,
+              stroke: line.colour,
+              width: 1,
+              dash: [4, 4],
+              points: { show: false },
+            }
+          : {
+              label: line.name,
+              stroke: line.colour,
+              width: shape === "bars" ? 0 : 1.25,
+              fill:
+                shape === "lines"
+                  ? undefined
+                  : `color-mix(in srgb, ${line.colour} ${shape === "area" ? 16 : 60}%, transparent)`,
+              paths,
+              points: {
+                show: shape !== "bars",
+                size: 4,
+                fill: line.colour,
+                width: 0,
+                filter: (plot, series) => isolated(plot.data[series]),
+              },
+            },
+      ),
+    ],
     hooks,
   };
 }

@@ -2,9 +2,22 @@ import { expect, test } from "vitest";
 import { formatQuantity, unitOfQuery } from "./quantity";
 
 test.each([
-  [0.000812, "s", "812 µs"], [0.0009999, "s", "1 ms"], [90, "s", "1.5 min"], [0, "s", "0 s"], [250, "ms", "250 ms"], [-0.5, "s", "−500 ms"],
-  [1_400_000_000, "By", "1.4 GB"], [999, "By/s", "999 B/s"], [0.041, "ratio", "4.1 %"], [41, "%", "41 %"], [16_500, "{order}", "16.5 K"], [12.345, "1/s", "12.3/s"],
-  [0.1 + 0.2, "", "0.3"], [3, "rpm", "3 rpm"], [Infinity, "s", "+Inf"], [NaN, "", ""],
+  [0.000812, "s", "812 µs"],
+  [0.0009999, "s", "1 ms"],
+  [90, "s", "1.5 min"],
+  [0, "s", "0 s"],
+  [250, "ms", "250 ms"],
+  [-0.5, "s", "−500 ms"],
+  [1_400_000_000, "By", "1.4 GB"],
+  [999, "By/s", "999 B/s"],
+  [0.041, "ratio", "4.1 %"],
+  [41, "%", "41 %"],
+  [16_500, "{order}", "16.5 K"],
+  [12.345, "1/s", "12.3/s"],
+  [0.1 + 0.2, "", "0.3"],
+  [3, "rpm", "3 rpm"],
+  [Infinity, "s", "+Inf"],
+  [NaN, "", ""],
 ])("%d %s is %s", (value, unit, text) => expect(formatQuantity(value, unit)).toBe(text));
 
 test.each([
@@ -13,5 +26,8 @@ test.each([
   ["sum by (job) (rate(orders_total[5m]))", "1/s"],
   ["sum(rate(rpc_duration_seconds_count[5m]))", "1/s"],
   ["jvm_memory_committed_bytes", "By"],
-  ["a_seconds / b_seconds", ""], ["count(a_seconds)", ""], ["up", ""], ["rate(a_seconds_sum[5m])", ""],
+  ["a_seconds / b_seconds", ""],
+  ["count(a_seconds)", ""],
+  ["up", ""],
+  ["rate(a_seconds_sum[5m])", ""],
 ])("%s is in %j", (query, unit) => expect(unitOfQuery(query)).toBe(unit));

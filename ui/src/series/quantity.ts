@@ -1,10 +1,40 @@
 import { formatShort } from "../time/format";
 
 /** Seconds in a unit of time, by its UCUM name. */
-const SECONDS: Readonly<Record<string, number>> = { s: 1, ms: 1e-3, us: 1e-6, ns: 1e-9, min: 60, h: 3600, d: 86_400 };
-const TIME_STEPS: readonly (readonly [number, string])[] = [[86_400, "d"], [3600, "h"], [60, "min"], [1, "s"], [1e-3, "ms"], [1e-6, "µs"], [1e-9, "ns"]];
-const BYTES: Readonly<Record<string, number>> = { By: 1, KiBy: 1024, MiBy: 1024 ** 2, GiBy: 1024 ** 3, kBy: 1e3, MBy: 1e6, GBy: 1e9 };
-const BYTE_STEPS: readonly (readonly [number, string])[] = [[1e12, "TB"], [1e9, "GB"], [1e6, "MB"], [1e3, "kB"], [1, "B"]];
+const SECONDS: Readonly<Record<string, number>> = {
+  s: 1,
+  ms: 1e-3,
+  us: 1e-6,
+  ns: 1e-9,
+  min: 60,
+  h: 3600,
+  d: 86_400,
+};
+const TIME_STEPS: readonly (readonly [number, string])[] = [
+  [86_400, "d"],
+  [3600, "h"],
+  [60, "min"],
+  [1, "s"],
+  [1e-3, "ms"],
+  [1e-6, "µs"],
+  [1e-9, "ns"],
+];
+const BYTES: Readonly<Record<string, number>> = {
+  By: 1,
+  KiBy: 1024,
+  MiBy: 1024 ** 2,
+  GiBy: 1024 ** 3,
+  kBy: 1e3,
+  MBy: 1e6,
+  GBy: 1e9,
+};
+const BYTE_STEPS: readonly (readonly [number, string])[] = [
+  [1e12, "TB"],
+  [1e9, "GB"],
+  [1e6, "MB"],
+  [1e3, "kB"],
+  [1, "B"],
+];
 const DIGITS = 3;
 
 /** A measured value in the size that reads well: `812 µs`, `1.4 GB/s`, `4.1 %`, `16.5 K`. */
@@ -30,7 +60,11 @@ export function formatQuantity(value: number, unit: string): string {
   return `${value >= 10_000 ? formatShort(value) : digits(value)}${name}${suffix}`;
 }
 
-function stepped(value: number, steps: readonly (readonly [number, string])[], zero: string): string {
+function stepped(
+  value: number,
+  steps: readonly (readonly [number, string])[],
+  zero: string,
+): string {
   // A value that rounds up to the next step belongs there.
   const step = steps.find(([size]) => value >= size * 0.9995) ?? steps[steps.length - 1];
   return value === 0 ? `0 ${zero}` : `${digits(value / step[0])} ${step[1]}`;
@@ -41,24 +75,48 @@ function digits(value: number): string {
 }
 
 /** Functions whose value is measured in what their argument is. */
-const KEEPS_UNIT = /\b(?:histogram_quantile|histogram_avg|histogram_sum|quantile_over_time|avg_over_time|max_over_time|min_over_time|last_over_time)\b/;
-const CHANGES_UNIT = /\b(?:count|count_values|count_over_time|present_over_time|absent|changes|resets|time|histogram_count|histogram_fraction|group|log2|log10|ln|exp|sqrt|stddev|stdvar|timestamp)\s*(?:by|without|\()/;
-const NAME = /(?<![\w"=~])[a-zA-Z_:][\w:]*?_(seconds|milliseconds|bytes|ratio|total|count|sum|bucket)(?:_(total|bucket|sum|count))?(?=[\s{[)]|$)/g;
+const KEEPS_UNIT =
+  /\b(?:histogram_quantile|histogram_avg|histogram_sum|quantile_over_time|avg_over_time|max_over_time|min_over_time|last_over_time)\b/;
+const CHANGES_UNIT =
+  /\b(?:count|count_values|count_over_time|present_over_time|absent|changes|resets|time|histogram_count|histogram_fraction|group|log2|log10|ln|exp|sqrt|stddev|stdvar|timestamp)\s*(?:by|without|\()/;
+const NAME =
+  /(?<![\w"=~])[a-zA-Z_:][\w:]*?_(seconds|milliseconds|bytes|ratio|total|count|sum|bucket)(?:_(total|bucket|sum|count))?(?=[\s{[)]|$)/g;
 
 /** The unit of an expression as far as the name of its one metric tells; empty where it cannot be known. */
 export function unitOfQuery(query: string): string {
-  const bare = query.replace(/\bor vector\(0\)\s*$/, "").replace(/\{[^}]*\}/g, "").replace(/\[[^\]]*\]/g, "");
+  const bare = query
+    .replace(/\bor vector\(0\)\s*$/, "")
+    .replace(/\{[^}]*\}/g, "")
+    .replace(/\[[^\]]*\]/g, "");
   const found = [...bare.matchAll(NAME)];
-  if (found.length !== 1 || /[-+*/^%]|\b(?:and|or|unless)\b/.test(bare) || CHANGES_UNIT.test(bare)) {
+  if (
+    found.length !== 1 ||
+    /[-+*/^%]|\b(?:and|or|unless)\b/.test(bare) ||
+    CHANGES_UNIT.test(bare)
+  ) {
     return "";
   }
   const [, measure, part] = found[0];
-  const unit = measure === "seconds" ? "s" : measure === "milliseconds" ? "ms" : measure === "bytes" ? "By" : measure === "ratio" ? "ratio" : "";
+  const unit =
+    measure === "seconds"
+      ? "s"
+      : measure === "milliseconds"
+        ? "ms"
+        : measure === "bytes"
+          ? "By"
+          : measure === "ratio"
+            ? "ratio"
+            : "";
   const isRate = /\b(?:rate|irate|deriv)\s*\(/.test(bare);
   if (KEEPS_UNIT.test(bare)) {
     return unit;
   }
-  const isCount = measure === "total" || measure === "count" || measure === "bucket" || part === "count" || part === "bucket";
+  const isCount =
+    measure === "total" ||
+    measure === "count" ||
+    measure === "bucket" ||
+    part === "count" ||
+    part === "bucket";
   return !isRate ? (isCount ? "" : unit) : isCount ? "1/s" : unit === "By" ? "By/s" : "";
 }
 

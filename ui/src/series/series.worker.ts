@@ -24,20 +24,39 @@ self.onmessage = async ({ data: request }: MessageEvent<SeriesRequest>) => {
   } catch (error) {
     const known = error instanceof ApiError ? error : undefined;
     reply({
-      id: request.id, httpStatus: known?.httpStatus ?? 0, message: messageOf(error),
-      requestId: known?.requestId, violations: known?.violations ?? [],
+      id: request.id,
+      httpStatus: known?.httpStatus ?? 0,
+      message: messageOf(error),
+      requestId: known?.requestId,
+      violations: known?.violations ?? [],
     });
   } finally {
     running.delete(request.id);
   }
 };
 
-async function ask(http: HttpClient, { language, text, grid }: SeriesQuery, signal: AbortSignal): Promise<SeriesFrame> {
+async function ask(
+  http: HttpClient,
+  { language, text, grid }: SeriesQuery,
+  signal: AbortSignal,
+): Promise<SeriesFrame> {
   switch (language) {
     case "promql":
       return queryMetrics(http, text, grid, signal);
     case "logql":
-      return readFrame((await queryLogs(http, text, { start: grid.start, end: gridEnd(grid) }, grid.stepNanos, 0, signal)).series, grid);
+      return readFrame(
+        (
+          await queryLogs(
+            http,
+            text,
+            { start: grid.start, end: gridEnd(grid) },
+            grid.stepNanos,
+            0,
+            signal,
+          )
+        ).series,
+        grid,
+      );
     case "traceql":
       return querySpanMetrics(http, text, grid, signal);
   }

@@ -9,8 +9,16 @@ export interface SeriesQuery {
   readonly grid: TimeGrid;
 }
 
-export type SeriesRequest = { readonly id: number; readonly tenant: string; readonly query: SeriesQuery } | { readonly id: number; readonly query: "abort" };
+export type SeriesRequest =
+  | { readonly id: number; readonly tenant: string; readonly query: SeriesQuery }
+  | { readonly id: number; readonly query: "abort" };
 
 export type SeriesReply =
   | { readonly id: number; readonly set: SeriesSet }
-  | { readonly id: number; readonly httpStatus: number; readonly message: string; readonly requestId: string | undefined; readonly violations: readonly { readonly field: string; readonly description: string }[] };
+  | {
+      readonly id: number;
+      readonly httpStatus: number;
+      readonly message: string;
+      readonly requestId: string | undefined;
+      readonly violations: readonly { readonly field: string; readonly description: string }[];
+    };

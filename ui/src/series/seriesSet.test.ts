@@ -5,11 +5,30 @@ import { legendOf, orderedBy, seriesSetOf } from "./seriesSet";
 import { thinned } from "./thinned";
 
 const grid = gridOf({ start: unixNanos(0n), end: unixNanos(3n) }, 1);
-const set = (...series: [Record<string, string>, number[]][]) => seriesSetOf(readFrame({ series: series.map(([labels, values]) => ({ labels, values, timesUnixNano: values.map((_, k) => String(k)) })) }, grid));
+const set = (...series: [Record<string, string>, number[]][]) =>
+  seriesSetOf(
+    readFrame(
+      {
+        series: series.map(([labels, values]) => ({
+          labels,
+          values,
+          timesUnixNano: values.map((_, k) => String(k)),
+        })),
+      },
+      grid,
+    ),
+  );
 
 test("series are named by what tells them apart", () => {
-  expect(set([{ __name__: "up", job: "a", host: "x" }, [1]], [{ __name__: "up", job: "a", host: "y" }, [2]]).names).toEqual(["x", "y"]);
-  expect(set([{ __name__: "up", host: "x" }, [1]], [{ __name__: "down", host: "y" }, [2]]).names).toEqual(["up host=x", "down host=y"]);
+  expect(
+    set(
+      [{ __name__: "up", job: "a", host: "x" }, [1]],
+      [{ __name__: "up", job: "a", host: "y" }, [2]],
+    ).names,
+  ).toEqual(["x", "y"]);
+  expect(
+    set([{ __name__: "up", host: "x" }, [1]], [{ __name__: "down", host: "y" }, [2]]).names,
+  ).toEqual(["up host=x", "down host=y"]);
   expect(set([{ __name__: "up" }, [1]]).names).toEqual(["up"]);
   expect(set([{}, [1]]).names).toEqual(["value"]);
 });
@@ -22,10 +41,21 @@ test("values are summed up without what is missing, and sorted with it last", ()
   expect([...orderedBy(three, "name", true)]).toEqual([0, 1, 2]);
 });
 
-test("a legend has the labels it names", () => expect(legendOf("{{job}} on {{ host }}{{none}}", { job: "a", host: "x" })).toBe("a on x"));
+test("a legend has the labels it names", () =>
+  expect(legendOf("{{job}} on {{ host }}{{none}}", { job: "a", host: "x" })).toBe("a on x"));
 
 test("of many exemplars the greatest of each stretch of time stay", () => {
-  const exemplar = (time: bigint, value: number) => ({ time: unixNanos(time), value, labels: {}, traceId: "", spanId: "" });
-  const left = thinned([exemplar(1n, 5), exemplar(4n, 9), exemplar(12n, 1)], { start: unixNanos(0n), end: unixNanos(100n) }, 10);
+  const exemplar = (time: bigint, value: number) => ({
+    time: unixNanos(time),
+    value,
+    labels: {},
+    traceId: "",
+    spanId: "",
+  });
+  const left = thinned(
+    [exemplar(1n, 5), exemplar(4n, 9), exemplar(12n, 1)],
+    { start: unixNanos(0n), end: unixNanos(100n) },
+    10,
+  );
   expect(left.map((one) => one.value)).toEqual([9, 1]);
 });

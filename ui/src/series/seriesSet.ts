@@ -14,8 +14,12 @@ export interface SeriesSet {
 export function seriesSetOf(frame: SeriesFrame): SeriesSet {
   const count = frame.labels.length;
   const set = {
-    frame, names: namesOf(frame.labels),
-    last: new Float64Array(count), min: new Float64Array(count), max: new Float64Array(count), mean: new Float64Array(count),
+    frame,
+    names: namesOf(frame.labels),
+    last: new Float64Array(count),
+    min: new Float64Array(count),
+    max: new Float64Array(count),
+    mean: new Float64Array(count),
   };
   for (let series = 0; series < count; series++) {
     const { last, min, max, mean } = summaryOf(valuesOf(frame, series));
@@ -42,7 +46,9 @@ function summaryOf(values: Float64Array) {
       count++;
     }
   }
-  return count === 0 ? { last, min: NaN, max: NaN, mean: NaN } : { last, min, max, mean: sum / count };
+  return count === 0
+    ? { last, min: NaN, max: NaN, mean: NaN }
+    : { last, min, max, mean: sum / count };
 }
 
 const NAME = "__name__";
@@ -50,10 +56,17 @@ const NAME = "__name__";
 /** The metric's name where it differs, and `label=value` for what does; a single series has all its labels. */
 function namesOf(all: readonly Labels[]): string[] {
   const keys = [...new Set(all.flatMap(Object.keys))].sort();
-  const telling = all.length === 1 ? keys : keys.filter((key) => all.some((one) => one[key] !== all[0][key]));
+  const telling =
+    all.length === 1 ? keys : keys.filter((key) => all.some((one) => one[key] !== all[0][key]));
   return all.map((labels) => {
-    const rest = telling.filter((key) => key !== NAME && labels[key] !== undefined).map((key) => (telling.length === 1 ? labels[key] : `${key}=${labels[key]}`));
-    return [...(telling.includes(NAME) && labels[NAME] ? [labels[NAME]] : []), ...rest].join(" ") || labels[NAME] || "value";
+    const rest = telling
+      .filter((key) => key !== NAME && labels[key] !== undefined)
+      .map((key) => (telling.length === 1 ? labels[key] : `${key}=${labels[key]}`));
+    return (
+      [...(telling.includes(NAME) && labels[NAME] ? [labels[NAME]] : []), ...rest].join(" ") ||
+      labels[NAME] ||
+      "value"
+    );
   });
 }
 
@@ -65,11 +78,21 @@ export function legendOf(template: string, labels: Labels): string {
 export type Column = "last" | "min" | "max" | "mean";
 
 /** Series by a column, the greatest first; those without values last. */
-export function orderedBy(set: SeriesSet, column: Column | "name", isAscending: boolean): Uint32Array {
+export function orderedBy(
+  set: SeriesSet,
+  column: Column | "name",
+  isAscending: boolean,
+): Uint32Array {
   const order = Uint32Array.from(set.names, (_, index) => index);
   const sign = isAscending ? 1 : -1;
-  const compare = column === "name"
-    ? (a: number, b: number) => (set.names[a] < set.names[b] ? -sign : sign)
-    : (a: number, b: number) => (Number.isNaN(set[column][a]) ? 1 : Number.isNaN(set[column][b]) ? -1 : sign * (set[column][a] - set[column][b]));
+  const compare =
+    column === "name"
+      ? (a: number, b: number) => (set.names[a] < set.names[b] ? -sign : sign)
+      : (a: number, b: number) =>
+          Number.isNaN(set[column][a])
+            ? 1
+            : Number.isNaN(set[column][b])
+              ? -1
+              : sign * (set[column][a] - set[column][b]);
   return order.sort((a, b) => compare(a, b) || a - b);
 }

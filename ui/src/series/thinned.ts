@@ -2,7 +2,11 @@ import type { MetricExemplar } from "../api/metrics";
 import type { ResolvedRange } from "../time/range";
 
 /** The greatest exemplar of each stretch of a range, so that those which stand out are seen and can be hit. */
-export function thinned(exemplars: readonly MetricExemplar[], range: ResolvedRange, stretches: number): MetricExemplar[] {
+export function thinned(
+  exemplars: readonly MetricExemplar[],
+  range: ResolvedRange,
+  stretches: number,
+): MetricExemplar[] {
   const greatest = new Map<number, MetricExemplar>();
   const length = Number(range.end - range.start) / stretches;
   for (const one of exemplars) {

@@ -26,26 +26,45 @@ export interface SeriesChoice {
  * @param names one a series
  * @param firstColour where the colours of this chart begin, for several answers in one
  */
-export function useSeriesChoice(set: SeriesSet, names: readonly string[], firstColour = 0): SeriesChoice {
+export function useSeriesChoice(
+  set: SeriesSet,
+  names: readonly string[],
+  firstColour = 0,
+): SeriesChoice {
   const { services: colours } = usePalette();
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   return useMemo(() => {
     const greatest = orderedBy(set, "max", false);
     // A refresh brings new objects of the same series, so that names tell them.
     const isChosen = chosen.size > 0 && set.names.some((name) => chosen.has(name));
-    const drawn = [...(isChosen ? greatest.filter((one) => chosen.has(set.names[one])) : greatest)].slice(0, DRAWN_MAX);
+    const drawn = [
+      ...(isChosen ? greatest.filter((one) => chosen.has(set.names[one])) : greatest),
+    ].slice(0, DRAWN_MAX);
     const places = new Map([...greatest].map((series, place) => [series, place]));
-    const labelsOf = (series: number) => Object.entries(set.frame.labels[series]).filter(([key]) => key !== "__name__").map(([key, text]) => ({ key, text }));
+    const labelsOf = (series: number) =>
+      Object.entries(set.frame.labels[series])
+        .filter(([key]) => key !== "__name__")
+        .map(([key, text]) => ({ key, text }));
     // Where several queries have series of one service, only the first of them has its colour.
-    const firsts = new Map([...drawn].reverse().map((series) => [JSON.stringify(labelsOf(series)), series]));
+    const firsts = new Map(
+      [...drawn].reverse().map((series) => [JSON.stringify(labelsOf(series)), series]),
+    );
     const colourAt = (series: number) => {
       const labels = labelsOf(series);
       const place = (places.get(series) ?? 0) + firstColour;
-      return colours[(firsts.get(JSON.stringify(labels)) === series ? seriesPlace(labels, place) : place) % colours.length];
+      return colours[
+        (firsts.get(JSON.stringify(labels)) === series ? seriesPlace(labels, place) : place) %
+          colours.length
+      ];
     };
     const shown = new Set(drawn);
     return {
-      lines: drawn.map((series) => ({ series, name: names[series], colour: colourAt(series), values: valuesOf(set.frame, series) })),
+      lines: drawn.map((series) => ({
+        series,
+        name: names[series],
+        colour: colourAt(series),
+        values: valuesOf(set.frame, series),
+      })),
       leftOut: isChosen ? 0 : set.names.length - drawn.length,
       isChosen,
       colourOf: (series) => (shown.has(series) ? colourAt(series) : undefined),

@@ -13,9 +13,18 @@ export function useUsual(expressions: readonly string[], grid: TimeGrid) {
   const asked = askedGrid(grid);
   return useQueries({
     queries: expressions.map((text) => ({
-      queryKey: ["usual values", http.tenant, text, String(asked.start), asked.stepNanos, asked.steps],
+      queryKey: [
+        "usual values",
+        http.tenant,
+        text,
+        String(asked.start),
+        asked.stepNanos,
+        asked.steps,
+      ],
       queryFn: ({ signal }: { signal: AbortSignal }) => getUsualValues(http, text, asked, signal),
-      placeholderData: keepPreviousData, structuralSharing: false as const, retry: false,
+      placeholderData: keepPreviousData,
+      structuralSharing: false as const,
+      retry: false,
     })),
     combine: (results) => ({
       values: results.map((one) => one.data),
@@ -26,7 +35,17 @@ export function useUsual(expressions: readonly string[], grid: TimeGrid) {
 }
 
 /** The same behind a chart's lines; undefined where there is nothing to draw. */
-export function usualGround(lines: readonly Line[], grid: TimeGrid, sets: readonly (SeriesSet | undefined)[], usual: ReturnType<typeof useUsual>["values"]): Ground | undefined {
-  const bands = bandsOf(lines, grid, sets.map((one) => one?.frame.labels ?? []), usual);
+export function usualGround(
+  lines: readonly Line[],
+  grid: TimeGrid,
+  sets: readonly (SeriesSet | undefined)[],
+  usual: ReturnType<typeof useUsual>["values"],
+): Ground | undefined {
+  const bands = bandsOf(
+    lines,
+    grid,
+    sets.map((one) => one?.frame.labels ?? []),
+    usual,
+  );
   return bands.length === 0 ? undefined : { usual: bands, moments: [] };
 }

@@ -13,7 +13,11 @@ export function askedGrid({ start, stepNanos, steps }: TimeGrid): TimeGrid {
   const length = BigInt(more) * BigInt(stepNanos);
   // Not all charts begin at a multiple of their step.
   const phase = start % BigInt(stepNanos);
-  return { start: unixNanos(((start - phase) / length) * length + phase), stepNanos, steps: steps + 2 * more };
+  return {
+    start: unixNanos(((start - phase) / length) * length + phase),
+    stepNanos,
+    steps: steps + 2 * more,
+  };
 }
 
 /**
@@ -22,7 +26,12 @@ export function askedGrid({ start, stepNanos, steps }: TimeGrid): TimeGrid {
  * @param labels of the series that each query has answered
  * @param usual what is usual for the series of each query, as far as it is known
  */
-export function bandsOf(lines: readonly Line[], grid: TimeGrid, labels: readonly (readonly Labels[])[], usual: readonly (UsualValues | undefined)[]): readonly Band[] {
+export function bandsOf(
+  lines: readonly Line[],
+  grid: TimeGrid,
+  labels: readonly (readonly Labels[])[],
+  usual: readonly (UsualValues | undefined)[],
+): readonly Band[] {
   const known = labels.flatMap((all, query) => {
     const answer = usual[query]?.grid.stepNanos === grid.stepNanos ? usual[query] : undefined;
     const series = new Map(answer?.series.map((one) => [keyOf(one.labels), one]));
@@ -34,7 +43,9 @@ export function bandsOf(lines: readonly Line[], grid: TimeGrid, labels: readonly
       return [];
     }
     const shift = Number(grid.start - answer.grid.start) / grid.stepNanos;
-    const [low, high] = [found.low, found.high].map((all) => Float64Array.from(values, (_, k) => all[k + shift] ?? NaN));
+    const [low, high] = [found.low, found.high].map((all) =>
+      Float64Array.from(values, (_, k) => all[k + shift] ?? NaN),
+    );
     const left = [...values.keys()].filter((k) => values[k] < low[k] || values[k] > high[k]);
     return [{ low, high, colour: lines.length > 1 ? colour : undefined, left }];
   });

@@ -1,7 +1,11 @@
 import controls from "../controls/controls.module.css";
 import type { Tone } from "./health";
 
-const LOOKS: Readonly<Record<Tone, string>> = { ok: controls.dotOk, warn: controls.dotWarn, error: controls.dotError };
+const LOOKS: Readonly<Record<Tone, string>> = {
+  ok: controls.dotOk,
+  warn: controls.dotWarn,
+  error: controls.dotError,
+};
 
 /** Stands before a word that says the same; grey without a tone. */
 export function Dot({ tone }: { readonly tone: Tone | undefined }) {

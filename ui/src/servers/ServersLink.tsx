@@ -9,5 +9,15 @@ import css from "./servers.module.css";
 export default function ServersLink({ cluster }: { readonly cluster: Cluster }) {
   const shared = keepShared(useSearch({ strict: false }) as SharedSearch);
   const { tone, text } = summaryOf(cluster);
-  return <Link to="/settings/$section" params={{ section: "servers" }} search={shared} className={css.link}><Dot tone={tone} />{text}</Link>;
+  return (
+    <Link
+      to="/settings/$section"
+      params={{ section: "servers" }}
+      search={shared}
+      className={css.link}
+    >
+      <Dot tone={tone} />
+      {text}
+    </Link>
+  );
 }

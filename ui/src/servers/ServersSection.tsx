@@ -16,7 +16,11 @@ export function ServersSection() {
   const result = useLiveStatus();
   const retry = () => void result.refetch();
   if (result.data === undefined) {
-    return result.error ? <Failure what="The servers' state is unknown" error={result.error} retry={retry} /> : <LoadingBar on />;
+    return result.error ? (
+      <Failure what="The servers' state is unknown" error={result.error} retry={retry} />
+    ) : (
+      <LoadingBar on />
+    );
   }
   const { cluster } = result.data;
   if (cluster === undefined) {
@@ -24,7 +28,10 @@ export function ServersSection() {
       <>
         <h1 className="hidden">Servers</h1>
         <Message title="This server runs alone">
-          <p>Its ingest log is on its own disk. Servers that are given one Kafka topic by <code>ingest-log.kafka</code> each have all data, and are listed here.</p>
+          <p>
+            Its ingest log is on its own disk. Servers that are given one Kafka topic by{" "}
+            <code>ingest-log.kafka</code> each have all data, and are listed here.
+          </p>
         </Message>
       </>
     );
@@ -34,18 +41,34 @@ export function ServersSection() {
   return (
     <>
       {result.error && <StaleStrip error={result.error} retry={retry} />}
-      <div className={css.problems}>{problemsOf(cluster).map(({ text }) => <Strip key={text}>{plainText(text)}</Strip>)}</div>
+      <div className={css.problems}>
+        {problemsOf(cluster).map(({ text }) => (
+          <Strip key={text}>{plainText(text)}</Strip>
+        ))}
+      </div>
       <div className={settings.text} tabIndex={0} role="region" aria-label="Servers">
         <h1>Servers</h1>
         <ServerTable cluster={cluster} now={now} />
-        <p>Each has all data and answers alone. The lag is how far its answers are behind the log.</p>
+        <p>
+          Each has all data and answers alone. The lag is how far its answers are behind the log.
+        </p>
         <Lease lease={cluster.lease} now={now} />
         <KafkaLog cluster={cluster} />
         <h2>What is where</h2>
-        <p>For all tenants, as of each server’s last heartbeat. After a crash a server reads from Kafka again what is not on its own disk.</p>
+        <p>
+          For all tenants, as of each server’s last heartbeat. After a crash a server reads from
+          Kafka again what is not on its own disk.
+        </p>
         <StoreTable servers={cluster.servers} />
       </div>
-      <StatusBar>{self && <span>As <b>{plainText(self.name)}</b> has heard of them</span>}<span>Refreshes by itself</span></StatusBar>
+      <StatusBar>
+        {self && (
+          <span>
+            As <b>{plainText(self.name)}</b> has heard of them
+          </span>
+        )}
+        <span>Refreshes by itself</span>
+      </StatusBar>
     </>
   );
 }
@@ -58,7 +81,13 @@ function Lease({ lease, now }: { readonly lease: Cluster["lease"]; readonly now:
       <dl className={settings.facts}>
         <Fact name="Holder" value={lease ? plainText(lease.holder) : "none"} />
         {lease && <Fact name="Epoch" value={formatCount(lease.epoch)} />}
-        {lease && <Fact name="Since" value={formatWall(lease.since)} note={formatAge(nanosBetween(lease.since, now))} />}
+        {lease && (
+          <Fact
+            name="Since"
+            value={formatWall(lease.since)}
+            note={formatAge(nanosBetween(lease.since, now))}
+          />
+        )}
       </dl>
     </>
   );
@@ -67,14 +96,26 @@ function Lease({ lease, now }: { readonly lease: Cluster["lease"]; readonly now:
 function KafkaLog({ cluster: { kafka } }: { readonly cluster: Cluster }) {
   const inSync = inSyncCount(kafka);
   const answers = kafka.replicas.length > 0;
-  const offsets = kafka.endOffset > kafka.startOffset ? `${formatCount(kafka.startOffset)} to ${formatCount(kafka.endOffset - 1n)}` : answers ? "none" : "unknown";
+  const offsets =
+    kafka.endOffset > kafka.startOffset
+      ? `${formatCount(kafka.startOffset)} to ${formatCount(kafka.endOffset - 1n)}`
+      : answers
+        ? "none"
+        : "unknown";
   return (
     <>
       <h2>Kafka</h2>
       <dl className={settings.facts}>
         <Fact name="Topic" value={plainText(kafka.topic)} />
         <Fact name="Offsets" value={offsets} />
-        <Fact name="Replicas in sync" value={answers ? `${inSync} of ${kafka.replicas.length}` : "unknown"} note={kafka.minInSync > 0 ? `${kafka.minInSync} needed` : ""} tone={answers && inSync === kafka.replicas.length && inSync >= kafka.minInSync ? "ok" : "warn"} />
+        <Fact
+          name="Replicas in sync"
+          value={answers ? `${inSync} of ${kafka.replicas.length}` : "unknown"}
+          note={kafka.minInSync > 0 ? `${kafka.minInSync} needed` : ""}
+          tone={
+            answers && inSync === kafka.replicas.length && inSync >= kafka.minInSync ? "ok" : "warn"
+          }
+        />
       </dl>
       {answers && <ReplicaTable replicas={kafka.replicas} />}
     </>

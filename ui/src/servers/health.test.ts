@@ -5,32 +5,98 @@ import { backlogText, problemsOf, summaryOf } from "./health";
 
 /** @param replicas a letter each: the Leader, one In sync, one Out of sync */
 function kafka(replicas: string): ClusterStatusJson {
-  return { kafka: { minInSyncReplicas: 2, replicas: [...replicas].map((one) => ({ isLeader: one === "L", isInSync: one !== "O" })) } };
+  return {
+    kafka: {
+      minInSyncReplicas: 2,
+      replicas: [...replicas].map((one) => ({ isLeader: one === "L", isInSync: one !== "O" })),
+    },
+  };
 }
 
 function withB(b: ClusterServerJson): ClusterStatusJson {
-  return { servers: [{ name: "a", state: "STATE_READY" }, { name: "b", state: "STATE_READY", ...b }] };
+  return {
+    servers: [
+      { name: "a", state: "STATE_READY" },
+      { name: "b", state: "STATE_READY", ...b },
+    ],
+  };
 }
 
-const cluster = (changed: ClusterStatusJson) => readCluster({ leaseHolder: "a", ...withB({}), ...kafka("LII"), ...changed });
+const cluster = (changed: ClusterStatusJson) =>
+  readCluster({ leaseHolder: "a", ...withB({}), ...kafka("LII"), ...changed });
 
 test.each<[string, ClusterStatusJson, string, string, RegExp[]]>([
   ["all is well", {}, "ok", "2 servers", []],
-  ["a replica is out of sync", kafka("LIO"), "warn", "2 servers, warning", [/^2 of 3 replicas are in sync: with one fewer/]],
-  ["one of many is", kafka("LIIO"), "warn", "2 servers, warning", [/^3 of 4 replicas are in sync\.$/]],
-  ["too few are in sync", kafka("LOO"), "error", "2 servers, no writes", [/^Only 1 of 3 replicas is in sync, and Kafka needs 2/]],
+  [
+    "a replica is out of sync",
+    kafka("LIO"),
+    "warn",
+    "2 servers, warning",
+    [/^2 of 3 replicas are in sync: with one fewer/],
+  ],
+  [
+    "one of many is",
+    kafka("LIIO"),
+    "warn",
+    "2 servers, warning",
+    [/^3 of 4 replicas are in sync\.$/],
+  ],
+  [
+    "too few are in sync",
+    kafka("LOO"),
+    "error",
+    "2 servers, no writes",
+    [/^Only 1 of 3 replicas is in sync, and Kafka needs 2/],
+  ],
   ["there is no leader", kafka("IIO"), "error", "2 servers, no writes", [/no leader/]],
   ["Kafka does not answer", kafka(""), "error", "2 servers, no writes", [/does not answer/]],
-  ["nobody has the lease", { leaseHolder: "" }, "warn", "2 servers, warning", [/^No server holds the lease/]],
-  ["its holder is silent", { ...withB({ state: "STATE_SILENT" }), leaseHolder: "b" }, "warn", "1 of 2 servers", [/lease is silent/, /^b is silent/]],
-  ["a server is behind", withB({ state: "STATE_BEHIND", trouble: "disk full" }), "warn", "1 of 2 servers", [/^b is behind: disk full$/]],
-  ["a ready one has trouble", withB({ trouble: "a frame was set aside" }), "warn", "2 servers, warning", [/^b: a frame/]],
-  ["a server was stopped", withB({ state: "STATE_STOPPED", trouble: "stops" }), "ok", "1 of 2 servers", []],
+  [
+    "nobody has the lease",
+    { leaseHolder: "" },
+    "warn",
+    "2 servers, warning",
+    [/^No server holds the lease/],
+  ],
+  [
+    "its holder is silent",
+    { ...withB({ state: "STATE_SILENT" }), leaseHolder: "b" },
+    "warn",
+    "1 of 2 servers",
+    [/lease is silent/, /^b is silent/],
+  ],
+  [
+    "a server is behind",
+    withB({ state: "STATE_BEHIND", trouble: "disk full" }),
+    "warn",
+    "1 of 2 servers",
+    [/^b is behind: disk full$/],
+  ],
+  [
+    "a ready one has trouble",
+    withB({ trouble: "a frame was set aside" }),
+    "warn",
+    "2 servers, warning",
+    [/^b: a frame/],
+  ],
+  [
+    "a server was stopped",
+    withB({ state: "STATE_STOPPED", trouble: "stops" }),
+    "ok",
+    "1 of 2 servers",
+    [],
+  ],
 ])("%s", (_, changed, tone, text, problems) => {
   expect(summaryOf(cluster(changed))).toEqual({ tone, text });
-  expect(problemsOf(cluster(changed)).map((one) => one.text)).toEqual(problems.map((one) => expect.stringMatching(one)));
+  expect(problemsOf(cluster(changed)).map((one) => one.text)).toEqual(
+    problems.map((one) => expect.stringMatching(one)),
+  );
 });
 
 test("a backlog in words", () => {
-  expect([0, 1, 12, "unknown" as const].map((one) => backlogText(one, "frame"))).toEqual(["none", "1 frame", "12 frames", "catching up"]);
+  expect([0, 1, 12, "unknown" as const].map((one) => backlogText(one, "frame"))).toEqual([
+    "none",
+    "1 frame",
+    "12 frames",
+    "catching up",
+  ]);
 });

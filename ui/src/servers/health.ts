@@ -11,8 +11,15 @@ export interface Problem {
 
 /** The worst first: what stops writing, what stops alerts, then what costs a reserve. */
 export function problemsOf(cluster: Cluster): Problem[] {
-  const all = [...kafkaProblems(cluster.kafka), ...leaseProblems(cluster), ...cluster.servers.flatMap(serverProblems)];
-  return [...all.filter((one) => one.tone === "error"), ...all.filter((one) => one.tone === "warn")];
+  const all = [
+    ...kafkaProblems(cluster.kafka),
+    ...leaseProblems(cluster),
+    ...cluster.servers.flatMap(serverProblems),
+  ];
+  return [
+    ...all.filter((one) => one.tone === "error"),
+    ...all.filter((one) => one.tone === "warn"),
+  ];
 }
 
 export function inSyncCount(kafka: Kafka): number {
@@ -23,13 +30,31 @@ function kafkaProblems(kafka: Kafka): Problem[] {
   const inSync = inSyncCount(kafka);
   const share = `${inSync} of ${kafka.replicas.length} replicas ${inSync === 1 ? "is" : "are"} in sync`;
   if (kafka.replicas.length === 0) {
-    return [{ tone: "error", text: "Kafka does not answer this server: it acknowledges nothing, and its answers lack what is new." }];
+    return [
+      {
+        tone: "error",
+        text: "Kafka does not answer this server: it acknowledges nothing, and its answers lack what is new.",
+      },
+    ];
   } else if (!kafka.replicas.some((one) => one.isLeader)) {
     return [{ tone: "error", text: "Kafka's partition has no leader: nothing is acknowledged." }];
   } else if (inSync < kafka.minInSync) {
-    return [{ tone: "error", text: `Only ${share}, and Kafka needs ${kafka.minInSync}: nothing is acknowledged.` }];
+    return [
+      {
+        tone: "error",
+        text: `Only ${share}, and Kafka needs ${kafka.minInSync}: nothing is acknowledged.`,
+      },
+    ];
   } else if (inSync < kafka.replicas.length) {
-    return [{ tone: "warn", text: inSync === kafka.minInSync ? `${share}: with one fewer, nothing is acknowledged.` : `${share}.` }];
+    return [
+      {
+        tone: "warn",
+        text:
+          inSync === kafka.minInSync
+            ? `${share}: with one fewer, nothing is acknowledged.`
+            : `${share}.`,
+      },
+    ];
   }
   return [];
 }
@@ -37,9 +62,21 @@ function kafkaProblems(kafka: Kafka): Problem[] {
 function leaseProblems({ lease, servers }: Cluster): Problem[] {
   const state = servers.find((one) => one.name === lease?.holder)?.state;
   if (lease === undefined) {
-    return [{ tone: "warn", text: "No server holds the lease: no rule is evaluated and nobody is notified until one takes it." }];
+    return [
+      {
+        tone: "warn",
+        text: "No server holds the lease: no rule is evaluated and nobody is notified until one takes it.",
+      },
+    ];
   }
-  return state === "silent" || state === "stopped" ? [{ tone: "warn", text: `The holder of the lease is ${state}: rules wait until another server takes it.` }] : [];
+  return state === "silent" || state === "stopped"
+    ? [
+        {
+          tone: "warn",
+          text: `The holder of the lease is ${state}: rules wait until another server takes it.`,
+        },
+      ]
+    : [];
 }
 
 /** One that was stopped is no problem: somebody wanted that. */
@@ -49,7 +86,9 @@ function serverProblems({ name, state, trouble }: ClusterServer): Problem[] {
   } else if (state === "behind") {
     return [{ tone: "warn", text: `${name} is behind${trouble === "" ? "." : `: ${trouble}`}` }];
   }
-  return state === "stopped" || trouble === "" ? [] : [{ tone: "warn", text: `${name}: ${trouble}` }];
+  return state === "stopped" || trouble === ""
+    ? []
+    : [{ tone: "warn", text: `${name}: ${trouble}` }];
 }
 
 /** The whole cluster in a dot and a few words. */
@@ -58,10 +97,22 @@ export function summaryOf(cluster: Cluster): { readonly tone: Tone; readonly tex
   const all = cluster.servers.length;
   const ready = cluster.servers.filter((one) => one.state === "ready").length;
   const servers = `${ready === all ? all : `${ready} of ${all}`} ${all === 1 ? "server" : "servers"}`;
-  return { tone, text: tone === "error" ? `${servers}, no writes` : tone === "warn" && ready === all ? `${servers}, warning` : servers };
+  return {
+    tone,
+    text:
+      tone === "error"
+        ? `${servers}, no writes`
+        : tone === "warn" && ready === all
+          ? `${servers}, warning`
+          : servers,
+  };
 }
 
 /** @param unit what one frame is called */
 export function backlogText(backlog: Backlog, unit: "frame" | "request"): string {
-  return backlog === "unknown" ? "catching up" : backlog === 0 ? "none" : `${formatCount(backlog)} ${unit}${backlog === 1 ? "" : "s"}`;
+  return backlog === "unknown"
+    ? "catching up"
+    : backlog === 0
+      ? "none"
+      : `${formatCount(backlog)} ${unit}${backlog === 1 ? "" : "s"}`;
 }

@@ -8,11 +8,21 @@ import { Dot } from "./Dot";
 import { backlogText, type Tone } from "./health";
 import css from "./servers.module.css";
 
-const TONES: Readonly<Record<ServerState, Tone | undefined>> = { ready: "ok", behind: "warn", silent: "error", stopped: undefined, unknown: undefined };
+const TONES: Readonly<Record<ServerState, Tone | undefined>> = {
+  ready: "ok",
+  behind: "warn",
+  silent: "error",
+  stopped: undefined,
+  unknown: undefined,
+};
 
 /** Scrolls sideways, also by keys, where the window is too narrow. */
 function Table({ name, children }: { readonly name: string; readonly children: React.ReactNode }) {
-  return <div className={css.wide} tabIndex={0} role="group" aria-label={name}><table className={settings.table}>{children}</table></div>;
+  return (
+    <div className={css.wide} tabIndex={0} role="group" aria-label={name}>
+      <table className={settings.table}>{children}</table>
+    </div>
+  );
 }
 
 /** What a server that is not heard said last is not how it is now. */
@@ -20,26 +30,53 @@ function isHeard(server: ClusterServer): boolean {
   return server.state !== "silent" && server.state !== "stopped";
 }
 
-export function ServerTable({ cluster, now }: { readonly cluster: Cluster; readonly now: UnixNanos }) {
+export function ServerTable({
+  cluster,
+  now,
+}: {
+  readonly cluster: Cluster;
+  readonly now: UnixNanos;
+}) {
   return (
     <Table name="State of each server">
-      <thead><tr><th>Server</th><th className={css.words}>State</th><th>Lag</th><th>Heard</th><th>Started</th><th className={css.words}>Version</th><th className={css.words}>Address</th></tr></thead>
+      <thead>
+        <tr>
+          <th>Server</th>
+          <th className={css.words}>State</th>
+          <th>Lag</th>
+          <th>Heard</th>
+          <th>Started</th>
+          <th className={css.words}>Version</th>
+          <th className={css.words}>Address</th>
+        </tr>
+      </thead>
       <tbody>
         {cluster.servers.map((server) => (
           <tr key={server.name}>
             <th scope="row">
               <span className={css.beside}>
                 {plainText(server.name)}
-                {server.name === cluster.lease?.holder && <span className={controls.chip}>lease</span>}
+                {server.name === cluster.lease?.holder && (
+                  <span className={controls.chip}>lease</span>
+                )}
                 {server.isSelf && <span className={controls.chip}>answers you</span>}
               </span>
             </th>
-            <td className={css.words}><span className={css.beside}><Dot tone={TONES[server.state]} />{server.state}</span></td>
-            <td className={server.lagNanos > 0 ? "" : "text3"}>{isHeard(server) && (server.lagNanos > 0 ? formatRough(server.lagNanos) : "none")}</td>
+            <td className={css.words}>
+              <span className={css.beside}>
+                <Dot tone={TONES[server.state]} />
+                {server.state}
+              </span>
+            </td>
+            <td className={server.lagNanos > 0 ? "" : "text3"}>
+              {isHeard(server) && (server.lagNanos > 0 ? formatRough(server.lagNanos) : "none")}
+            </td>
             <Age time={server.heard} now={now} />
             <Age time={server.started} now={now} />
             <td className={css.words}>{plainText(server.version)}</td>
-            <td className={css.words}><code>{plainText(server.address)}</code></td>
+            <td className={css.words}>
+              <code>{plainText(server.address)}</code>
+            </td>
           </tr>
         ))}
       </tbody>
@@ -48,22 +85,41 @@ export function ServerTable({ cluster, now }: { readonly cluster: Cluster; reado
 }
 
 function Age({ time, now }: { readonly time: UnixNanos; readonly now: UnixNanos }) {
-  return time > 0n ? <td title={formatIso(time)}>{formatAge(nanosBetween(time, now))}</td> : <td className="text3">unknown</td>;
+  return time > 0n ? (
+    <td title={formatIso(time)}>{formatAge(nanosBetween(time, now))}</td>
+  ) : (
+    <td className="text3">unknown</td>
+  );
 }
 
 export function StoreTable({ servers }: { readonly servers: readonly ClusterServer[] }) {
   return (
     <Table name="Stores of each server">
-      <thead><tr><th>Server</th><th className={css.words}>Store</th><th>Searchable below offset</th><th>On its own disk below</th><th>Backlog</th><th>Size</th></tr></thead>
+      <thead>
+        <tr>
+          <th>Server</th>
+          <th className={css.words}>Store</th>
+          <th>Searchable below offset</th>
+          <th>On its own disk below</th>
+          <th>Backlog</th>
+          <th>Size</th>
+        </tr>
+      </thead>
       {servers.map((server) => (
         <tbody key={server.name} className={isHeard(server) ? "" : "text3"}>
           {server.stores.map((store, index) => (
             <tr key={store.name}>
-              {index === 0 && <th scope="rowgroup" rowSpan={server.stores.length}>{plainText(server.name)}</th>}
+              {index === 0 && (
+                <th scope="rowgroup" rowSpan={server.stores.length}>
+                  {plainText(server.name)}
+                </th>
+              )}
               <td className={css.words}>{plainText(store.name)}</td>
               <td>{formatCount(store.appliedOffset)}</td>
               <td>{formatCount(store.checkpointedOffset)}</td>
-              <td className={store.backlog === 0 ? "text3" : ""}>{isHeard(server) && backlogText(store.backlog, "frame")}</td>
+              <td className={store.backlog === 0 ? "text3" : ""}>
+                {isHeard(server) && backlogText(store.backlog, "frame")}
+              </td>
               <td>{formatBytes(store.sizeBytes)}</td>
             </tr>
           ))}
@@ -76,14 +132,37 @@ export function StoreTable({ servers }: { readonly servers: readonly ClusterServ
 export function ReplicaTable({ replicas }: { readonly replicas: readonly KafkaReplica[] }) {
   return (
     <Table name="Replicas">
-      <thead><tr><th>Broker</th><th className={css.words}>State</th><th className={css.words}>Rack</th><th className={css.words}>Address</th></tr></thead>
+      <thead>
+        <tr>
+          <th>Broker</th>
+          <th className={css.words}>State</th>
+          <th className={css.words}>Rack</th>
+          <th className={css.words}>Address</th>
+        </tr>
+      </thead>
       <tbody>
         {replicas.map((replica) => (
           <tr key={replica.broker}>
-            <th scope="row"><span className={css.beside}>{replica.broker}{replica.isLeader && <span className={controls.chip}>leader</span>}</span></th>
-            <td className={css.words}><span className={css.beside}><Dot tone={replica.isInSync ? "ok" : "warn"} />{replica.isInSync ? "in sync" : "out of sync"}</span></td>
+            <th scope="row">
+              <span className={css.beside}>
+                {replica.broker}
+                {replica.isLeader && <span className={controls.chip}>leader</span>}
+              </span>
+            </th>
+            <td className={css.words}>
+              <span className={css.beside}>
+                <Dot tone={replica.isInSync ? "ok" : "warn"} />
+                {replica.isInSync ? "in sync" : "out of sync"}
+              </span>
+            </td>
             <td className={css.words}>{plainText(replica.rack)}</td>
-            <td className={css.words}>{replica.address === "" ? <span className="text3">gone</span> : <code>{plainText(replica.address)}</code>}</td>
+            <td className={css.words}>
+              {replica.address === "" ? (
+                <span className="text3">gone</span>
+              ) : (
+                <code>{plainText(replica.address)}</code>
+              )}
+            </td>
           </tr>
         ))}
       </tbody>

@@ -28,22 +28,42 @@ export function CallDetail({ edge, from, to, seconds, shared }: CallDetailProps)
   return (
     <section className={css.detail} aria-label="Calls">
       <header>
-        <span className="text2 cut">{plainText(from.name)}</span><ArrowRight size={13} aria-label="to" /><b className="strong cut">{plainText(to.name)}</b>
+        <span className="text2 cut">{plainText(from.name)}</span>
+        <ArrowRight size={13} aria-label="to" />
+        <b className="strong cut">{plainText(to.name)}</b>
         <span className="grow" />
         <span className="text2">{formatRate(edge.count, seconds)}</span>
-        <span className={edge.errors > 0 ? "errorText" : "text3"}>{formatPercent(edge.errors, edge.count)} errors</span>
+        <span className={edge.errors > 0 ? "errorText" : "text3"}>
+          {formatPercent(edge.errors, edge.count)} errors
+        </span>
         <span className="text2">p99 {formatRough(edge.p99)}</span>
-        <Link to="/traces" search={{ ...shared, q: query, lang: "traceql", sort: "-duration" }} className="accentText">All traces</Link>
+        <Link
+          to="/traces"
+          search={{ ...shared, q: query, lang: "traceql", sort: "-duration" }}
+          className="accentText"
+        >
+          All traces
+        </Link>
       </header>
       <div>
         <section>
           <h3>Slowest traces with this call</h3>
           {slowest.data?.map((one) => (
-            <Link key={one.traceId} to="/trace/$traceId" params={{ traceId: one.traceId }} search={{ ...shared, span: one.matchedSpanIds[0] }} className={css.slow}>
+            <Link
+              key={one.traceId}
+              to="/trace/$traceId"
+              params={{ traceId: one.traceId }}
+              search={{ ...shared, span: one.matchedSpanIds[0] }}
+              className={css.slow}
+            >
               <Timestamp time={one.start} />
-              <span className={css.length}><i style={{ width: `${(100 * one.durationNanos) / longest}%` }} /></span>
+              <span className={css.length}>
+                <i style={{ width: `${(100 * one.durationNanos) / longest}%` }} />
+              </span>
               <b className="medium number">{formatDuration(one.durationNanos)}</b>
-              <span className="number"><ErrorCount count={one.errorCount} /></span>
+              <span className="number">
+                <ErrorCount count={one.errorCount} />
+              </span>
             </Link>
           ))}
           {slowest.data?.length === 0 && <p className="text3">None is here whole.</p>}
@@ -51,7 +71,9 @@ export function CallDetail({ edge, from, to, seconds, shared }: CallDetailProps)
         </section>
         <section>
           <h3>New or more frequent in the logs</h3>
-          {changes.data && <PatternChanges patterns={changes.data.patterns.slice(0, 6)} shared={shared} />}
+          {changes.data && (
+            <PatternChanges patterns={changes.data.patterns.slice(0, 6)} shared={shared} />
+          )}
           {changes.error && <p className="errorText">{changes.error.message}</p>}
         </section>
       </div>

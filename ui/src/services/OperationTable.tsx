@@ -30,7 +30,8 @@ const ORDERS: Readonly<Record<Order, (a: Operation, b: Operation) => number>> = 
   rate: (a, b) => b.now.count - a.now.count,
   errors: (a, b) => errorShare(b.now) - errorShare(a.now),
   p99: (a, b) => (b.now.p99 ?? 0) - (a.now.p99 ?? 0),
-  change: (a, b) => (b.now.p99 ?? 0) / (b.before.p99 || Infinity) - (a.now.p99 ?? 0) / (a.before.p99 || Infinity),
+  change: (a, b) =>
+    (b.now.p99 ?? 0) / (b.before.p99 || Infinity) - (a.now.p99 ?? 0) / (a.before.p99 || Infinity),
 };
 
 interface OperationTableProps {
@@ -48,35 +49,99 @@ export function OperationTable({ service, chosen, result, shared }: OperationTab
   const [order, setOrder] = useState<Order>("p99");
   const [active, setActive] = useRemembered("active operation", -1);
   const seconds = Number(range.end - range.start) / 1e9;
-  const operations = useMemo(() => operationsOf(result.data?.now ?? [], result.data?.before ?? []).sort(ORDERS[order]), [result.data, order]);
-  const searchOf = (one: Operation) => ({ ...shared, q: `service:${quoteIfNeeded(service)} ${conditionText("name", one.name, false)}`, sort: "-duration" as const });
+  const operations = useMemo(
+    () => operationsOf(result.data?.now ?? [], result.data?.before ?? []).sort(ORDERS[order]),
+    [result.data, order],
+  );
+  const searchOf = (one: Operation) => ({
+    ...shared,
+    q: `service:${quoteIfNeeded(service)} ${conditionText("name", one.name, false)}`,
+    sort: "-duration" as const,
+  });
   const move = (by: number) => setActive(Math.min(Math.max(0, active + by), operations.length - 1));
-  useKeys({ j: () => move(1), k: () => move(-1), Enter: () => operations[active] && void navigate({ to: "/traces", search: searchOf(operations[active]) }) });
+  useKeys({
+    j: () => move(1),
+    k: () => move(-1),
+    Enter: () =>
+      operations[active] && void navigate({ to: "/traces", search: searchOf(operations[active]) }),
+  });
   if (result.error && !result.data) {
-    return <Failure what="The operations could not be listed" error={result.error} retry={() => void result.refetch()} />;
+    return (
+      <Failure
+        what="The operations could not be listed"
+        error={result.error}
+        retry={() => void result.refetch()}
+      />
+    );
   }
   if (result.data?.now.length === 0) {
-    return <Message title="No span of this service in this range"><p>Choose a longer range at the top, or another service.</p></Message>;
+    return (
+      <Message title="No span of this service in this range">
+        <p>Choose a longer range at the top, or another service.</p>
+      </Message>
+    );
   }
-  const head = (name: string, by: Order) => <button type="button" className="number" aria-pressed={order === by} onClick={() => setOrder(by)}>{name}</button>;
+  const head = (name: string, by: Order) => (
+    <button
+      type="button"
+      className="number"
+      aria-pressed={order === by}
+      onClick={() => setOrder(by)}
+    >
+      {name}
+    </button>
+  );
   return (
     <>
-      <div className={`${css.operation} ${css.columns}`}><span>Operation</span><span>Kind</span>{head("Rate", "rate")}<span />{head("Errors", "errors")}<span className="number">p50</span>{head("p99", "p99")}{head("Change", "change")}</div>
+      <div className={`${css.operation} ${css.columns}`}>
+        <span>Operation</span>
+        <span>Kind</span>
+        {head("Rate", "rate")}
+        <span />
+        {head("Errors", "errors")}
+        <span className="number">p50</span>
+        {head("p99", "p99")}
+        {head("Change", "change")}
+      </div>
       <div className={css.list} role="region" aria-label="Operations" tabIndex={0}>
         {!result.data && <SkeletonRows count={6} />}
         {operations.map((one, index) => (
           <div key={`${one.kind} ${one.name}`} className={css.charted}>
-            <Link to="/traces" search={searchOf(one)} className={`${css.operation} ${css.row} ${css.thin}`} data-active={index === active || undefined}>
-              <span className="cut medium" title={plainText(one.name)}>{plainText(one.name)}</span>
+            <Link
+              to="/traces"
+              search={searchOf(one)}
+              className={`${css.operation} ${css.row} ${css.thin}`}
+              data-active={index === active || undefined}
+            >
+              <span className="cut medium" title={plainText(one.name)}>
+                {plainText(one.name)}
+              </span>
               <span className="text3">{one.kind}</span>
               <span className="number">{formatRate(one.now.count, seconds)}</span>
-              <span className="number text3">{one.before.count === 0 ? "new" : changeText(one.now.count, one.before.count)}</span>
-              <span className={`number ${one.now.errors > 0 ? "errorText" : "text3"}`}>{formatPercent(one.now.errors, one.now.count)}</span>
+              <span className="number text3">
+                {one.before.count === 0 ? "new" : changeText(one.now.count, one.before.count)}
+              </span>
+              <span className={`number ${one.now.errors > 0 ? "errorText" : "text3"}`}>
+                {formatPercent(one.now.errors, one.now.count)}
+              </span>
               <span className="number text2">{formatRough(one.now.p50 ?? 0)}</span>
               <span className="number strong">{formatRough(one.now.p99 ?? 0)}</span>
-              <span className={`number ${(one.now.p99 ?? 0) > 1.25 * (one.before.p99 ?? Infinity) ? "warnText" : "text3"}`}>{changeText(one.now.p99, one.before.p99)}</span>
+              <span
+                className={`number ${(one.now.p99 ?? 0) > 1.25 * (one.before.p99 ?? Infinity) ? "warnText" : "text3"}`}
+              >
+                {changeText(one.now.p99, one.before.p99)}
+              </span>
             </Link>
-            <Link to="/services/$service" params={{ service }} search={{ ...shared, op: one.name === chosen ? undefined : one.name }} aria-label={`Charts of ${plainText(one.name)}`} title="On the charts" data-chosen={one.name === chosen || undefined}><ChartLine size={13} aria-hidden="true" /></Link>
+            <Link
+              to="/services/$service"
+              params={{ service }}
+              search={{ ...shared, op: one.name === chosen ? undefined : one.name }}
+              aria-label={`Charts of ${plainText(one.name)}`}
+              title="On the charts"
+              data-chosen={one.name === chosen || undefined}
+            >
+              <ChartLine size={13} aria-hidden="true" />
+            </Link>
           </div>
         ))}
       </div>
@@ -84,9 +149,16 @@ export function OperationTable({ service, chosen, result, shared }: OperationTab
   );
 }
 
-function operationsOf(now: readonly OperationFigures[], before: readonly OperationFigures[]): Operation[] {
-  const figuresOf = (one: OperationFigures | undefined) => together(one?.steps.map((step) => step.figures) ?? []);
+function operationsOf(
+  now: readonly OperationFigures[],
+  before: readonly OperationFigures[],
+): Operation[] {
+  const figuresOf = (one: OperationFigures | undefined) =>
+    together(one?.steps.map((step) => step.figures) ?? []);
   return now.map((one) => ({
-    name: one.name, kind: one.kind, now: figuresOf(one), before: figuresOf(before.find((other) => other.name === one.name && other.kind === one.kind)),
+    name: one.name,
+    kind: one.kind,
+    now: figuresOf(one),
+    before: figuresOf(before.find((other) => other.name === one.name && other.kind === one.kind)),
   }));
 }

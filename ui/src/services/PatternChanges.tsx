@@ -21,10 +21,23 @@ export function PatternChanges({ patterns, isCompared = true, shared }: PatternC
     <ul>
       {patterns.map((one) => (
         <li key={one.template}>
-          <Link to="/logs" search={{ ...shared, q: searchFor(one) }} className={css.pattern} title={plainText(one.template)}>
-            <span className={`mono cut ${one.isError ? "errorText" : "text2"}`}>{plainText(withoutColours(one.template))}</span>
+          <Link
+            to="/logs"
+            search={{ ...shared, q: searchFor(one) }}
+            className={css.pattern}
+            title={plainText(one.template)}
+          >
+            <span className={`mono cut ${one.isError ? "errorText" : "text2"}`}>
+              {plainText(withoutColours(one.template))}
+            </span>
             <span className="number text3">{formatShort(one.count)}</span>
-            <span className={`number ${one.isError ? "errorText" : "warnText"}`}>{!isCompared ? "" : one.countBefore === 0 ? "new" : `×${(one.count / one.countBefore).toFixed(one.count / one.countBefore < 10 ? 1 : 0)}`}</span>
+            <span className={`number ${one.isError ? "errorText" : "warnText"}`}>
+              {!isCompared
+                ? ""
+                : one.countBefore === 0
+                  ? "new"
+                  : `×${(one.count / one.countBefore).toFixed(one.count / one.countBefore < 10 ? 1 : 0)}`}
+            </span>
           </Link>
         </li>
       ))}
@@ -34,7 +47,10 @@ export function PatternChanges({ patterns, isCompared = true, shared }: PatternC
 
 /** The longest part that all its messages have, as a phrase of the log search. */
 function searchFor({ template }: Pick<PatternChange, "template">): string {
-  const parts = withoutColours(template).replace(/…$/, "").split(/\S*<\*>\S*/).map((part) => part.trim().replace(/["\\]/g, " "));
+  const parts = withoutColours(template)
+    .replace(/…$/, "")
+    .split(/\S*<\*>\S*/)
+    .map((part) => part.trim().replace(/["\\]/g, " "));
   const longest = parts.reduce((most, part) => (part.length > most.length ? part : most), "");
   return longest === "" ? "" : `"${longest}"`;
 }

@@ -25,38 +25,104 @@ interface ServiceChartsProps {
   readonly children: React.ReactNode;
 }
 
-const CHARTS = [["rate", "Rate"], ["errors", "Errors"], ["percentiles", "Duration"]] as const;
+const CHARTS = [
+  ["rate", "Rate"],
+  ["errors", "Errors"],
+  ["percentiles", "Duration"],
+] as const;
 
 /** Rate, errors and durations side by side; a stretch of time that is marked in one is marked in all. */
-export function ServiceCharts({ now, before, usual, deploys, box, select, children }: ServiceChartsProps) {
+export function ServiceCharts({
+  now,
+  before,
+  usual,
+  deploys,
+  box,
+  select,
+  children,
+}: ServiceChartsProps) {
   const heat = now.data?.heat;
-  const behind = useMemo(() => CHARTS.map(([kind]): Behind => ({ before, draw: usual ? drawUsual(usual, kind) : undefined })), [before, usual]);
+  const behind = useMemo(
+    () =>
+      CHARTS.map(([kind]): Behind => ({
+        before,
+        draw: usual ? drawUsual(usual, kind) : undefined,
+      })),
+    [before, usual],
+  );
   if (now.error && !heat) {
-    return <Strip>The charts could not be made: {now.error.message} <Button look="ghost" onClick={() => void now.refetch()}>Retry</Button></Strip>;
+    return (
+      <Strip>
+        The charts could not be made: {now.error.message}{" "}
+        <Button look="ghost" onClick={() => void now.refetch()}>
+          Retry
+        </Button>
+      </Strip>
+    );
   }
   return (
     <div className={css.charts}>
       {CHARTS.map(([kind, name], index) => (
         <section key={kind} aria-label={name}>
-          <h2>{name}{heat && <Figure heat={heat} before={before} kind={kind} />}</h2>
-          {heat && <SpanPlot heat={heat} behind={behind[index]} kind={kind} axis="log" deploys={deploys} box={box} select={select}>{kind === "errors" ? children : undefined}</SpanPlot>}
+          <h2>
+            {name}
+            {heat && <Figure heat={heat} before={before} kind={kind} />}
+          </h2>
+          {heat && (
+            <SpanPlot
+              heat={heat}
+              behind={behind[index]}
+              kind={kind}
+              axis="log"
+              deploys={deploys}
+              box={box}
+              select={select}
+            >
+              {kind === "errors" ? children : undefined}
+            </SpanPlot>
+          )}
         </section>
       ))}
     </div>
   );
 }
 
-function Figure({ heat, before, kind }: { readonly heat: Heat; readonly before: Heat | undefined; readonly kind: (typeof CHARTS)[number][0] }) {
+function Figure({
+  heat,
+  before,
+  kind,
+}: {
+  readonly heat: Heat;
+  readonly before: Heat | undefined;
+  readonly kind: (typeof CHARTS)[number][0];
+}) {
   const [now, then] = [heat.tally(), before?.tally()];
   const seconds = (heat.columns * heat.stepNanos) / 1e9;
   switch (kind) {
     case "rate":
-      return <span><b>{formatRate(now.count, seconds)}</b> <small>{changeText(now.count, then?.count)}</small></span>;
+      return (
+        <span>
+          <b>{formatRate(now.count, seconds)}</b>{" "}
+          <small>{changeText(now.count, then?.count)}</small>
+        </span>
+      );
     case "errors":
-      return <span><b className={now.errors > 0 ? "errorText" : undefined}>{formatPercent(now.errors, now.count)}</b> {then && then.count > 0 && <small>was {formatPercent(then.errors, then.count)}</small>}</span>;
+      return (
+        <span>
+          <b className={now.errors > 0 ? "errorText" : undefined}>
+            {formatPercent(now.errors, now.count)}
+          </b>{" "}
+          {then && then.count > 0 && <small>was {formatPercent(then.errors, then.count)}</small>}
+        </span>
+      );
     case "percentiles": {
       const text = (share: number) => formatRough(heat.quantile(share) ?? 0);
-      return now.count === 0 ? null : <span><small>p50</small> <b>{text(0.5)}</b> <small>p99</small> <b>{text(0.99)}</b> <small>{changeText(heat.quantile(0.99), before?.quantile(0.99))}</small></span>;
+      return now.count === 0 ? null : (
+        <span>
+          <small>p50</small> <b>{text(0.5)}</b> <small>p99</small> <b>{text(0.99)}</b>{" "}
+          <small>{changeText(heat.quantile(0.99), before?.quantile(0.99))}</small>
+        </span>
+      );
     }
   }
 }

@@ -26,15 +26,45 @@ export function ServiceSide({ service, changes, deploys, shared }: ServiceSidePr
       <Dependencies service={service} shared={shared} />
       <section>
         <h2>Deploys</h2>
-        {deploys?.map((one) => <p key={`${one.version} ${one.time}`} className={css.deployLine}><Timestamp time={one.time} /><span><b className="medium">{plainText(one.version)}</b> <span className="text3">after {plainText(one.before)}</span></span></p>)}
-        {deploys?.length === 0 && <p className="text3">No change of service.version in this range.</p>}
+        {deploys?.map((one) => (
+          <p key={`${one.version} ${one.time}`} className={css.deployLine}>
+            <Timestamp time={one.time} />
+            <span>
+              <b className="medium">{plainText(one.version)}</b>{" "}
+              <span className="text3">after {plainText(one.before)}</span>
+            </span>
+          </p>
+        ))}
+        {deploys?.length === 0 && (
+          <p className="text3">No change of service.version in this range.</p>
+        )}
       </section>
       <section>
         <h2>New or more frequent in its logs</h2>
-        {changes.error && !changes.data ? <p className="errorText">{changes.error.message}</p> : changes.data && <PatternChanges patterns={changes.data.patterns.slice(0, 8)} shared={{ ...shared }} />}
+        {changes.error && !changes.data ? (
+          <p className="errorText">{changes.error.message}</p>
+        ) : (
+          changes.data && (
+            <PatternChanges patterns={changes.data.patterns.slice(0, 8)} shared={{ ...shared }} />
+          )
+        )}
       </section>
-      {changes.data && <TraceLines title="Failed traces" traces={changes.data.failed} shared={shared} empty="None failed." />}
-      {changes.data && <TraceLines title="Slowest traces" traces={changes.data.slowest} shared={shared} empty="None in this range." />}
+      {changes.data && (
+        <TraceLines
+          title="Failed traces"
+          traces={changes.data.failed}
+          shared={shared}
+          empty="None failed."
+        />
+      )}
+      {changes.data && (
+        <TraceLines
+          title="Slowest traces"
+          traces={changes.data.slowest}
+          shared={shared}
+          empty="None in this range."
+        />
+      )}
     </aside>
   );
 }
@@ -44,16 +74,32 @@ function Dependencies({ service, shared }: Pick<ServiceSideProps, "service" | "s
   const graph = useServiceGraph().data?.graph;
   const seconds = Number(range.end - range.start) / 1e9;
   const list = (title: string, side: "from" | "to") => {
-    const edges = graph?.edges.filter((edge) => edge[side === "from" ? "to" : "from"] === service) ?? [];
+    const edges =
+      graph?.edges.filter((edge) => edge[side === "from" ? "to" : "from"] === service) ?? [];
     return (
       <section>
-        <h2>{title} <small>{edges.length}</small></h2>
+        <h2>
+          {title} <small>{edges.length}</small>
+        </h2>
         {edges.map((edge) => {
           const node = graph?.nodes.get(edge[side]);
           const name = plainText(node?.name ?? edge[side]);
           return (
             <p key={edge[side]} className={css.dependency}>
-              {node?.type === "service" ? <Link to="/services/$service" params={{ service: node.name }} search={shared} className="cut">{name}</Link> : <span className="cut">{name} <small className="text3">{node?.type}</small></span>}
+              {node?.type === "service" ? (
+                <Link
+                  to="/services/$service"
+                  params={{ service: node.name }}
+                  search={shared}
+                  className="cut"
+                >
+                  {name}
+                </Link>
+              ) : (
+                <span className="cut">
+                  {name} <small className="text3">{node?.type}</small>
+                </span>
+              )}
               <span className="number text2">{formatRate(edge.count, seconds)}</span>
               <span className="number">{formatRough(edge.p99)}</span>
             </p>
@@ -63,7 +109,12 @@ function Dependencies({ service, shared }: Pick<ServiceSideProps, "service" | "s
       </section>
     );
   };
-  return <>{list("Called by", "from")}{list("Calls", "to")}</>;
+  return (
+    <>
+      {list("Called by", "from")}
+      {list("Calls", "to")}
+    </>
+  );
 }
 
 interface TraceLinesProps {
@@ -78,11 +129,19 @@ function TraceLines({ title, traces, shared, empty }: TraceLinesProps) {
     <section>
       <h2>{title}</h2>
       {traces.slice(0, 6).map((one) => (
-        <Link key={one.traceId} to="/trace/$traceId" params={{ traceId: one.traceId }} search={{ ...shared, span: one.matchedSpanIds[0] }} className={css.traceLine}>
+        <Link
+          key={one.traceId}
+          to="/trace/$traceId"
+          params={{ traceId: one.traceId }}
+          search={{ ...shared, span: one.matchedSpanIds[0] }}
+          className={css.traceLine}
+        >
           <Timestamp time={one.start} />
           <span className="cut">{plainText(one.rootOperation)}</span>
           <b className="medium number">{formatDuration(one.durationNanos)}</b>
-          <span className="number"><ErrorCount count={one.errorCount} /></span>
+          <span className="number">
+            <ErrorCount count={one.errorCount} />
+          </span>
         </Link>
       ))}
       {traces.length === 0 && <p className="text3">{empty}</p>}

@@ -23,7 +23,12 @@ import type { ServiceRow } from "./serviceRows";
 import { useServiceGraph, useServiceRows } from "./useServices";
 import css from "./services.module.css";
 
-const KEYS = [{ keys: ["j", "k"], does: "move" }, { keys: ["Enter"], does: "open service" }, { keys: ["/"], does: "filter" }, { keys: ["?"], does: "all" }];
+const KEYS = [
+  { keys: ["j", "k"], does: "move" },
+  { keys: ["Enter"], does: "open service" },
+  { keys: ["/"], does: "filter" },
+  { keys: ["?"], does: "all" },
+];
 const NOTHING = { text: "", language: "filter" } as const;
 const NO_DEPLOYS: readonly [] = [];
 
@@ -36,39 +41,94 @@ export function ServicesPage() {
   const data = useLasting(JSON.stringify([search.cmp, search.tenant]), result.data);
   const deploys = useDeploys().data ?? NO_DEPLOYS;
   const [filter, setFilter] = useState("");
-  const shared = useMemo(() => keepShared({ from: search.from, to: search.to, tenant: search.tenant }), [search.from, search.to, search.tenant]);
-  const rows = data?.rows.filter((one) => one.name.toLowerCase().includes(filter.trim().toLowerCase())) ?? [];
+  const shared = useMemo(
+    () => keepShared({ from: search.from, to: search.to, tenant: search.tenant }),
+    [search.from, search.to, search.tenant],
+  );
+  const rows =
+    data?.rows.filter((one) => one.name.toLowerCase().includes(filter.trim().toLowerCase())) ?? [];
   const seconds = Number(range.end - range.start) / 1e9;
-  const worse = (verdict: ServiceRow["verdict"]) => rows.filter((one) => one.verdict === verdict).length;
+  const worse = (verdict: ServiceRow["verdict"]) =>
+    rows.filter((one) => one.verdict === verdict).length;
   const focus = search.svc ?? worstOf(data?.rows ?? []);
-  const go = (change: Partial<ServicesSearch>) => void navigate({ search: (before) => ({ ...before, ...change }), replace: search.svc !== undefined });
+  const go = (change: Partial<ServicesSearch>) =>
+    void navigate({
+      search: (before) => ({ ...before, ...change }),
+      replace: search.svc !== undefined,
+    });
   if (data && data.rows.length === 0) {
-    return <><h1 className="hidden">Services</h1><EmptyResult query={NOTHING} change={() => undefined} /><StatusBar keys={KEYS}><Cost statistics={data.statistics} /></StatusBar></>;
+    return (
+      <>
+        <h1 className="hidden">Services</h1>
+        <EmptyResult query={NOTHING} change={() => undefined} />
+        <StatusBar keys={KEYS}>
+          <Cost statistics={data.statistics} />
+        </StatusBar>
+      </>
+    );
   }
   return (
     <>
       <LoadingBar on={result.isFetching} />
       <PartialStrip statistics={data?.statistics} />
-      {result.error && data && <StaleStrip error={result.error} retry={() => void result.refetch()} />}
+      {result.error && data && (
+        <StaleStrip error={result.error} retry={() => void result.refetch()} />
+      )}
       <div className={css.page}>
         <section className={css.table}>
           <header className={css.head}>
             <h1>Services</h1>
             <span className="text3">{data ? formatCount(rows.length) : ""}</span>
             <span className="grow" />
-            <input className={controls.input} value={filter} onChange={(event) => setFilter(event.target.value)} placeholder="Filter by name" aria-label="Filter by name" data-query />
+            <input
+              className={controls.input}
+              value={filter}
+              onChange={(event) => setFilter(event.target.value)}
+              placeholder="Filter by name"
+              aria-label="Filter by name"
+              data-query
+            />
             <ComparisonPicker chosen={search.cmp} />
           </header>
           {deploys.length > 0 && <DeployLane deploys={deploys} shared={shared} />}
-          {result.error && !data ? <Failure what="The services could not be listed" error={result.error} retry={() => void result.refetch()} />
-            : data ? <ServiceTable rows={rows} seconds={seconds} deploys={deploys} chosen={focus} choose={(svc) => go({ svc, call: undefined })} shared={shared} /> : <SkeletonRows />}
+          {result.error && !data ? (
+            <Failure
+              what="The services could not be listed"
+              error={result.error}
+              retry={() => void result.refetch()}
+            />
+          ) : data ? (
+            <ServiceTable
+              rows={rows}
+              seconds={seconds}
+              deploys={deploys}
+              chosen={focus}
+              choose={(svc) => go({ svc, call: undefined })}
+              shared={shared}
+            />
+          ) : (
+            <SkeletonRows />
+          )}
         </section>
-        {focus !== undefined && <MapPane focus={focus} search={search} rows={data?.rows ?? []} go={go} />}
+        {focus !== undefined && (
+          <MapPane focus={focus} search={search} rows={data?.rows ?? []} go={go} />
+        )}
       </div>
       <StatusBar keys={KEYS}>
-        <span><b>{formatCount(rows.length)}</b> services, against {baselineName(range, search.cmp, data?.baseline)}</span>
-        {worse("failing") > 0 && <span><b className="errorText">{worse("failing")}</b> with more errors</span>}
-        {worse("slower") > 0 && <span><b className="warnText">{worse("slower")}</b> slower</span>}
+        <span>
+          <b>{formatCount(rows.length)}</b> services, against{" "}
+          {baselineName(range, search.cmp, data?.baseline)}
+        </span>
+        {worse("failing") > 0 && (
+          <span>
+            <b className="errorText">{worse("failing")}</b> with more errors
+          </span>
+        )}
+        {worse("slower") > 0 && (
+          <span>
+            <b className="warnText">{worse("slower")}</b> slower
+          </span>
+        )}
         <Cost statistics={data?.statistics} />
       </StatusBar>
     </>
@@ -77,8 +137,14 @@ export function ServicesPage() {
 
 /** Where one looks first: the service that fails most, else the one that slowed down most. */
 function worstOf(rows: readonly ServiceRow[]): string | undefined {
-  const weight = ({ verdict, now, before }: ServiceRow) => (verdict === "failing" ? 1e6 + now.errors / now.count : (now.p99 ?? 0) / (before.p99 || Infinity));
-  return rows.reduce<ServiceRow | undefined>((worst, row) => (worst && weight(worst) >= weight(row) ? worst : row), undefined)?.name;
+  const weight = ({ verdict, now, before }: ServiceRow) =>
+    verdict === "failing"
+      ? 1e6 + now.errors / now.count
+      : (now.p99 ?? 0) / (before.p99 || Infinity);
+  return rows.reduce<ServiceRow | undefined>(
+    (worst, row) => (worst && weight(worst) >= weight(row) ? worst : row),
+    undefined,
+  )?.name;
 }
 
 interface MapPaneProps {
@@ -96,29 +162,86 @@ function MapPane({ focus, search, rows, go }: MapPaneProps) {
   const shared = keepShared(search);
   const seconds = Number(range.end - range.start) / 1e9;
   const whole = result.data?.graph;
-  const graph = useMemo(() => whole && around(whole, focus, Number(search.depth ?? 1)), [whole, focus, search.depth]);
+  const graph = useMemo(
+    () => whole && around(whole, focus, Number(search.depth ?? 1)),
+    [whole, focus, search.depth],
+  );
   const verdicts = useMemo(() => new Map(rows.map((row) => [row.name, row.verdict])), [rows]);
-  const chosen = graph?.edges.find((edge) => (edge.from === focus ? `>${edge.to}` : edge.to === focus ? `<${edge.from}` : "") === search.call);
-  const [from, to] = [chosen && graph?.nodes.get(chosen.from), chosen && graph?.nodes.get(chosen.to)];
+  const chosen = graph?.edges.find(
+    (edge) =>
+      (edge.from === focus ? `>${edge.to}` : edge.to === focus ? `<${edge.from}` : "") ===
+      search.call,
+  );
+  const [from, to] = [
+    chosen && graph?.nodes.get(chosen.from),
+    chosen && graph?.nodes.get(chosen.to),
+  ];
   return (
     <section className={css.pane} aria-label="Map">
       <header className={css.head}>
-        <h2>Calls around <Link to="/services/$service" params={{ service: focus }} search={{ ...shared, cmp: search.cmp }} className="accentText">{plainText(focus)}</Link></h2>
+        <h2>
+          Calls around{" "}
+          <Link
+            to="/services/$service"
+            params={{ service: focus }}
+            search={{ ...shared, cmp: search.cmp }}
+            className="accentText"
+          >
+            {plainText(focus)}
+          </Link>
+        </h2>
         <span className="grow" />
         <span className="text3">Depth</span>
         <div className={controls.segments} role="group" aria-label="Depth">
-          {DEPTHS.map((depth) => <button key={depth ?? "1"} type="button" aria-pressed={search.depth === depth} onClick={() => go({ depth })}>{depth ?? "1"}</button>)}
+          {DEPTHS.map((depth) => (
+            <button
+              key={depth ?? "1"}
+              type="button"
+              aria-pressed={search.depth === depth}
+              onClick={() => go({ depth })}
+            >
+              {depth ?? "1"}
+            </button>
+          ))}
         </div>
-        <Link to="/map" search={shared} className="accentText">Whole map</Link>
+        <Link to="/map" search={shared} className="accentText">
+          Whole map
+        </Link>
       </header>
-      {result.error && !whole ? <Failure what="The map could not be made" error={result.error} retry={() => void result.refetch()} />
-        : graph && graph.edges.length === 0 ? <Message title="No calls from or to this service"><p>Calls show as soon as spans of both sides, or a caller's span with the name of what it calls, are here.</p></Message>
-        : graph && (
-          <ServiceMap key={focus} graph={graph} look={ROOMY} seconds={seconds} verdicts={verdicts} focus={focus} chosen={chosen}
+      {result.error && !whole ? (
+        <Failure
+          what="The map could not be made"
+          error={result.error}
+          retry={() => void result.refetch()}
+        />
+      ) : graph && graph.edges.length === 0 ? (
+        <Message title="No calls from or to this service">
+          <p>
+            Calls show as soon as spans of both sides, or a caller's span with the name of what it
+            calls, are here.
+          </p>
+        </Message>
+      ) : (
+        graph && (
+          <ServiceMap
+            key={focus}
+            graph={graph}
+            look={ROOMY}
+            seconds={seconds}
+            verdicts={verdicts}
+            focus={focus}
+            chosen={chosen}
             open={(node) => node.id !== focus && go({ svc: node.id, call: undefined })}
-            choose={(edge) => (edge.from === focus || edge.to === focus) && go({ call: edge.from === focus ? `>${edge.to}` : `<${edge.from}` })} />
-        )}
-      {chosen && from && to && <CallDetail edge={chosen} from={from} to={to} seconds={seconds} shared={shared} />}
+            choose={(edge) =>
+              (edge.from === focus || edge.to === focus) &&
+              go({ call: edge.from === focus ? `>${edge.to}` : `<${edge.from}` })
+            }
+          />
+        )
+      )}
+      {chosen && from && to && (
+        <CallDetail edge={chosen} from={from} to={to} seconds={seconds} shared={shared} />
+      )}
     </section>
   );
 }

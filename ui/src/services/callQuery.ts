@@ -4,7 +4,14 @@ import type { MapNode } from "./graph";
 
 /** What callers name an answering party by that sends no spans itself, in the order of the service graph. */
 const PEER_KEYS = [
-  "service.peer.name", "peer.service", "messaging.destination.name", "messaging.system", "db.system.name", "db.system", "server.address", "net.peer.name",
+  "service.peer.name",
+  "peer.service",
+  "messaging.destination.name",
+  "messaging.system",
+  "db.system.name",
+  "db.system",
+  "server.address",
+  "net.peer.name",
 ];
 
 const ofService = (name: string) => spanCondition(`service:${quoteIfNeeded(name)}`, "short");

@@ -7,7 +7,10 @@ import type { Figures } from "./durations";
 const DAY = 86_400_000_000_000n;
 
 /** What a range is compared with: the time right before it, or the same time a day or a week earlier. */
-export function baselineOf({ start, end }: ResolvedRange, comparison: Comparison | undefined): ResolvedRange {
+export function baselineOf(
+  { start, end }: ResolvedRange,
+  comparison: Comparison | undefined,
+): ResolvedRange {
   const back = comparison === "day" ? DAY : comparison === "week" ? 7n * DAY : end - start;
   return { start: unixNanos(start - back), end: unixNanos(end - back) };
 }
@@ -17,11 +20,17 @@ export function baselineOf({ start, end }: ResolvedRange, comparison: Comparison
  *
  * @param found the latest time at which all was well; undefined while it is looked for
  */
-export function baselineName({ start, end }: ResolvedRange, comparison: Comparison | undefined, found?: ResolvedRange): string {
+export function baselineName(
+  { start, end }: ResolvedRange,
+  comparison: Comparison | undefined,
+  found?: ResolvedRange,
+): string {
   if (comparison !== undefined) {
     return comparison === "day" ? "yesterday" : "last week";
   }
-  return found === undefined || found.end === start ? `the ${formatStep(Number(end - start))} before` : `${formatClock(found.start)} to ${formatClock(found.end)}, when it was well`;
+  return found === undefined || found.end === start
+    ? `the ${formatStep(Number(end - start))} before`
+    : `${formatClock(found.start)} to ${formatClock(found.end)}, when it was well`;
 }
 
 export type Verdict = "failing" | "slower" | "new" | "usual" | "better";
@@ -50,11 +59,20 @@ export function verdictOf(now: Figures, before: Figures, wasSeen = true): Verdic
   if (before.count === 0) {
     return wasSeen ? "new" : "usual";
   }
-  if (now.count < COUNT_MIN || before.count < COUNT_MIN || now.p99 === undefined || before.p99 === undefined) {
+  if (
+    now.count < COUNT_MIN ||
+    before.count < COUNT_MIN ||
+    now.p99 === undefined ||
+    before.p99 === undefined
+  ) {
     return "usual";
   }
   const ratio = now.p99 / Math.max(1, before.p99);
-  return ratio >= SLOWER ? "slower" : ratio <= FASTER || moreErrors < -MORE_ERRORS ? "better" : "usual";
+  return ratio >= SLOWER
+    ? "slower"
+    : ratio <= FASTER || moreErrors < -MORE_ERRORS
+      ? "better"
+      : "usual";
 }
 
 /** Of the spans that there are now, so many must have been there before: a server that has just begun has seen little. */

@@ -9,11 +9,13 @@ const MARK_PIXELS = 3;
 
 /** Draws between which values something usually is, and marks at the foot where it was too far from that. */
 export function drawUsual({ grid, ...signals }: Expectation, kind: UsualKind): Behind["draw"] {
-  const { low, high, score } = signals[kind === "rate" ? "traffic" : kind === "errors" ? "errors" : "duration"];
+  const { low, high, score } =
+    signals[kind === "rate" ? "traffic" : kind === "errors" ? "errors" : "duration"];
   // Plots have durations in nanoseconds.
   const factor = kind === "percentiles" ? 1e9 : 1;
   return (context, scale, palette) => {
-    const edge = (step: number) => scale.x(unixNanos(grid.start + BigInt(step) * BigInt(grid.stepNanos)));
+    const edge = (step: number) =>
+      scale.x(unixNanos(grid.start + BigInt(step) * BigInt(grid.stepNanos)));
     context.save();
     for (let step = 0; step < grid.steps; step++) {
       const [left, right] = [edge(step), edge(step + 1)];

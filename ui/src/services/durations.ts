@@ -24,14 +24,28 @@ export function together(list: readonly SpanFigures[]): Figures {
 export function merged(list: readonly DurationHistogram[]): DurationHistogram {
   const filled = list.filter((one) => one.counts.length > 0);
   const offset = filled.reduce((least, one) => Math.min(least, one.offset), Infinity);
-  const end = filled.reduce((most, one) => Math.max(most, one.offset + one.counts.length), -Infinity);
+  const end = filled.reduce(
+    (most, one) => Math.max(most, one.offset + one.counts.length),
+    -Infinity,
+  );
   const counts = Array.from({ length: filled.length > 0 ? end - offset : 0 }, () => 0);
-  filled.forEach((one) => one.counts.forEach((count, index) => { counts[one.offset - offset + index] += count; }));
-  return { zeroCount: list.reduce((sum, one) => sum + one.zeroCount, 0), offset: filled.length > 0 ? offset : 0, counts };
+  filled.forEach((one) =>
+    one.counts.forEach((count, index) => {
+      counts[one.offset - offset + index] += count;
+    }),
+  );
+  return {
+    zeroCount: list.reduce((sum, one) => sum + one.zeroCount, 0),
+    offset: filled.length > 0 ? offset : 0,
+    counts,
+  };
 }
 
 /** The duration that a share of the spans did not exceed. */
-export function quantile({ zeroCount, offset, counts }: DurationHistogram, share: number): number | undefined {
+export function quantile(
+  { zeroCount, offset, counts }: DurationHistogram,
+  share: number,
+): number | undefined {
   const total = counts.reduce((sum, count) => sum + count, zeroCount);
   const wanted = share * total;
   let passed = zeroCount;

@@ -33,19 +33,36 @@ function idOf({ type, name }: GraphNode): string {
 export function graphOf(calls: readonly ServiceCalls[]): ServiceGraph {
   const ends = new Map<string, GraphNode>();
   calls.forEach((one) => [one.from, one.to].forEach((node) => ends.set(idOf(node), node)));
-  const nodes = new Map([...ends].map(([id, node]): [string, MapNode] => {
-    const incoming = calls.filter((one) => idOf(one.to) === id);
-    const own = incoming.length > 0 ? incoming : calls.filter((one) => idOf(one.from) === id);
-    return [id, {
-      id, name: node.name, type: node.type,
-      count: own.reduce((sum, one) => sum + one.figures.spanCount, 0),
-      errors: own.reduce((sum, one) => sum + one.figures.errorCount, 0),
-      p99: incoming.length > 0 ? quantile(merged(incoming.flatMap((one) => one.figures.histogram ?? [])), 0.99) ?? Math.max(...incoming.map((one) => one.figures.p99)) : undefined,
-    }];
-  }));
-  const edges = calls.filter((one) => idOf(one.from) !== idOf(one.to)).map((one) => ({
-    from: idOf(one.from), to: idOf(one.to), count: one.figures.spanCount, errors: one.figures.errorCount, p99: one.figures.p99,
-  }));
+  const nodes = new Map(
+    [...ends].map(([id, node]): [string, MapNode] => {
+      const incoming = calls.filter((one) => idOf(one.to) === id);
+      const own = incoming.length > 0 ? incoming : calls.filter((one) => idOf(one.from) === id);
+      return [
+        id,
+        {
+          id,
+          name: node.name,
+          type: node.type,
+          count: own.reduce((sum, one) => sum + one.figures.spanCount, 0),
+          errors: own.reduce((sum, one) => sum + one.figures.errorCount, 0),
+          p99:
+            incoming.length > 0
+              ? (quantile(merged(incoming.flatMap((one) => one.figures.histogram ?? [])), 0.99) ??
+                Math.max(...incoming.map((one) => one.figures.p99)))
+              : undefined,
+        },
+      ];
+    }),
+  );
+  const edges = calls
+    .filter((one) => idOf(one.from) !== idOf(one.to))
+    .map((one) => ({
+      from: idOf(one.from),
+      to: idOf(one.to),
+      count: one.figures.spanCount,
+      errors: one.figures.errorCount,
+      p99: one.figures.p99,
+    }));
   return { nodes, edges };
 }
 
@@ -67,8 +84,11 @@ export function around({ nodes, edges }: ServiceGraph, focus: string, depth: num
   };
   const callers = reach((edge, at) => (edge.to === at ? edge.from : undefined));
   const callees = reach((edge, at) => (edge.from === at ? edge.to : undefined));
-  const leads = (side: ReadonlyMap<string, number>, far: string, near: string) => (side.get(far) ?? -1) === (side.get(near) ?? -9) + 1;
-  const kept = edges.filter((edge) => leads(callers, edge.from, edge.to) || leads(callees, edge.to, edge.from));
+  const leads = (side: ReadonlyMap<string, number>, far: string, near: string) =>
+    (side.get(far) ?? -1) === (side.get(near) ?? -9) + 1;
+  const kept = edges.filter(
+    (edge) => leads(callers, edge.from, edge.to) || leads(callees, edge.to, edge.from),
+  );
   const ids = new Set([focus, ...kept.flatMap((edge) => [edge.from, edge.to])]);
   return { nodes: new Map([...nodes].filter(([id]) => ids.has(id))), edges: kept };
 }

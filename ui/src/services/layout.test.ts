@@ -28,16 +28,27 @@ test("circles, calls to itself and lonely nodes are drawn as well", () => {
 test("a hundred services do not touch, and look the same whatever their order", () => {
   const random = new Random(7);
   const ids = Array.from({ length: 100 }, (_, k) => `service-${k}`);
-  const edges = ids.flatMap((from, k) => Array.from({ length: k < 85 ? 3 : 0 }, () => ({ from, to: ids[Math.min(99, k + 1 + random.below(25))] })));
+  const edges = ids.flatMap((from, k) =>
+    Array.from({ length: k < 85 ? 3 : 0 }, () => ({
+      from,
+      to: ids[Math.min(99, k + 1 + random.below(25))],
+    })),
+  );
   const unique = [...new Map(edges.map((one) => [`${one.from} ${one.to}`, one])).values()];
   const layout = layoutOf(ids, unique, SPACING);
   const columns = new Map<number, number[]>();
   layout.nodes.forEach(({ x, y }) => columns.set(x, [...(columns.get(x) ?? []), y]));
   for (const heights of columns.values()) {
     heights.sort((a, b) => a - b);
-    heights.forEach((y, index) => index > 0 && expect(y - heights[index - 1]).toBeGreaterThanOrEqual(SPACING.row - 1e-6));
+    heights.forEach(
+      (y, index) =>
+        index > 0 && expect(y - heights[index - 1]).toBeGreaterThanOrEqual(SPACING.row - 1e-6),
+    );
   }
-  expect([...layoutOf([...ids].reverse(), unique, SPACING).nodes.entries()].sort()).toEqual([...layout.nodes.entries()].sort());
+  expect([...layoutOf([...ids].reverse(), unique, SPACING).nodes.entries()].sort()).toEqual(
+    [...layout.nodes.entries()].sort(),
+  );
 });
 
-test("numbers in the wrong order meet in the middle", () => expect(ascending([1, 5, 3, 4, 9, 8])).toEqual([1, 4, 4, 4, 8.5, 8.5]));
+test("numbers in the wrong order meet in the middle", () =>
+  expect(ascending([1, 5, 3, 4, 9, 8])).toEqual([1, 4, 4, 4, 8.5, 8.5]));

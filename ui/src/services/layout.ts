@@ -39,20 +39,30 @@ export interface Layout<E extends LayoutEdge> {
 
 const SWEEPS = 12;
 
-export function layoutOf<E extends LayoutEdge>(ids: readonly string[], edges: readonly E[], spacing: Spacing): Layout<E> {
+export function layoutOf<E extends LayoutEdge>(
+  ids: readonly string[],
+  edges: readonly E[],
+  spacing: Spacing,
+): Layout<E> {
   const names = [...ids].sort();
   const forward = withoutCircles(names, edges);
   const layers = layersOf(names, forward);
   const chains = forward.map(({ from, to }, index) => {
     const [first, last] = [layers.get(from) ?? 0, layers.get(to) ?? 0];
-    const joints = Array.from({ length: Math.max(0, last - first - 1) }, (_, k) => `\u0000${index} ${k}`);
+    const joints = Array.from(
+      { length: Math.max(0, last - first - 1) },
+      (_, k) => `\u0000${index} ${k}`,
+    );
     joints.forEach((joint, k) => layers.set(joint, first + k + 1));
     return [from, ...joints, to];
   });
   const neighbours = neighboursOf(chains);
   const columns = sorted(columnsOf(layers), neighbours);
   const places = placed(columns, neighbours, spacing);
-  const point = (id: string): Point => ({ x: ((layers.get(id) ?? 0) + 0.5) * spacing.column, y: places.get(id) ?? 0 });
+  const point = (id: string): Point => ({
+    x: ((layers.get(id) ?? 0) + 0.5) * spacing.column,
+    y: places.get(id) ?? 0,
+  });
   return {
     nodes: new Map(names.map((id) => [id, point(id)])),
     edges: edges.map((edge, index) => {
@@ -79,7 +89,15 @@ export function stretched<E extends LayoutEdge>(layout: Layout<E>, width: number
 
 /** Turns edges round that lead back to where a walk came from. Walks begin where nothing leads to. */
 function withoutCircles(ids: readonly string[], edges: readonly LayoutEdge[]): LayoutEdge[] {
-  const targets = new Map(ids.map((id) => [id, edges.filter((edge) => edge.from === id).map((edge) => edge.to).sort()]));
+  const targets = new Map(
+    ids.map((id) => [
+      id,
+      edges
+        .filter((edge) => edge.from === id)
+        .map((edge) => edge.to)
+        .sort(),
+    ]),
+  );
   const called = new Set(edges.map((edge) => edge.to));
   const order = new Map<string, number>();
   const onWay = new Set<string>();
@@ -97,13 +115,17 @@ function withoutCircles(ids: readonly string[], edges: readonly LayoutEdge[]): L
     onWay.delete(id);
   };
   [...ids.filter((id) => !called.has(id)), ...ids].forEach((id) => !order.has(id) && walk(id));
-  return edges.map(({ from, to }) => (turned.has(`${from}\u0000${to}`) ? { from: to, to: from } : { from, to }));
+  return edges.map(({ from, to }) =>
+    turned.has(`${from}\u0000${to}`) ? { from: to, to: from } : { from, to },
+  );
 }
 
 /** Behind the last caller; what nobody calls stands right before what it calls first. */
 function layersOf(ids: readonly string[], edges: readonly LayoutEdge[]): Map<string, number> {
   const layers = new Map<string, number>();
-  const callers = new Map(ids.map((id) => [id, edges.filter((edge) => edge.to === id).map((edge) => edge.from)]));
+  const callers = new Map(
+    ids.map((id) => [id, edges.filter((edge) => edge.to === id).map((edge) => edge.from)]),
+  );
   const layerOf = (id: string): number => {
     const known = layers.get(id);
     if (known === undefined) {
@@ -138,7 +160,9 @@ function neighboursOf(chains: readonly (readonly string[])[]): Neighbours {
 
 function columnsOf(layers: ReadonlyMap<string, number>): string[][] {
   const columns = Array.from({ length: Math.max(0, ...layers.values()) + 1 }, (): string[] => []);
-  [...layers].sort((a, b) => (a[0] < b[0] ? -1 : 1)).forEach(([id, layer]) => columns[layer].push(id));
+  [...layers]
+    .sort((a, b) => (a[0] < b[0] ? -1 : 1))
+    .forEach(([id, layer]) => columns[layer].push(id));
   return columns;
 }
 
@@ -152,7 +176,12 @@ function sorted(columns: string[][], { left, right }: Neighbours): string[][] {
     for (let k = 1; k < columns.length; k++) {
       const at = isForward ? k : columns.length - 1 - k;
       const places = new Map(columns[at + (isForward ? -1 : 1)].map((id, index) => [id, index]));
-      const own = new Map(columns[at].map((id, index) => [id, mean((side.get(id) ?? []).map((one) => places.get(one) ?? 0)) ?? index]));
+      const own = new Map(
+        columns[at].map((id, index) => [
+          id,
+          mean((side.get(id) ?? []).map((one) => places.get(one) ?? 0)) ?? index,
+        ]),
+      );
       columns[at].sort((a, b) => (own.get(a) ?? 0) - (own.get(b) ?? 0));
     }
     const now = crossings(columns, right);
@@ -169,19 +198,29 @@ function crossings(columns: readonly (readonly string[])[], right: Neighbours["r
   let count = 0;
   for (let k = 0; k + 1 < columns.length; k++) {
     const places = new Map(columns[k + 1].map((id, index) => [id, index]));
-    const ends = columns[k].flatMap((id) => (right.get(id) ?? []).map((one) => places.get(one) ?? 0).sort((a, b) => a - b));
-    ends.forEach((end, index) => { count += ends.slice(0, index).filter((one) => one > end).length; });
+    const ends = columns[k].flatMap((id) =>
+      (right.get(id) ?? []).map((one) => places.get(one) ?? 0).sort((a, b) => a - b),
+    );
+    ends.forEach((end, index) => {
+      count += ends.slice(0, index).filter((one) => one > end).length;
+    });
   }
   return count;
 }
 
 /** Heights: every node as near to the middle of its neighbours as order and room allow. */
-function placed(columns: readonly (readonly string[])[], { left, right }: Neighbours, spacing: Spacing): Map<string, number> {
+function placed(
+  columns: readonly (readonly string[])[],
+  { left, right }: Neighbours,
+  spacing: Spacing,
+): Map<string, number> {
   const room = (id: string) => (id.startsWith("\u0000") ? spacing.joint : spacing.row);
   const places = new Map<string, number>();
   const offsets = columns.map((column) => {
     let at = 0;
-    return column.map((id, index) => (at += index === 0 ? 0 : (room(column[index - 1]) + room(id)) / 2));
+    return column.map(
+      (id, index) => (at += index === 0 ? 0 : (room(column[index - 1]) + room(id)) / 2),
+    );
   });
   columns.forEach((column, k) => column.forEach((id, index) => places.set(id, offsets[k][index])));
   for (let sweep = 0; sweep < SWEEPS; sweep++) {
@@ -189,10 +228,14 @@ function placed(columns: readonly (readonly string[])[], { left, right }: Neighb
     for (const k of order) {
       const column = columns[k];
       const wanted = column.map((id, index) => {
-        const near = [...(left.get(id) ?? []), ...(right.get(id) ?? [])].map((one) => places.get(one) ?? 0);
+        const near = [...(left.get(id) ?? []), ...(right.get(id) ?? [])].map(
+          (one) => places.get(one) ?? 0,
+        );
         return (mean(near) ?? places.get(id) ?? 0) - offsets[k][index];
       });
-      ascending(wanted).forEach((base, index) => places.set(column[index], base + offsets[k][index]));
+      ascending(wanted).forEach((base, index) =>
+        places.set(column[index], base + offsets[k][index]),
+      );
     }
   }
   const top = Math.min(...places.values()) - spacing.row / 2;
@@ -205,15 +248,23 @@ export function ascending(numbers: readonly number[]): number[] {
   const blocks: { sum: number; count: number }[] = [];
   for (const number of numbers) {
     let block = { sum: number, count: 1 };
-    for (let last = blocks.at(-1); last && last.sum / last.count > block.sum / block.count; last = blocks.at(-1)) {
+    for (
+      let last = blocks.at(-1);
+      last && last.sum / last.count > block.sum / block.count;
+      last = blocks.at(-1)
+    ) {
       blocks.pop();
       block = { sum: last.sum + block.sum, count: last.count + block.count };
     }
     blocks.push(block);
   }
-  return blocks.flatMap((block) => Array.from({ length: block.count }, () => block.sum / block.count));
+  return blocks.flatMap((block) =>
+    Array.from({ length: block.count }, () => block.sum / block.count),
+  );
 }
 
 function mean(numbers: readonly number[]): number | undefined {
-  return numbers.length === 0 ? undefined : numbers.reduce((sum, one) => sum + one, 0) / numbers.length;
+  return numbers.length === 0
+    ? undefined
+    : numbers.reduce((sum, one) => sum + one, 0) / numbers.length;
 }

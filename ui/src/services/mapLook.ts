@@ -8,8 +8,16 @@ export interface MapLook {
   readonly hasFigures: boolean;
 }
 
-export const ROOMY: MapLook = { node: { width: 158, height: 44 }, spacing: { column: 262, row: 62, joint: 26 }, hasFigures: true };
-export const DENSE: MapLook = { node: { width: 132, height: 20 }, spacing: { column: 232, row: 25, joint: 5 }, hasFigures: false };
+export const ROOMY: MapLook = {
+  node: { width: 158, height: 44 },
+  spacing: { column: 262, row: 62, joint: 26 },
+  hasFigures: true,
+};
+export const DENSE: MapLook = {
+  node: { width: 132, height: 20 },
+  spacing: { column: 232, row: 25, joint: 5 },
+  hasFigures: false,
+};
 
 /** Where an edge runs straight, beside the node at its far end, so that figures can stand on it. */
 const LABEL_PIXELS = 72;
@@ -19,23 +27,34 @@ const LABEL_PIXELS = 72;
  *
  * @param focus the node whose edges have figures
  */
-export function edgePath({ nodes }: Layout<MapEdge>, edge: MapEdge, joints: readonly { readonly x: number; readonly y: number }[], { node }: MapLook, focus?: string): string {
+export function edgePath(
+  { nodes }: Layout<MapEdge>,
+  edge: MapEdge,
+  joints: readonly { readonly x: number; readonly y: number }[],
+  { node }: MapLook,
+  focus?: string,
+): string {
   const from = nodes.get(edge.from) ?? { x: 0, y: 0 };
   const to = nodes.get(edge.to) ?? { x: 0, y: 0 };
   const side = from.x <= to.x ? node.width / 2 : -node.width / 2;
   const label = Math.sign(side) * LABEL_PIXELS;
   const points = [
-    { x: from.x + side, y: from.y }, ...(edge.to === focus ? [{ x: from.x + side + label, y: from.y }] : []), ...joints,
-    ...(edge.from === focus ? [{ x: to.x - side - label, y: to.y }] : []), { x: to.x - side, y: to.y },
+    { x: from.x + side, y: from.y },
+    ...(edge.to === focus ? [{ x: from.x + side + label, y: from.y }] : []),
+    ...joints,
+    ...(edge.from === focus ? [{ x: to.x - side - label, y: to.y }] : []),
+    { x: to.x - side, y: to.y },
   ];
-  return points.map(({ x, y }, index) => {
-    if (index === 0) {
-      return `M${x} ${y}`;
-    }
-    const before = points[index - 1];
-    const bend = (x - before.x) / 2;
-    return `C${before.x + bend} ${before.y} ${x - bend} ${y} ${x} ${y}`;
-  }).join("");
+  return points
+    .map(({ x, y }, index) => {
+      if (index === 0) {
+        return `M${x} ${y}`;
+      }
+      const before = points[index - 1];
+      const bend = (x - before.x) / 2;
+      return `C${before.x + bend} ${before.y} ${x - bend} ${y} ${x} ${y}`;
+    })
+    .join("");
 }
 
 /** From 1 pixel up to 5, or to 2 where there are many, by the logarithm of the calls. */
@@ -46,16 +65,29 @@ export function edgeWidth(count: number, most: number, { hasFigures }: MapLook):
 export type Direction = "ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown";
 
 /** Where an arrow key leads: up and down in the column, left to the caller and right to the call with most calls. */
-export function neighbour({ nodes }: Layout<MapEdge>, edges: readonly MapEdge[], at: string, direction: Direction): string | undefined {
+export function neighbour(
+  { nodes }: Layout<MapEdge>,
+  edges: readonly MapEdge[],
+  at: string,
+  direction: Direction,
+): string | undefined {
   const here = nodes.get(at);
   if (here === undefined) {
     return undefined;
   }
   if (direction === "ArrowLeft" || direction === "ArrowRight") {
     const isLeft = direction === "ArrowLeft";
-    const busiest = edges.filter((edge) => (isLeft ? edge.to : edge.from) === at).reduce<MapEdge | undefined>((most, edge) => (most && most.count >= edge.count ? most : edge), undefined);
+    const busiest = edges
+      .filter((edge) => (isLeft ? edge.to : edge.from) === at)
+      .reduce<MapEdge | undefined>(
+        (most, edge) => (most && most.count >= edge.count ? most : edge),
+        undefined,
+      );
     return busiest && (isLeft ? busiest.from : busiest.to);
   }
-  const column = [...nodes].filter(([, { x }]) => x === here.x).sort((a, b) => a[1].y - b[1].y).map(([id]) => id);
+  const column = [...nodes]
+    .filter(([, { x }]) => x === here.x)
+    .sort((a, b) => a[1].y - b[1].y)
+    .map(([id]) => id);
   return column[column.indexOf(at) + (direction === "ArrowDown" ? 1 : -1)];
 }

@@ -24,7 +24,11 @@ interface Sparks {
 }
 
 /** What a service is asked for, rather than what it does inside; whatever there is of a service that is never asked. */
-const ENTRIES: readonly (readonly SpanKind[])[] = [["server", "consumer"], ["internal", "unspecified"], ["client", "producer"]];
+const ENTRIES: readonly (readonly SpanKind[])[] = [
+  ["server", "consumer"],
+  ["internal", "unspecified"],
+  ["client", "producer"],
+];
 
 export function entriesOf(operations: readonly OperationFigures[]): readonly OperationFigures[] {
   for (const kinds of ENTRIES) {
@@ -38,22 +42,47 @@ export function entriesOf(operations: readonly OperationFigures[]): readonly Ope
 
 /** @param changes says since when operations do worse */
 export function rowsOf(
-  now: readonly OperationFigures[], before: readonly OperationFigures[], steps: readonly OperationFigures[], range: ResolvedRange, stepNanos: number, changes: readonly OperationChange[] = [],
+  now: readonly OperationFigures[],
+  before: readonly OperationFigures[],
+  steps: readonly OperationFigures[],
+  range: ResolvedRange,
+  stepNanos: number,
+  changes: readonly OperationChange[] = [],
 ): ServiceRow[] {
   const [byNow, byBefore, bySteps] = [now, before, steps].map(byService);
-  const countOf = (list: readonly OperationFigures[]) => list.reduce((sum, one) => one.steps.reduce((inner, step) => inner + step.figures.spanCount, sum), 0);
+  const countOf = (list: readonly OperationFigures[]) =>
+    list.reduce(
+      (sum, one) => one.steps.reduce((inner, step) => inner + step.figures.spanCount, sum),
+      0,
+    );
   const wasSeen = isKnown(countOf(now), countOf(before));
   return [...byNow].map(([name, operations]) => {
-    const figures = together(entriesOf(operations).flatMap((one) => one.steps.map((step) => step.figures)));
-    const older = together(entriesOf(byBefore.get(name) ?? []).flatMap((one) => one.steps.map((step) => step.figures)));
+    const figures = together(
+      entriesOf(operations).flatMap((one) => one.steps.map((step) => step.figures)),
+    );
+    const older = together(
+      entriesOf(byBefore.get(name) ?? []).flatMap((one) => one.steps.map((step) => step.figures)),
+    );
     const verdict = verdictOf(figures, older, wasSeen);
-    return { name, now: figures, before: older, verdict, since: verdict === "failing" || verdict === "slower" ? sinceOf(name, changes) : undefined, sparks: sparksOf(entriesOf(bySteps.get(name) ?? []), range, stepNanos) };
+    return {
+      name,
+      now: figures,
+      before: older,
+      verdict,
+      since: verdict === "failing" || verdict === "slower" ? sinceOf(name, changes) : undefined,
+      sparks: sparksOf(entriesOf(bySteps.get(name) ?? []), range, stepNanos),
+    };
   });
 }
 
 function sinceOf(service: string, changes: readonly OperationChange[]): UnixNanos | undefined {
-  const times = changes.flatMap((one) => (one.service === service && one.worseSince !== undefined ? [one.worseSince] : []));
-  return times.reduce<UnixNanos | undefined>((least, one) => (least === undefined || one < least ? one : least), undefined);
+  const times = changes.flatMap((one) =>
+    one.service === service && one.worseSince !== undefined ? [one.worseSince] : [],
+  );
+  return times.reduce<UnixNanos | undefined>(
+    (least, one) => (least === undefined || one < least ? one : least),
+    undefined,
+  );
 }
 
 function byService(operations: readonly OperationFigures[]): Map<string, OperationFigures[]> {
@@ -65,14 +94,28 @@ function byService(operations: readonly OperationFigures[]): Map<string, Operati
 }
 
 /** The figures of operations together, step by step; undefined where there was no span. */
-function stepsOf(operations: readonly OperationFigures[], { start, end }: ResolvedRange, stepNanos: number): (Figures | undefined)[] {
+function stepsOf(
+  operations: readonly OperationFigures[],
+  { start, end }: ResolvedRange,
+  stepNanos: number,
+): (Figures | undefined)[] {
   const length = Math.max(1, Math.ceil(Number(end - start) / stepNanos));
   const steps = Array.from({ length }, (): OperationFigures["steps"][number]["figures"][] => []);
-  operations.forEach((one) => one.steps.forEach((step) => steps[Math.min(length - 1, Math.max(0, Math.round(Number(step.start - start) / stepNanos)))].push(step.figures)));
+  operations.forEach((one) =>
+    one.steps.forEach((step) =>
+      steps[
+        Math.min(length - 1, Math.max(0, Math.round(Number(step.start - start) / stepNanos)))
+      ].push(step.figures),
+    ),
+  );
   return steps.map((list) => (list.length > 0 ? together(list) : undefined));
 }
 
-function sparksOf(operations: readonly OperationFigures[], range: ResolvedRange, stepNanos: number): Sparks {
+function sparksOf(
+  operations: readonly OperationFigures[],
+  range: ResolvedRange,
+  stepNanos: number,
+): Sparks {
   const steps = stepsOf(operations, range, stepNanos);
   return {
     rate: steps.map((one) => one?.count ?? 0),

@@ -7,5 +7,7 @@ import { entriesOf } from "./serviceRows";
 export function entryCondition(service: string, operations: readonly OperationFigures[]): string {
   const kinds = [...new Set(entriesOf(operations).map((one) => one.kind))].sort();
   const own = spanCondition(`service:${quoteIfNeeded(service, service === "")}`, "short");
-  return kinds.length === 0 ? own : `${own} && (${kinds.map((kind) => `kind = ${kind}`).join(" || ")})`;
+  return kinds.length === 0
+    ? own
+    : `${own} && (${kinds.map((kind) => `kind = ${kind}`).join(" || ")})`;
 }

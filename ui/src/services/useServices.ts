@@ -27,20 +27,29 @@ interface Baseline {
 const NO_OPERATIONS: readonly OperationChange[] = [];
 
 /** Asks with what to compare: the latest time at which all was well, unless another one was chosen. */
-function useFindBaseline(service: string, comparison: Comparison | undefined): () => Promise<Baseline> {
+function useFindBaseline(
+  service: string,
+  comparison: Comparison | undefined,
+): () => Promise<Baseline> {
   const { http, range, key } = useSession();
   const queries = useQueryClient();
   if (comparison !== undefined) {
-    return () => Promise.resolve({ range: baselineOf(range, comparison), operations: NO_OPERATIONS });
+    return () =>
+      Promise.resolve({ range: baselineOf(range, comparison), operations: NO_OPERATIONS });
   }
-  return () => queries.fetchQuery({
-    queryKey: ["baseline", service, ...key],
-    staleTime: Infinity,
-    queryFn: async ({ signal }) => {
-      const { baseline, operations } = await getChanges(http, { service, range, baseline: undefined, limit: BASELINE_OPERATIONS, withoutOthers: true }, signal);
-      return { range: baseline, operations };
-    },
-  });
+  return () =>
+    queries.fetchQuery({
+      queryKey: ["baseline", service, ...key],
+      staleTime: Infinity,
+      queryFn: async ({ signal }) => {
+        const { baseline, operations } = await getChanges(
+          http,
+          { service, range, baseline: undefined, limit: BASELINE_OPERATIONS, withoutOthers: true },
+          signal,
+        );
+        return { range: baseline, operations };
+      },
+    });
 }
 
 /** Rate, errors and durations of every service, beside those of an earlier time. */
@@ -51,10 +60,26 @@ export function useServiceRows(comparison: Comparison | undefined) {
     queryKey: ["service rows", comparison, ...key],
     queryFn: async ({ signal }) => {
       const stepNanos = Math.ceil(Number(range.end - range.start) / SPARK_STEPS);
-      const ask = (of: typeof range, step: number, limit: number) => getOperationFigures(http, { service: "", range: of, stepNanos: step, limit }, signal);
-      const [now, steps, baseline] = await Promise.all([ask(range, 0, OPERATIONS_MAX), ask(range, stepNanos, SPARK_OPERATIONS), findBaseline()]);
+      const ask = (of: typeof range, step: number, limit: number) =>
+        getOperationFigures(http, { service: "", range: of, stepNanos: step, limit }, signal);
+      const [now, steps, baseline] = await Promise.all([
+        ask(range, 0, OPERATIONS_MAX),
+        ask(range, stepNanos, SPARK_OPERATIONS),
+        findBaseline(),
+      ]);
       const before = await ask(baseline.range, 0, OPERATIONS_MAX);
-      return { rows: rowsOf(now.operations, before.operations, steps.operations, range, stepNanos, baseline.operations), baseline: baseline.range, statistics: now.statistics };
+      return {
+        rows: rowsOf(
+          now.operations,
+          before.operations,
+          steps.operations,
+          range,
+          stepNanos,
+          baseline.operations,
+        ),
+        baseline: baseline.range,
+        statistics: now.statistics,
+      };
     },
     placeholderData: keepPreviousData,
   });
@@ -67,10 +92,20 @@ export function useOperationFigures(service: string, comparison: Comparison | un
   return useQuery({
     queryKey: ["operation figures", service, comparison, ...key],
     queryFn: async ({ signal }) => {
-      const ask = (of: typeof range) => getOperationFigures(http, { service, range: of, stepNanos: 0, limit: OPERATIONS_MAX }, signal);
+      const ask = (of: typeof range) =>
+        getOperationFigures(
+          http,
+          { service, range: of, stepNanos: 0, limit: OPERATIONS_MAX },
+          signal,
+        );
       const [now, baseline] = await Promise.all([ask(range), findBaseline()]);
       const before = await ask(baseline.range);
-      return { now: now.operations, before: before.operations, baseline: baseline.range, statistics: now.statistics };
+      return {
+        now: now.operations,
+        before: before.operations,
+        baseline: baseline.range,
+        statistics: now.statistics,
+      };
     },
     placeholderData: keepPreviousData,
   });
@@ -95,7 +130,17 @@ export function useChanges(service: string, comparison: Comparison | undefined) 
   const { http, range, key } = useSession();
   return useQuery({
     queryKey: ["changes", service, comparison, ...key],
-    queryFn: ({ signal }) => getChanges(http, { service, range, baseline: comparison && baselineOf(range, comparison), limit: CHANGES_MAX }, signal),
+    queryFn: ({ signal }) =>
+      getChanges(
+        http,
+        {
+          service,
+          range,
+          baseline: comparison && baselineOf(range, comparison),
+          limit: CHANGES_MAX,
+        },
+        signal,
+      ),
     placeholderData: keepPreviousData,
   });
 }
@@ -105,7 +150,15 @@ export function useSlowestTraces(query: string) {
   const { http, range, key } = useSession();
   return useQuery({
     queryKey: ["slowest traces", query, ...key],
-    queryFn: async ({ signal }) => (await searchTraces(http, { range, filter: undefined, query, order: "duration", limit: TRACES }, "", signal)).traces,
+    queryFn: async ({ signal }) =>
+      (
+        await searchTraces(
+          http,
+          { range, filter: undefined, query, order: "duration", limit: TRACES },
+          "",
+          signal,
+        )
+      ).traces,
     placeholderData: keepPreviousData,
   });
 }

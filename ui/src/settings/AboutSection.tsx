@@ -24,7 +24,15 @@ export function AboutSection() {
   const result = useLiveStatus();
   const status = result.data;
   if (status === undefined) {
-    return result.error ? <Failure what="The server's state is unknown" error={result.error} retry={() => void result.refetch()} /> : <LoadingBar on />;
+    return result.error ? (
+      <Failure
+        what="The server's state is unknown"
+        error={result.error}
+        retry={() => void result.refetch()}
+      />
+    ) : (
+      <LoadingBar on />
+    );
   }
   const upNanos = nanosBetween(status.started, unixNanosOfMillis(result.dataUpdatedAt));
   return (
@@ -32,23 +40,60 @@ export function AboutSection() {
       <div className={css.text} tabIndex={0} role="region" aria-label="About">
         <h1>Heliograph {status.version}</h1>
         <dl className={css.facts}>
-          <Fact name="Running for" value={status.started > 0n ? formatDuration(upNanos) : undefined} note={status.started > 0n ? `since ${formatWall(status.started)}` : ""} />
+          <Fact
+            name="Running for"
+            value={status.started > 0n ? formatDuration(upNanos) : undefined}
+            note={status.started > 0n ? `since ${formatWall(status.started)}` : ""}
+          />
           <Fact name="Data directory" value={status.dataDirectory} />
-          <Fact name="OTLP gRPC" value={endpointUrl(status.otlpGrpcAddress, location.hostname, 4317)} />
-          <Fact name="OTLP HTTP" value={endpointUrl(status.otlpHttpAddress, location.hostname, 4318)} />
+          <Fact
+            name="OTLP gRPC"
+            value={endpointUrl(status.otlpGrpcAddress, location.hostname, 4317)}
+          />
+          <Fact
+            name="OTLP HTTP"
+            value={endpointUrl(status.otlpHttpAddress, location.hostname, 4318)}
+          />
         </dl>
         <h2>For tools that you have</h2>
         <table className={css.table}>
           <tbody>
             {CLIENTS.map((one) => (
-              <tr key={one.name}><th>{one.name}</th><td className={css.address}><code>{location.origin}{BASE_PATH}{one.path}</code></td><td className="text3">{one.note}</td><td><CopyButton text={`${location.origin}${BASE_PATH}${one.path}`} what={`address for ${one.name}`} /></td></tr>
+              <tr key={one.name}>
+                <th>{one.name}</th>
+                <td className={css.address}>
+                  <code>
+                    {location.origin}
+                    {BASE_PATH}
+                    {one.path}
+                  </code>
+                </td>
+                <td className="text3">{one.note}</td>
+                <td>
+                  <CopyButton
+                    text={`${location.origin}${BASE_PATH}${one.path}`}
+                    what={`address for ${one.name}`}
+                  />
+                </td>
+              </tr>
             ))}
           </tbody>
         </table>
         <h2>The server's own telemetry</h2>
-        <p>The server sends its metrics and log records to itself, as the tenant <code>_self</code>. <Link to="/metrics/explore" search={{ tenant: "_self" }} className="accentText">Its metrics</Link> · <Link to="/logs" search={{ tenant: "_self" }} className="accentText">Its log</Link></p>
+        <p>
+          The server sends its metrics and log records to itself, as the tenant <code>_self</code>.{" "}
+          <Link to="/metrics/explore" search={{ tenant: "_self" }} className="accentText">
+            Its metrics
+          </Link>{" "}
+          ·{" "}
+          <Link to="/logs" search={{ tenant: "_self" }} className="accentText">
+            Its log
+          </Link>
+        </p>
       </div>
-      <StatusBar><span>Apache License 2.0</span></StatusBar>
+      <StatusBar>
+        <span>Apache License 2.0</span>
+      </StatusBar>
     </>
   );
 }

@@ -23,29 +23,88 @@ export function IngestSection() {
   const cluster = status?.cluster;
   const [paused, setPaused] = useState(false);
   const feed = useIngestFeed(paused);
-  const lags = useQuery({ queryKey: ["store lags", http.tenant], queryFn: ({ signal }) => getStoreLags(http, signal), refetchInterval: LAG_INTERVAL_MILLIS });
+  const lags = useQuery({
+    queryKey: ["store lags", http.tenant],
+    queryFn: ({ signal }) => getStoreLags(http, signal),
+    refetchInterval: LAG_INTERVAL_MILLIS,
+  });
   return (
     <>
       <h1 className="hidden">Ingest</h1>
-      {status?.accepting === false && <Strip>The receiver refuses new data until {cluster ? "Kafka takes it again" : "stores have taken what is in the ingest log"}. Senders keep theirs and try again.</Strip>}
+      {status?.accepting === false && (
+        <Strip>
+          The receiver refuses new data until{" "}
+          {cluster ? "Kafka takes it again" : "stores have taken what is in the ingest log"}.
+          Senders keep theirs and try again.
+        </Strip>
+      )}
       <div className={css.ingest}>
-        <div className={css.feed}><IngestFeed feed={feed} paused={paused} setPaused={setPaused} /></div>
+        <div className={css.feed}>
+          <IngestFeed feed={feed} paused={paused} setPaused={setPaused} />
+        </div>
         <aside aria-label="Pace">
           <dl className={css.facts}>
-            <Fact name="Receiver" value={status === undefined ? undefined : status.accepting ? "accepts" : "refuses"} tone={status?.accepting === false ? "warn" : "ok"} />
-            <Fact name={`Acknowledged ${cluster ? "by Kafka" : "after fsync"}, p99`} value={status && (status.syncP99Nanos > 0 ? formatDuration(status.syncP99Nanos) : "no request yet")} />
-            {cluster && <Fact name="Ingest log" value="in Kafka" note={`topic ${cluster.kafka.topic}`} />}
-            {!cluster && <Fact name="Ingest log" value={status && formatBytes(status.ingestLogBytes)} note={status && status.ingestLogBytesMax > 0 ? `${formatPercent(status.ingestLogBytes, status.ingestLogBytesMax)} of ${formatBytes(status.ingestLogBytesMax)}` : ""} />}
+            <Fact
+              name="Receiver"
+              value={status === undefined ? undefined : status.accepting ? "accepts" : "refuses"}
+              tone={status?.accepting === false ? "warn" : "ok"}
+            />
+            <Fact
+              name={`Acknowledged ${cluster ? "by Kafka" : "after fsync"}, p99`}
+              value={
+                status &&
+                (status.syncP99Nanos > 0 ? formatDuration(status.syncP99Nanos) : "no request yet")
+              }
+            />
+            {cluster && (
+              <Fact name="Ingest log" value="in Kafka" note={`topic ${cluster.kafka.topic}`} />
+            )}
+            {!cluster && (
+              <Fact
+                name="Ingest log"
+                value={status && formatBytes(status.ingestLogBytes)}
+                note={
+                  status && status.ingestLogBytesMax > 0
+                    ? `${formatPercent(status.ingestLogBytes, status.ingestLogBytesMax)} of ${formatBytes(status.ingestLogBytesMax)}`
+                    : ""
+                }
+              />
+            )}
           </dl>
           <table className={css.table}>
-            <thead><tr><th>Signal</th><th>Items/s</th><th>Requests/s</th><th>Rejected</th><th>Backlog</th></tr></thead>
-            <tbody>{SIGNALS.map((signal) => <SignalRow key={signal} signal={signal} feed={feed} lag={lags.data?.find((one) => one.signal === signal)} unit={cluster ? "frame" : "request"} />)}</tbody>
+            <thead>
+              <tr>
+                <th>Signal</th>
+                <th>Items/s</th>
+                <th>Requests/s</th>
+                <th>Rejected</th>
+                <th>Backlog</th>
+              </tr>
+            </thead>
+            <tbody>
+              {SIGNALS.map((signal) => (
+                <SignalRow
+                  key={signal}
+                  signal={signal}
+                  feed={feed}
+                  lag={lags.data?.find((one) => one.signal === signal)}
+                  unit={cluster ? "frame" : "request"}
+                />
+              ))}
+            </tbody>
           </table>
           <p>The backlog is what was acknowledged and queries do not find yet.</p>
-          {cluster && <p>Requests and pace are those of one server of the cluster; the others receive their own. The backlog counts the frames of all, heartbeats too.</p>}
+          {cluster && (
+            <p>
+              Requests and pace are those of one server of the cluster; the others receive their
+              own. The backlog counts the frames of all, heartbeats too.
+            </p>
+          )}
         </aside>
       </div>
-      <StatusBar keys={[{ keys: ["?"], does: "help" }]}><span>Pace of the last {formatCount(feed.entries.length)} requests</span></StatusBar>
+      <StatusBar keys={[{ keys: ["?"], does: "help" }]}>
+        <span>Pace of the last {formatCount(feed.entries.length)} requests</span>
+      </StatusBar>
     </>
   );
 }
@@ -61,9 +120,13 @@ function SignalRow({ signal, feed, lag, unit }: SignalRowProps) {
   const pace = paceOf(feed.entries, signal);
   return (
     <tr>
-      <th>{signal}</th><td>{formatCount(pace.itemsPerSecond)}</td><td>{pace.requestsPerSecond.toFixed(1)}</td>
+      <th>{signal}</th>
+      <td>{formatCount(pace.itemsPerSecond)}</td>
+      <td>{pace.requestsPerSecond.toFixed(1)}</td>
       <td className={pace.rejected > 0 ? "errorText" : "text3"}>{formatCount(pace.rejected)}</td>
-      <td className={lag && lag.toFind !== 0 ? "" : "text3"}>{lag && backlogText(lag.toFind, unit)}</td>
+      <td className={lag && lag.toFind !== 0 ? "" : "text3"}>
+        {lag && backlogText(lag.toFind, unit)}
+      </td>
     </tr>
   );
 }

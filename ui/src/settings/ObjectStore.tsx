@@ -3,7 +3,14 @@ import { getArchive, type Amount, type Archive, type ArchivedSignal } from "../a
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
 import { Strip } from "../controls/states";
-import { formatAge, formatBytes, formatCount, formatIso, formatRough, formatShort } from "../time/format";
+import {
+  formatAge,
+  formatBytes,
+  formatCount,
+  formatIso,
+  formatRough,
+  formatShort,
+} from "../time/format";
 import { nanosBetween, unixNanosOfMillis, type UnixNanos } from "../time/units";
 import { Fact } from "../controls/Fact";
 import css from "../controls/sections.module.css";
@@ -18,7 +25,11 @@ interface Shown {
 /** What is in the object store, what is not yet, and what it costs. */
 export function ObjectStore() {
   const { http } = useSession();
-  const result = useQuery({ queryKey: ["archive", http.tenant], queryFn: ({ signal }) => getArchive(http, signal), refetchInterval: REFRESH_MILLIS });
+  const result = useQuery({
+    queryKey: ["archive", http.tenant],
+    queryFn: ({ signal }) => getArchive(http, signal),
+    refetchInterval: REFRESH_MILLIS,
+  });
   const archive = result.data;
   if (archive === undefined) {
     return null;
@@ -27,9 +38,24 @@ export function ObjectStore() {
   return (
     <>
       <h2>Object store</h2>
-      {archive === null && <p>There is none. With <code>object-store.url</code> history is kept in S3 or a directory, and the server can be restored from there.</p>}
-      {archive?.isReadOnly && <p>This server only reads from <code>{plainText(archive.url)}</code>: what it receives has no backup.</p>}
-      {archive && !archive.isReadOnly && <><Uploads archive={archive} now={now} /><Costs archive={archive} /></>}
+      {archive === null && (
+        <p>
+          There is none. With <code>object-store.url</code> history is kept in S3 or a directory,
+          and the server can be restored from there.
+        </p>
+      )}
+      {archive?.isReadOnly && (
+        <p>
+          This server only reads from <code>{plainText(archive.url)}</code>: what it receives has no
+          backup.
+        </p>
+      )}
+      {archive && !archive.isReadOnly && (
+        <>
+          <Uploads archive={archive} now={now} />
+          <Costs archive={archive} />
+        </>
+      )}
     </>
   );
 }
@@ -39,17 +65,53 @@ function Uploads({ archive, now }: Shown) {
   const heldBack = archive.signals.reduce((sum, one) => sum + one.heldBackCount, 0);
   return (
     <>
-      {archive.troubles.map((text) => <Strip key={text}>{plainText(text)}</Strip>)}
-      <p>A restore begins with the newest snapshot{log && ", and goes on as far as the log is shipped"}.</p>
+      {archive.troubles.map((text) => (
+        <Strip key={text}>{plainText(text)}</Strip>
+      ))}
+      <p>
+        A restore begins with the newest snapshot
+        {log && ", and goes on as far as the log is shipped"}.
+      </p>
       <dl className={css.facts}>
-        <Fact name="Newest snapshot" value={snapshot > 0n ? formatAge(nanosBetween(snapshot, now)) : "none"} note={snapshot > 0n ? "" : "nothing can be restored yet"} tone={snapshot > 0n ? "ok" : "warn"} />
-        {log && <Fact name="Log not shipped" value={formatBytes(log.waitingBytes)} note={log.oldestWaiting > 0n ? `the oldest from ${formatAge(nanosBetween(log.oldestWaiting, now))}` : ""} />}
+        <Fact
+          name="Newest snapshot"
+          value={snapshot > 0n ? formatAge(nanosBetween(snapshot, now)) : "none"}
+          note={snapshot > 0n ? "" : "nothing can be restored yet"}
+          tone={snapshot > 0n ? "ok" : "warn"}
+        />
+        {log && (
+          <Fact
+            name="Log not shipped"
+            value={formatBytes(log.waitingBytes)}
+            note={
+              log.oldestWaiting > 0n
+                ? `the oldest from ${formatAge(nanosBetween(log.oldestWaiting, now))}`
+                : ""
+            }
+          />
+        )}
         <Fact name="Local cache" value={formatBytes(archive.cacheBytes)} />
       </dl>
-      <p>This tenant’s sealed partitions in <code>{plainText(archive.url)}</code>.{heldBack > 0 && ` Not uploaded because they lack requests or are damaged: ${formatCount(heldBack)}.`}</p>
+      <p>
+        This tenant’s sealed partitions in <code>{plainText(archive.url)}</code>.
+        {heldBack > 0 &&
+          ` Not uploaded because they lack requests or are damaged: ${formatCount(heldBack)}.`}
+      </p>
       <table className={css.table}>
-        <thead><tr><th>Signal</th><th>Uploaded</th><th>No longer on disk</th><th>Waiting</th><th>Oldest waiting</th></tr></thead>
-        <tbody>{archive.signals.map((one) => <SignalRow key={one.signal} one={one} now={now} />)}</tbody>
+        <thead>
+          <tr>
+            <th>Signal</th>
+            <th>Uploaded</th>
+            <th>No longer on disk</th>
+            <th>Waiting</th>
+            <th>Oldest waiting</th>
+          </tr>
+        </thead>
+        <tbody>
+          {archive.signals.map((one) => (
+            <SignalRow key={one.signal} one={one} now={now} />
+          ))}
+        </tbody>
       </table>
     </>
   );
@@ -63,23 +125,46 @@ function SignalRow({ one, now }: { readonly one: ArchivedSignal; readonly now: U
       <AmountCell amount={one.uploaded} />
       <AmountCell amount={one.evicted} />
       <AmountCell amount={one.waiting} />
-      <td title={waits ? formatIso(one.oldestWaiting) : undefined}>{waits && formatAge(nanosBetween(one.oldestWaiting, now))}</td>
+      <td title={waits ? formatIso(one.oldestWaiting) : undefined}>
+        {waits && formatAge(nanosBetween(one.oldestWaiting, now))}
+      </td>
     </tr>
   );
 }
 
 function AmountCell({ amount }: { readonly amount: Amount }) {
-  return amount.count === 0 ? <td className="text3">none</td> : <td>{formatCount(amount.count)} · {formatBytes(amount.sizeBytes)}</td>;
+  return amount.count === 0 ? (
+    <td className="text3">none</td>
+  ) : (
+    <td>
+      {formatCount(amount.count)} · {formatBytes(amount.sizeBytes)}
+    </td>
+  );
 }
 
 function Costs({ archive: { stored, month } }: { readonly archive: Archive }) {
   return (
     <>
-      <p>What it costs, for all tenants. Requests are this server’s, at the rate of the last {formatRough(month.measuredNanos)}.</p>
+      <p>
+        What it costs, for all tenants. Requests are this server’s, at the rate of the last{" "}
+        {formatRough(month.measuredNanos)}.
+      </p>
       <dl className={css.facts}>
-        <Fact name="Stored" value={formatBytes(stored.sizeBytes)} note={`${formatCount(stored.count)} objects`} />
-        <Fact name="Writes and lists a month" value={formatShort(month.writes.count)} note={formatBytes(month.writes.sizeBytes)} />
-        <Fact name="Reads a month" value={formatShort(month.reads.count)} note={formatBytes(month.reads.sizeBytes)} />
+        <Fact
+          name="Stored"
+          value={formatBytes(stored.sizeBytes)}
+          note={`${formatCount(stored.count)} objects`}
+        />
+        <Fact
+          name="Writes and lists a month"
+          value={formatShort(month.writes.count)}
+          note={formatBytes(month.writes.sizeBytes)}
+        />
+        <Fact
+          name="Reads a month"
+          value={formatShort(month.reads.count)}
+          note={formatBytes(month.reads.sizeBytes)}
+        />
       </dl>
     </>
   );

@@ -22,10 +22,20 @@ const QUERIES = 200;
 /** Queries that took long or were cut short, with what they asked of the stores. */
 export function QueriesSection() {
   const { http, key } = useSession();
-  const result = useQuery({ queryKey: ["slow queries", ...key], queryFn: ({ signal }) => listSlowQueries(http, QUERIES, signal), retry: false });
+  const result = useQuery({
+    queryKey: ["slow queries", ...key],
+    queryFn: ({ signal }) => listSlowQueries(http, QUERIES, signal),
+    retry: false,
+  });
   const [open, setOpen] = useState<SlowQuery>();
   if (result.error) {
-    return <Failure what="The slow queries are not known" error={result.error} retry={() => void result.refetch()} />;
+    return (
+      <Failure
+        what="The slow queries are not known"
+        error={result.error}
+        retry={() => void result.refetch()}
+      />
+    );
   }
   if (!result.data) {
     return <LoadingBar on />;
@@ -34,22 +44,59 @@ export function QueriesSection() {
     <>
       <h1 className="hidden">Slow queries</h1>
       {result.data.length === 0 ? (
-        <Message title="No slow query"><p>Since the server started, none of this tenant took long or was cut short.</p></Message>
+        <Message title="No slow query">
+          <p>Since the server started, none of this tenant took long or was cut short.</p>
+        </Message>
       ) : (
         <>
-          <p className={css.about}>What was asked of Heliograph. Slow statements of your databases are spans: <Link to="/traces" search={{ spans: "all", view: "groups", by: "db.query.text", q: "db.query.text:*" }} className="accentText">by statement</Link>.</p>
-          <div className={css.queryHead}><span /><span>Began, {zoneName()}</span><span className="number">Took</span><span className="number">Waited</span><span>Call</span><span>Query</span><span>Outcome</span></div>
+          <p className={css.about}>
+            What was asked of Heliograph. Slow statements of your databases are spans:{" "}
+            <Link
+              to="/traces"
+              search={{ spans: "all", view: "groups", by: "db.query.text", q: "db.query.text:*" }}
+              className="accentText"
+            >
+              by statement
+            </Link>
+            .
+          </p>
+          <div className={css.queryHead}>
+            <span />
+            <span>Began, {zoneName()}</span>
+            <span className="number">Took</span>
+            <span className="number">Waited</span>
+            <span>Call</span>
+            <span>Query</span>
+            <span>Outcome</span>
+          </div>
           <div className={css.queries} tabIndex={0} role="region" aria-label="Slow queries">
-            {result.data.map((query, index) => <QueryLine key={`${query.start} ${index}`} query={query} isOpen={query === open} toggle={() => setOpen(query === open ? undefined : query)} />)}
+            {result.data.map((query, index) => (
+              <QueryLine
+                key={`${query.start} ${index}`}
+                query={query}
+                isOpen={query === open}
+                toggle={() => setOpen(query === open ? undefined : query)}
+              />
+            ))}
           </div>
         </>
       )}
-      <StatusBar><Cost statistics={open?.statistics} /></StatusBar>
+      <StatusBar>
+        <Cost statistics={open?.statistics} />
+      </StatusBar>
     </>
   );
 }
 
-function QueryLine({ query, isOpen, toggle }: { readonly query: SlowQuery; readonly isOpen: boolean; readonly toggle: () => void }) {
+function QueryLine({
+  query,
+  isOpen,
+  toggle,
+}: {
+  readonly query: SlowQuery;
+  readonly isOpen: boolean;
+  readonly toggle: () => void;
+}) {
   const again = openQueryOf(query, (time) => formatIso(unixNanos(time)));
   const Caret = isOpen ? ChevronDown : ChevronRight;
   const isOk = query.outcome === "ok" && query.statistics.complete;
@@ -62,13 +109,30 @@ function QueryLine({ query, isOpen, toggle }: { readonly query: SlowQuery; reado
         <span className="number text3">{formatDuration(query.waitedNanos)}</span>
         <span className="cut text2">{query.method}</span>
         <code className="cut">{plainText(again?.text ?? query.request)}</code>
-        <span className={`cut ${isOk ? "text3" : "warnText"}`} title={query.outcome}>{query.outcome !== "ok" ? query.outcome : query.statistics.complete ? "complete" : "cut short"}</span>
+        <span className={`cut ${isOk ? "text3" : "warnText"}`} title={query.outcome}>
+          {query.outcome !== "ok"
+            ? query.outcome
+            : query.statistics.complete
+              ? "complete"
+              : "cut short"}
+        </span>
       </button>
       {isOpen && (
         <div className={css.queryDetails}>
-          {query.plan.length > 0 ? <PlanSteps steps={query.plan} /> : <p className="text3">This call has no query with a plan.</p>}
-          <div className={css.code}><pre>{plainText(query.request)}</pre><CopyButton text={query.request} what="request" /></div>
-          {again && <Link to={again.to} search={again.search} className={buttons.button}>Run it again</Link>}
+          {query.plan.length > 0 ? (
+            <PlanSteps steps={query.plan} />
+          ) : (
+            <p className="text3">This call has no query with a plan.</p>
+          )}
+          <div className={css.code}>
+            <pre>{plainText(query.request)}</pre>
+            <CopyButton text={query.request} what="request" />
+          </div>
+          {again && (
+            <Link to={again.to} search={again.search} className={buttons.button}>
+              Run it again
+            </Link>
+          )}
         </div>
       )}
     </>

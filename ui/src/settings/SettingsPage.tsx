@@ -37,13 +37,33 @@ export function SettingsPage() {
     <div className={css.page}>
       <nav className={css.sections} aria-label="Settings">
         {listed.map((one) => (
-          <Link key={one.id} to="/settings/$section" params={{ section: one.id }} search={shared} aria-current={one === chosen ? "page" : undefined}>{one.name}</Link>
+          <Link
+            key={one.id}
+            to="/settings/$section"
+            params={{ section: one.id }}
+            search={shared}
+            aria-current={one === chosen ? "page" : undefined}
+          >
+            {one.name}
+          </Link>
         ))}
-        <Link to="/usage" search={shared}>Usage</Link>
-        {administrationLinks(identity, shared).map(({ name, to, search }) => <Link key={name} to={to} search={search} onClick={refresh}>{name}</Link>)}
+        <Link to="/usage" search={shared}>
+          Usage
+        </Link>
+        {administrationLinks(identity, shared).map(({ name, to, search }) => (
+          <Link key={name} to={to} search={search} onClick={refresh}>
+            {name}
+          </Link>
+        ))}
       </nav>
       <div className={css.section}>
-        {chosen ? <chosen.show /> : <Message title="There is no such section"><p>Choose one at the left.</p></Message>}
+        {chosen ? (
+          <chosen.show />
+        ) : (
+          <Message title="There is no such section">
+            <p>Choose one at the left.</p>
+          </Message>
+        )}
       </div>
     </div>
   );

@@ -16,33 +16,87 @@ export function StorageSection() {
   const result = useLiveStatus();
   const status = result.data;
   if (status === undefined) {
-    return result.error ? <Failure what="The server's state is unknown" error={result.error} retry={() => void result.refetch()} /> : <LoadingBar on />;
+    return result.error ? (
+      <Failure
+        what="The server's state is unknown"
+        error={result.error}
+        retry={() => void result.refetch()}
+      />
+    ) : (
+      <LoadingBar on />
+    );
   }
   const now = unixNanosOfMillis(result.dataUpdatedAt);
-  const settings = SIGNALS.map((signal) => `${signal}:\n  retention: ${Math.max(1, Math.round(status.stores[signal].retentionNanos / 86_400e9))}d\n  max-size: 100GiB`).join("\n");
+  const settings = SIGNALS.map(
+    (signal) =>
+      `${signal}:\n  retention: ${Math.max(1, Math.round(status.stores[signal].retentionNanos / 86_400e9))}d\n  max-size: 100GiB`,
+  ).join("\n");
   return (
     <>
       <div className={css.text} tabIndex={0} role="region" aria-label="Storage and retention">
         <h1>Storage and retention</h1>
-        {SIGNALS.filter((signal) => status.stores[signal].failure !== "").map((signal) => <Strip key={signal}>The store of {signal} has a problem: {status.stores[signal].failure}</Strip>)}
+        {SIGNALS.filter((signal) => status.stores[signal].failure !== "").map((signal) => (
+          <Strip key={signal}>
+            The store of {signal} has a problem: {status.stores[signal].failure}
+          </Strip>
+        ))}
         <table className={css.table}>
-          <thead><tr><th>Signal</th><th>Items</th><th>Size</th><th>An item</th><th>Partitions</th><th>Oldest</th><th>Newest</th><th>Kept for</th></tr></thead>
-          <tbody>{SIGNALS.map((signal) => <StoreRow key={signal} signal={signal} store={status.stores[signal]} now={now} />)}</tbody>
+          <thead>
+            <tr>
+              <th>Signal</th>
+              <th>Items</th>
+              <th>Size</th>
+              <th>An item</th>
+              <th>Partitions</th>
+              <th>Oldest</th>
+              <th>Newest</th>
+              <th>Kept for</th>
+            </tr>
+          </thead>
+          <tbody>
+            {SIGNALS.map((signal) => (
+              <StoreRow key={signal} signal={signal} store={status.stores[signal]} now={now} />
+            ))}
+          </tbody>
         </table>
-        <p>Items and sizes are those of this tenant{status.cluster && " on the server that answers; each server has its own copy"}. What is older than its retention goes, and the oldest goes when a store is larger than its limit.</p>
-        {SIGNALS.some((signal) => status.stores[signal].setAside.length > 0) && <SetAside stores={status.stores} />}
+        <p>
+          Items and sizes are those of this tenant
+          {status.cluster && " on the server that answers; each server has its own copy"}. What is
+          older than its retention goes, and the oldest goes when a store is larger than its limit.
+        </p>
+        {SIGNALS.some((signal) => status.stores[signal].setAside.length > 0) && (
+          <SetAside stores={status.stores} />
+        )}
         {status.limitedMetrics.length > 0 && <Limited list={status.limitedMetrics} />}
         <ObjectStore />
         <h2>To change retention</h2>
-        <p>Set these in the file that {status.cluster ? "each" : "the"} server is started with by <code>--config</code>, then start it again.</p>
-        <div className={css.code}><pre>{settings}</pre><CopyButton text={settings} what="settings" /></div>
+        <p>
+          Set these in the file that {status.cluster ? "each" : "the"} server is started with by{" "}
+          <code>--config</code>, then start it again.
+        </p>
+        <div className={css.code}>
+          <pre>{settings}</pre>
+          <CopyButton text={settings} what="settings" />
+        </div>
       </div>
-      <StatusBar><span>Data in <b>{status.dataDirectory}</b></span></StatusBar>
+      <StatusBar>
+        <span>
+          Data in <b>{status.dataDirectory}</b>
+        </span>
+      </StatusBar>
     </>
   );
 }
 
-function StoreRow({ signal, store, now }: { readonly signal: SignalName; readonly store: StoreStatus; readonly now: ReturnType<typeof unixNanosOfMillis> }) {
+function StoreRow({
+  signal,
+  store,
+  now,
+}: {
+  readonly signal: SignalName;
+  readonly store: StoreStatus;
+  readonly now: ReturnType<typeof unixNanosOfMillis>;
+}) {
   const isEmpty = store.itemCount === 0;
   return (
     <tr>
@@ -51,8 +105,12 @@ function StoreRow({ signal, store, now }: { readonly signal: SignalName; readonl
       <td>{formatBytes(store.sizeBytes)}</td>
       <td>{isEmpty ? "" : `${(store.sizeBytes / store.itemCount).toFixed(1)} B`}</td>
       <td>{formatCount(store.partitionCount)}</td>
-      <td title={isEmpty ? undefined : formatIso(store.oldest)}>{isEmpty ? "" : formatAge(nanosBetween(store.oldest, now))}</td>
-      <td title={isEmpty ? undefined : formatIso(store.newest)}>{isEmpty ? "" : formatAge(nanosBetween(store.newest, now))}</td>
+      <td title={isEmpty ? undefined : formatIso(store.oldest)}>
+        {isEmpty ? "" : formatAge(nanosBetween(store.oldest, now))}
+      </td>
+      <td title={isEmpty ? undefined : formatIso(store.newest)}>
+        {isEmpty ? "" : formatAge(nanosBetween(store.newest, now))}
+      </td>
       <td>{store.retentionNanos > 0 ? formatDuration(store.retentionNanos) : "ever"}</td>
     </tr>
   );
@@ -63,20 +121,56 @@ function SetAside({ stores }: { readonly stores: Readonly<Record<SignalName, Sto
   return (
     <>
       <h2>Requests that were set aside</h2>
-      <p>An error in the server keeps a store from taking them, so answers lack them. Keep these files, and report the error with the server’s log: a version in which it is mended takes them by itself.</p>
-      <ul className={css.aside}>{SIGNALS.flatMap((signal) => stores[signal].setAside.map((line) => <li key={`${signal} ${line}`}><b>{signal}</b> <code>{plainText(line)}</code></li>))}</ul>
+      <p>
+        An error in the server keeps a store from taking them, so answers lack them. Keep these
+        files, and report the error with the server’s log: a version in which it is mended takes
+        them by itself.
+      </p>
+      <ul className={css.aside}>
+        {SIGNALS.flatMap((signal) =>
+          stores[signal].setAside.map((line) => (
+            <li key={`${signal} ${line}`}>
+              <b>{signal}</b> <code>{plainText(line)}</code>
+            </li>
+          )),
+        )}
+      </ul>
     </>
   );
 }
 
-function Limited({ list }: { readonly list: readonly { readonly name: string; readonly overflowPointCount: number; readonly refusedPointCount: number }[] }) {
+function Limited({
+  list,
+}: {
+  readonly list: readonly {
+    readonly name: string;
+    readonly overflowPointCount: number;
+    readonly refusedPointCount: number;
+  }[];
+}) {
   return (
     <>
       <h2>Metrics with too many series</h2>
-      <p>Since the server started. Mostly one attribute has an identifier, a time or a whole address.</p>
+      <p>
+        Since the server started. Mostly one attribute has an identifier, a time or a whole address.
+      </p>
       <table className={css.table}>
-        <thead><tr><th>Metric</th><th>Points in overflow series</th><th>Points refused</th></tr></thead>
-        <tbody>{list.map((one) => <tr key={one.name}><th>{one.name || "all others"}</th><td>{formatCount(one.overflowPointCount)}</td><td>{formatCount(one.refusedPointCount)}</td></tr>)}</tbody>
+        <thead>
+          <tr>
+            <th>Metric</th>
+            <th>Points in overflow series</th>
+            <th>Points refused</th>
+          </tr>
+        </thead>
+        <tbody>
+          {list.map((one) => (
+            <tr key={one.name}>
+              <th>{one.name || "all others"}</th>
+              <td>{formatCount(one.overflowPointCount)}</td>
+              <td>{formatCount(one.refusedPointCount)}</td>
+            </tr>
+          ))}
+        </tbody>
       </table>
     </>
   );

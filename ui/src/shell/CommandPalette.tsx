@@ -1,6 +1,22 @@
 import { useQuery } from "@tanstack/react-query";
 import { useNavigate, useSearch } from "@tanstack/react-router";
-import { Bell, ChartLine, ChartNoAxesGantt, ChartPie, Crosshair, FileUp, KeyRound, LayoutDashboard, Moon, RefreshCw, Send, Server, Share2, TextAlignStart, type LucideIcon } from "lucide-react";
+import {
+  Bell,
+  ChartLine,
+  ChartNoAxesGantt,
+  ChartPie,
+  Crosshair,
+  FileUp,
+  KeyRound,
+  LayoutDashboard,
+  Moon,
+  RefreshCw,
+  Send,
+  Server,
+  Share2,
+  TextAlignStart,
+  type LucideIcon,
+} from "lucide-react";
 import { useId, useState, type KeyboardEvent } from "react";
 import { administrationLinks } from "../access/administration";
 import { listDocuments } from "../api/documents";
@@ -48,7 +64,10 @@ export function CommandPalette({ close }: { readonly close: () => void }) {
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === "ArrowDown" || event.key === "ArrowUp") {
       event.preventDefault();
-      setActive((current + (event.key === "ArrowDown" ? 1 : commands.length - 1)) % Math.max(1, commands.length));
+      setActive(
+        (current + (event.key === "ArrowDown" ? 1 : commands.length - 1)) %
+          Math.max(1, commands.length),
+      );
     } else if (event.key === "Enter") {
       event.preventDefault();
       run(commands[current]);
@@ -59,7 +78,10 @@ export function CommandPalette({ close }: { readonly close: () => void }) {
       <input
         className={css.dialogInput}
         value={text}
-        onChange={(event) => { setText(event.target.value); setActive(0); }}
+        onChange={(event) => {
+          setText(event.target.value);
+          setActive(0);
+        }}
         onKeyDown={onKeyDown}
         placeholder="Any ID, a line of a log, a service, page or command"
         role="combobox"
@@ -72,65 +94,166 @@ export function CommandPalette({ close }: { readonly close: () => void }) {
       />
       <div className={css.options} id={listId} role="listbox" aria-label="Results">
         {commands.map(({ name, hint, icon: Icon, ...command }, index) => (
-          <div key={name + hint} id={`${listId}-${index}`} className={css.option} role="option" aria-selected={index === current}
-            onPointerMove={() => setActive(index)} onClick={() => run({ name, hint, icon: Icon, ...command })}>
+          <div
+            key={name + hint}
+            id={`${listId}-${index}`}
+            className={css.option}
+            role="option"
+            aria-selected={index === current}
+            onPointerMove={() => setActive(index)}
+            onClick={() => run({ name, hint, icon: Icon, ...command })}
+          >
             <Icon size={15} aria-hidden="true" />
             <span className="cut">{name}</span>
             <span className={css.hint}>{hint}</span>
           </div>
         ))}
       </div>
-      {isLooking ? <p className={css.nothing} role="status">Looking in traces, logs and metrics</p>
-        : commands.length === 0 && <p className={css.nothing}>Nothing has this name, no attribute has this value, and no log record says it.</p>}
+      {isLooking ? (
+        <p className={css.nothing} role="status">
+          Looking in traces, logs and metrics
+        </p>
+      ) : (
+        commands.length === 0 && (
+          <p className={css.nothing}>
+            Nothing has this name, no attribute has this value, and no log record says it.
+          </p>
+        )
+      )}
     </Dialog>
   );
 }
 
-const ICONS: Readonly<Record<TextPlace["signal"], LucideIcon>> = { traces: ChartNoAxesGantt, logs: TextAlignStart, metrics: ChartLine };
+const ICONS: Readonly<Record<TextPlace["signal"], LucideIcon>> = {
+  traces: ChartNoAxesGantt,
+  logs: TextAlignStart,
+  metrics: ChartLine,
+};
 
 /** What opens the traces, log records and series in which the text is. */
 function usePlaceCommands(places: readonly TextPlace[]): Command[] {
   const { range } = useSession();
   const navigate = useNavigate();
   const shared = keepShared(useSearch({ strict: false }) as SharedSearch);
-  return places.map((place) => ({ ...placeText(place), icon: ICONS[place.signal], run: () => void navigate(placeLink(place, shared, range)) }));
+  return places.map((place) => ({
+    ...placeText(place),
+    icon: ICONS[place.signal],
+    run: () => void navigate(placeLink(place, shared, range)),
+  }));
 }
 
 function useCommands(text: string): Command[] {
   const { http, range, key, refresh } = useSession();
   const navigate = useNavigate();
   const shared = keepShared(useSearch({ strict: false }) as SharedSearch);
-  const services = useQuery({ queryKey: ["services", ...key], queryFn: ({ signal }) => listServices(http, range, signal) });
-  const dashboards = useQuery({ queryKey: ["dashboards", http.tenant], queryFn: ({ signal }) => listDocuments(http, "dashboard", "", signal) });
+  const services = useQuery({
+    queryKey: ["services", ...key],
+    queryFn: ({ signal }) => listServices(http, range, signal),
+  });
+  const dashboards = useQuery({
+    queryKey: ["dashboards", http.tenant],
+    queryFn: ({ signal }) => listDocuments(http, "dashboard", "", signal),
+  });
   const identity = useIdentity();
   const pasted = identify(text);
-  const open = (traceId: string, spanId?: string) => () => void navigate({ to: "/trace/$traceId", params: { traceId }, search: { ...shared, span: spanId } });
+  const open = (traceId: string, spanId?: string) => () =>
+    void navigate({
+      to: "/trace/$traceId",
+      params: { traceId },
+      search: { ...shared, span: spanId },
+    });
   if (pasted?.kind === "trace") {
     const { traceId, spanId } = pasted;
-    return [{ name: `Open trace ${traceId}`, hint: spanId ? `at span ${spanId}` : "Enter", icon: ChartNoAxesGantt, run: open(traceId, spanId) }];
+    return [
+      {
+        name: `Open trace ${traceId}`,
+        hint: spanId ? `at span ${spanId}` : "Enter",
+        icon: ChartNoAxesGantt,
+        run: open(traceId, spanId),
+      },
+    ];
   }
   if (pasted?.kind === "span") {
     const q = `span_id:${pasted.spanId}`;
     return [
-      { name: `Find span ${pasted.spanId}`, hint: "Enter", icon: Crosshair, run: () => void navigate({ to: "/traces", search: { ...shared, q } }) },
-      { name: `Open trace …${pasted.spanId}`, hint: "by the end of its ID", icon: ChartNoAxesGantt, run: open(pasted.spanId) },
+      {
+        name: `Find span ${pasted.spanId}`,
+        hint: "Enter",
+        icon: Crosshair,
+        run: () => void navigate({ to: "/traces", search: { ...shared, q } }),
+      },
+      {
+        name: `Open trace …${pasted.spanId}`,
+        hint: "by the end of its ID",
+        icon: ChartNoAxesGantt,
+        run: open(pasted.spanId),
+      },
     ];
   }
   const all: Command[] = [
-    ...PAGES.map((page) => ({ name: page.name, hint: `g ${page.key}`, icon: page.icon, run: () => void navigate({ to: page.path, search: shared }) })),
-    { name: "Send data", hint: "how to, for each language", icon: Send, run: () => void navigate({ to: "/send", search: shared }) },
-    { name: "Detection", hint: "what is learned of each service", icon: Bell, run: () => void navigate({ to: "/detection", search: shared }) },
-    { name: "Usage", hint: "what the tenant takes, and its limits", icon: ChartPie, run: () => void navigate({ to: "/usage", search: shared }) },
-    ...administrationLinks(identity, shared).map(({ name, hint, to, search }) => ({ name, hint, icon: KeyRound, run: () => { refresh(); void navigate({ to, search }); } })),
-    { name: "Open a trace file", hint: "OTLP, Jaeger or Zipkin JSON", icon: FileUp, run: () => void navigate({ to: "/file", search: shared }) },
+    ...PAGES.map((page) => ({
+      name: page.name,
+      hint: `g ${page.key}`,
+      icon: page.icon,
+      run: () => void navigate({ to: page.path, search: shared }),
+    })),
+    {
+      name: "Send data",
+      hint: "how to, for each language",
+      icon: Send,
+      run: () => void navigate({ to: "/send", search: shared }),
+    },
+    {
+      name: "Detection",
+      hint: "what is learned of each service",
+      icon: Bell,
+      run: () => void navigate({ to: "/detection", search: shared }),
+    },
+    {
+      name: "Usage",
+      hint: "what the tenant takes, and its limits",
+      icon: ChartPie,
+      run: () => void navigate({ to: "/usage", search: shared }),
+    },
+    ...administrationLinks(identity, shared).map(({ name, hint, to, search }) => ({
+      name,
+      hint,
+      icon: KeyRound,
+      run: () => {
+        refresh();
+        void navigate({ to, search });
+      },
+    })),
+    {
+      name: "Open a trace file",
+      hint: "OTLP, Jaeger or Zipkin JSON",
+      icon: FileUp,
+      run: () => void navigate({ to: "/file", search: shared }),
+    },
     { name: "Switch theme", hint: "Shift D", icon: Moon, run: toggleTheme },
     { name: "Refresh", hint: "", icon: RefreshCw, run: refresh },
-    { name: "Copy link to this view", hint: "y", icon: Share2, run: () => void copyText(shareLink(location.href, range)) },
+    {
+      name: "Copy link to this view",
+      hint: "y",
+      icon: Share2,
+      run: () => void copyText(shareLink(location.href, range)),
+    },
     ...(services.data?.services ?? []).map((service) => ({
-      name: service.name, hint: "traces of the service", icon: Server,
-      run: () => void navigate({ to: "/traces", search: { ...shared, q: `service:${quoteIfNeeded(service.name)}` } }),
+      name: service.name,
+      hint: "traces of the service",
+      icon: Server,
+      run: () =>
+        void navigate({
+          to: "/traces",
+          search: { ...shared, q: `service:${quoteIfNeeded(service.name)}` },
+        }),
     })),
-    ...(dashboards.data?.documents ?? []).map(({ key: { name: id }, title }) => ({ name: title || id, hint: "dashboard", icon: LayoutDashboard, run: () => void navigate({ to: "/dashboards/$id", params: { id }, search: { ...shared } }) })),
+    ...(dashboards.data?.documents ?? []).map(({ key: { name: id }, title }) => ({
+      name: title || id,
+      hint: "dashboard",
+      icon: LayoutDashboard,
+      run: () => void navigate({ to: "/dashboards/$id", params: { id }, search: { ...shared } }),
+    })),
   ];
   const wanted = text.trim().toLowerCase();
   return all.filter((one) => one.name.toLowerCase().includes(wanted)).slice(0, 30);

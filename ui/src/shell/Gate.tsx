@@ -12,8 +12,14 @@ export function Gate({ children }: { readonly children: React.ReactNode }) {
   const phase = useSyncExternalStore(visit.follow, visit.phase);
   return (
     <>
-      {(phase === "open" || phase === "ended") && <Activity mode={phase === "open" ? "visible" : "hidden"}>{children}</Activity>}
-      {phase !== "open" && phase !== "left" && <Suspense><Login phase={phase} /></Suspense>}
+      {(phase === "open" || phase === "ended") && (
+        <Activity mode={phase === "open" ? "visible" : "hidden"}>{children}</Activity>
+      )}
+      {phase !== "open" && phase !== "left" && (
+        <Suspense>
+          <Login phase={phase} />
+        </Suspense>
+      )}
     </>
   );
 }
@@ -24,7 +30,10 @@ export function followSession(queries: QueryClient): void {
     const phase = visit.phase();
     if (phase === "ended") {
       // A page whose answers were gone would come back empty, and without its forms.
-      queries.getQueryCache().findAll({ type: "active" }).forEach((query) => query.setOptions({ ...query.options, gcTime: Infinity }));
+      queries
+        .getQueryCache()
+        .findAll({ type: "active" })
+        .forEach((query) => query.setOptions({ ...query.options, gcTime: Infinity }));
     } else if (phase === "open") {
       void queries.invalidateQueries();
     } else {
@@ -43,6 +52,10 @@ export function followSession(queries: QueryClient): void {
   });
   hearOfSession(() => void refreshIdentity());
   // Going back can bring a document to life again as it was.
-  addEventListener("pageshow", ({ persisted }) => persisted && (visit.phase() === "left" ? location.reload() : void refreshIdentity()));
+  addEventListener(
+    "pageshow",
+    ({ persisted }) =>
+      persisted && (visit.phase() === "left" ? location.reload() : void refreshIdentity()),
+  );
   void refreshIdentity();
 }

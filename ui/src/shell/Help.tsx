@@ -54,7 +54,9 @@ export function Help({ close }: { readonly close: () => void }) {
       <div className={css.help}>
         <h2>
           Keys and query language
-          <Button look="ghost" icon onClick={close} aria-label="Close"><X size={16} aria-hidden="true" /></Button>
+          <Button look="ghost" icon onClick={close} aria-label="Close">
+            <X size={16} aria-hidden="true" />
+          </Button>
         </h2>
         <Keys title="Everywhere" list={GLOBAL_KEYS} />
         <Keys title="Lists" list={LIST_KEYS} />
@@ -62,34 +64,77 @@ export function Help({ close }: { readonly close: () => void }) {
         <h3>Queries for traces</h3>
         <dl className={css.syntax}>
           {SYNTAX.map(([text, means]) => (
-            <div key={text}><dt><code>{text}</code></dt><dd>{means}</dd></div>
+            <div key={text}>
+              <dt>
+                <code>{text}</code>
+              </dt>
+              <dd>{means}</dd>
+            </div>
           ))}
         </dl>
         <h3>TraceQL</h3>
         <dl className={css.syntax}>
           {TRACEQL.map(([text, means]) => (
-            <div key={text}><dt><code>{text}</code></dt><dd>{means}</dd></div>
+            <div key={text}>
+              <dt>
+                <code>{text}</code>
+              </dt>
+              <dd>{means}</dd>
+            </div>
           ))}
         </dl>
         <h3>Queries for logs</h3>
         <dl className={css.syntax}>
-          <div><dt><code>failed "commit failed"</code></dt><dd>words, phrases</dd></div>
-          <div><dt><code>service:ledger -heartbeat</code></dt><dd>field:value, not</dd></div>
-          <div><dt><code>level:&gt;=warn user:(a OR b)</code></dt><dd>at least this severe; any of these</dd></div>
-          <div><dt><code>/took \d+ s/ body.http.status:500</code></dt><dd>regular expression; a field inside a JSON or logfmt body</dd></div>
+          <div>
+            <dt>
+              <code>failed "commit failed"</code>
+            </dt>
+            <dd>words, phrases</dd>
+          </div>
+          <div>
+            <dt>
+              <code>service:ledger -heartbeat</code>
+            </dt>
+            <dd>field:value, not</dd>
+          </div>
+          <div>
+            <dt>
+              <code>level:&gt;=warn user:(a OR b)</code>
+            </dt>
+            <dd>at least this severe; any of these</dd>
+          </div>
+          <div>
+            <dt>
+              <code>/took \d+ s/ body.http.status:500</code>
+            </dt>
+            <dd>regular expression; a field inside a JSON or logfmt body</dd>
+          </div>
         </dl>
       </div>
     </Dialog>
   );
 }
 
-function Keys({ title, list }: { readonly title: string; readonly list: readonly { keys: string; does: string }[] }) {
+function Keys({
+  title,
+  list,
+}: {
+  readonly title: string;
+  readonly list: readonly { keys: string; does: string }[];
+}) {
   return (
     <>
       <h3>{title}</h3>
       <dl>
         {list.map((one) => (
-          <div key={one.keys}><dt>{one.keys.split(" ").map((key) => <Kbd key={key}>{key}</Kbd>)}</dt><dd>{one.does}</dd></div>
+          <div key={one.keys}>
+            <dt>
+              {one.keys.split(" ").map((key) => (
+                <Kbd key={key}>{key}</Kbd>
+              ))}
+            </dt>
+            <dd>{one.does}</dd>
+          </div>
         ))}
       </dl>
     </>

@@ -3,7 +3,14 @@ import { Message } from "../controls/states";
 
 export function NotFound() {
   return (
-    <Message title="There is no such page" actions={<Link to="/" className="accentText">Home</Link>}>
+    <Message
+      title="There is no such page"
+      actions={
+        <Link to="/" className="accentText">
+          Home
+        </Link>
+      }
+    >
       <p>The address does not name a page of this server.</p>
     </Message>
   );

@@ -22,15 +22,33 @@ export function Rail({ wide, toggle }: RailProps) {
   return (
     <nav className={css.rail} aria-label="Pages">
       {PAGES.map(({ path, name, key, icon: Icon, alsoBelow }) => (
-        <Link key={path} to={path} search={shared} activeOptions={{ exact: path === "/", includeSearch: false }} title={wide ? undefined : `${name} (g ${key})`}
-          {...(alsoBelow !== undefined && pathname.startsWith(alsoBelow) && ACTIVE)}>
+        <Link
+          key={path}
+          to={path}
+          search={shared}
+          activeOptions={{ exact: path === "/", includeSearch: false }}
+          title={wide ? undefined : `${name} (g ${key})`}
+          {...(alsoBelow !== undefined && pathname.startsWith(alsoBelow) && ACTIVE)}
+        >
           <Icon size={16} aria-hidden="true" />
           <span className={wide ? undefined : "hidden"}>{name}</span>
-          {path === "/alerts" && <Suspense><FiringCount /></Suspense>}
-          <span className={`${css.key} ${css.railLabel}`} aria-hidden="true">g {key}</span>
+          {path === "/alerts" && (
+            <Suspense>
+              <FiringCount />
+            </Suspense>
+          )}
+          <span className={`${css.key} ${css.railLabel}`} aria-hidden="true">
+            g {key}
+          </span>
         </Link>
       ))}
-      <button type="button" className={css.railToggle} onClick={toggle} aria-expanded={wide} aria-label={wide ? undefined : "Wide navigation"}>
+      <button
+        type="button"
+        className={css.railToggle}
+        onClick={toggle}
+        aria-expanded={wide}
+        aria-label={wide ? undefined : "Wide navigation"}
+      >
         <Toggle size={16} aria-hidden="true" />
         <span className={css.railLabel}>Narrow</span>
       </button>

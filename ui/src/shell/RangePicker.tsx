@@ -5,7 +5,14 @@ import { useState, type FormEvent } from "react";
 import { Button } from "../controls/Button";
 import controls from "../controls/controls.module.css";
 import { formatIso } from "../time/format";
-import { DEFAULT_RANGE, PRESETS, rangeLabel, resolveTyped, wallText, type RangeText } from "../time/range";
+import {
+  DEFAULT_RANGE,
+  PRESETS,
+  rangeLabel,
+  resolveTyped,
+  wallText,
+  type RangeText,
+} from "../time/range";
 import type { UnixNanos } from "../time/units";
 import { chooseZone } from "../time/zone";
 import { useSession } from "../app/session";
@@ -25,7 +32,10 @@ export function RangePicker({ open, setOpen }: RangePickerProps) {
   const choose = (range: RangeText) => {
     setOpen(false);
     refresh();
-    void navigate({ to: ".", search: (before: object) => ({ ...before, ...withoutDefaults(range) }) });
+    void navigate({
+      to: ".",
+      search: (before: object) => ({ ...before, ...withoutDefaults(range) }),
+    });
   };
   return (
     <Popover.Root open={open} onOpenChange={setOpen}>
@@ -35,10 +45,20 @@ export function RangePicker({ open, setOpen }: RangePickerProps) {
         <span className="text3">{zone === "UTC" ? "UTC" : "local"}</span>
         <ChevronDown size={14} aria-hidden="true" />
       </Popover.Trigger>
-      <Popover.Content className={`${controls.float} ${css.popover}`} align="end" sideOffset={4} aria-label="Time range">
+      <Popover.Content
+        className={`${controls.float} ${css.popover}`}
+        align="end"
+        sideOffset={4}
+        aria-label="Time range"
+      >
         <div className={css.presets}>
           {PRESETS.map((preset) => (
-            <button key={preset.from} type="button" aria-pressed={rangeText.from === preset.from && rangeText.to === "now"} onClick={() => choose({ from: preset.from, to: "now" })}>
+            <button
+              key={preset.from}
+              type="button"
+              aria-pressed={rangeText.from === preset.from && rangeText.to === "now"}
+              onClick={() => choose({ from: preset.from, to: "now" })}
+            >
               {preset.label}
             </button>
           ))}
@@ -47,8 +67,16 @@ export function RangePicker({ open, setOpen }: RangePickerProps) {
         <div className={css.zone}>
           <span className="text3">Times in</span>
           <div className={controls.segments} role="group" aria-label="Time zone">
-            <button type="button" aria-pressed={zone === "UTC"} onClick={() => chooseZone("UTC")}>UTC</button>
-            <button type="button" aria-pressed={zone === "local"} onClick={() => chooseZone("local")}>Local{localName()}</button>
+            <button type="button" aria-pressed={zone === "UTC"} onClick={() => chooseZone("UTC")}>
+              UTC
+            </button>
+            <button
+              type="button"
+              aria-pressed={zone === "local"}
+              onClick={() => chooseZone("local")}
+            >
+              Local{localName()}
+            </button>
           </div>
         </div>
       </Popover.Content>
@@ -56,7 +84,13 @@ export function RangePicker({ open, setOpen }: RangePickerProps) {
   );
 }
 
-function RangeForm({ range, choose }: { readonly range: RangeText; readonly choose: (range: RangeText) => void }) {
+function RangeForm({
+  range,
+  choose,
+}: {
+  readonly range: RangeText;
+  readonly choose: (range: RangeText) => void;
+}) {
   const [from, setFrom] = useState(() => wallText(range.from));
   const [to, setTo] = useState(() => wallText(range.to));
   const [error, setError] = useState("");
@@ -65,7 +99,9 @@ function RangeForm({ range, choose }: { readonly range: RangeText; readonly choo
     const start = resolveTyped(from, Date.now());
     const end = resolveTyped(to, Date.now());
     if (start === undefined || end === undefined) {
-      setError(`${start === undefined ? from : to} is not a time (expected: now-15m or 2026-11-24 09:30:00)`);
+      setError(
+        `${start === undefined ? from : to} is not a time (expected: now-15m or 2026-11-24 09:30:00)`,
+      );
     } else if (start >= end) {
       setError("The range ends before it starts.");
     } else {
@@ -74,10 +110,30 @@ function RangeForm({ range, choose }: { readonly range: RangeText; readonly choo
   };
   return (
     <form onSubmit={submit}>
-      <label>From<input className={controls.input} value={from} onChange={(event) => setFrom(event.target.value)} /></label>
-      <label>To<input className={controls.input} value={to} onChange={(event) => setTo(event.target.value)} /></label>
-      {error === "" ? <p>now-15m, now-6h, or a time as 2026-11-24 09:30:00</p> : <p role="alert">{error}</p>}
-      <Button look="primary" type="submit">Apply</Button>
+      <label>
+        From
+        <input
+          className={controls.input}
+          value={from}
+          onChange={(event) => setFrom(event.target.value)}
+        />
+      </label>
+      <label>
+        To
+        <input
+          className={controls.input}
+          value={to}
+          onChange={(event) => setTo(event.target.value)}
+        />
+      </label>
+      {error === "" ? (
+        <p>now-15m, now-6h, or a time as 2026-11-24 09:30:00</p>
+      ) : (
+        <p role="alert">{error}</p>
+      )}
+      <Button look="primary" type="submit">
+        Apply
+      </Button>
     </form>
   );
 }
@@ -94,5 +150,8 @@ function localName(): string {
 }
 
 function withoutDefaults({ from, to }: RangeText): Partial<RangeText> {
-  return { from: from === DEFAULT_RANGE.from ? undefined : from, to: to === DEFAULT_RANGE.to ? undefined : to };
+  return {
+    from: from === DEFAULT_RANGE.from ? undefined : from,
+    to: to === DEFAULT_RANGE.to ? undefined : to,
+  };
 }

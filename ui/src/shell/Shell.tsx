@@ -1,4 +1,10 @@
-import { lazyRouteComponent, Outlet, useLocation, useNavigate, useSearch } from "@tanstack/react-router";
+import {
+  lazyRouteComponent,
+  Outlet,
+  useLocation,
+  useNavigate,
+  useSearch,
+} from "@tanstack/react-router";
 import { lazy, Suspense, useEffect, useState } from "react";
 import { useIdentity } from "../api/identity";
 import { copyText } from "../controls/CopyButton";
@@ -37,7 +43,11 @@ export function Shell() {
 
 function Frame() {
   const [layer, setLayer] = useState<"palette" | "help" | "range" | undefined>();
-  const [wide, setWide] = useWideRail(useLocation({ select: (location) => location.pathname === "/" || location.pathname === "/send" }));
+  const [wide, setWide] = useWideRail(
+    useLocation({
+      select: (location) => location.pathname === "/" || location.pathname === "/send",
+    }),
+  );
   const navigate = useNavigate();
   const shared = keepShared(useSearch({ strict: false }) as SharedSearch);
   const close = () => setLayer(undefined);
@@ -45,7 +55,8 @@ function Frame() {
   const zone = useZone();
   const warnings = useIdentity()?.warnings ?? [];
   useEffect(() => [CommandPalette, Help].forEach((one) => void one.preload?.()), []);
-  const shiftRange = (by: -1 | 1) => void navigate({ to: ".", search: (before: object) => ({ ...before, ...shifted(range, by) }) });
+  const shiftRange = (by: -1 | 1) =>
+    void navigate({ to: ".", search: (before: object) => ({ ...before, ...shifted(range, by) }) });
   useKeys({
     "Control+k": () => setLayer("palette"),
     "?": () => setLayer("help"),
@@ -55,7 +66,12 @@ function Frame() {
     "Shift+D": toggleTheme,
     "[": () => shiftRange(-1),
     "]": () => shiftRange(1),
-    ...Object.fromEntries(PAGES.map((page) => [`g ${page.key}`, () => void navigate({ to: page.path, search: shared })])),
+    ...Object.fromEntries(
+      PAGES.map((page) => [
+        `g ${page.key}`,
+        () => void navigate({ to: page.path, search: shared }),
+      ]),
+    ),
   });
   return (
     <div className={`${css.shell} ${wide ? css.wide : ""}`}>
@@ -71,11 +87,23 @@ function Frame() {
       />
       <Rail wide={wide} toggle={() => setWide(!wide)} />
       <main className={css.main}>
-        {warnings.length > 0 && <Suspense><Warnings warnings={warnings} /></Suspense>}
+        {warnings.length > 0 && (
+          <Suspense>
+            <Warnings warnings={warnings} />
+          </Suspense>
+        )}
         <Outlet key={zone} />
       </main>
-      {layer === "palette" && <Suspense><CommandPalette close={close} /></Suspense>}
-      {layer === "help" && <Suspense><Help close={close} /></Suspense>}
+      {layer === "palette" && (
+        <Suspense>
+          <CommandPalette close={close} />
+        </Suspense>
+      )}
+      {layer === "help" && (
+        <Suspense>
+          <Help close={close} />
+        </Suspense>
+      )}
     </div>
   );
 }
@@ -105,5 +133,8 @@ function useWideRail(newcomer: boolean): [boolean, (wide: boolean) => void] {
       // Storage is off: the choice lasts until the page is closed.
     }
   };
-  return [chosen === null ? newcomer && window.innerWidth >= ROOMY_PIXELS : chosen === "wide", change];
+  return [
+    chosen === null ? newcomer && window.innerWidth >= ROOMY_PIXELS : chosen === "wide",
+    change,
+  ];
 }

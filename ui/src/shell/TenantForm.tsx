@@ -17,7 +17,8 @@ export function TenantForm({ choose, children }: TenantFormProps) {
   const identity = useIdentity();
   const [name, setName] = useState(tenant);
   const owned = readableTenants(identity);
-  const isFree = !identity?.requiresAuthentication || identity.grants.some((grant) => grant.allTenants);
+  const isFree =
+    !identity?.requiresAuthentication || identity.grants.some((grant) => grant.allTenants);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     choose(name.trim());
@@ -26,13 +27,43 @@ export function TenantForm({ choose, children }: TenantFormProps) {
     <form onSubmit={submit}>
       {owned.length > 0 && (
         <div className={css.presets} role="group" aria-label="Your tenants">
-          {owned.map((one) => <button key={one} type="button" className="cut" aria-pressed={one === (tenant || DEFAULT_TENANT)} onClick={() => choose(one)}>{one}</button>)}
+          {owned.map((one) => (
+            <button
+              key={one}
+              type="button"
+              className="cut"
+              aria-pressed={one === (tenant || DEFAULT_TENANT)}
+              onClick={() => choose(one)}
+            >
+              {one}
+            </button>
+          ))}
         </div>
       )}
-      {isFree && <label>Tenant<input className={controls.input} value={name} placeholder={DEFAULT_TENANT} onChange={(event) => setName(event.target.value)} /></label>}
-      <p>{isFree ? "Sent as x-scope-orgid with every request. Senders choose theirs with the same header." : owned.length > 0 ? "These are the tenants that you may read." : "You may read no tenant."}</p>
+      {isFree && (
+        <label>
+          Tenant
+          <input
+            className={controls.input}
+            value={name}
+            placeholder={DEFAULT_TENANT}
+            onChange={(event) => setName(event.target.value)}
+          />
+        </label>
+      )}
+      <p>
+        {isFree
+          ? "Sent as x-scope-orgid with every request. Senders choose theirs with the same header."
+          : owned.length > 0
+            ? "These are the tenants that you may read."
+            : "You may read no tenant."}
+      </p>
       {children}
-      {isFree && <Button look="primary" type="submit">Switch</Button>}
+      {isFree && (
+        <Button look="primary" type="submit">
+          Switch
+        </Button>
+      )}
     </form>
   );
 }

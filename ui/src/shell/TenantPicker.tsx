@@ -27,11 +27,26 @@ export function TenantPicker() {
   });
   const choose = (tenant: string) => {
     setOpen(false);
-    void navigate({ to: ".", search: (before: object) => ({ ...before, tenant: tenant || undefined }) });
+    void navigate({
+      to: ".",
+      search: (before: object) => ({ ...before, tenant: tenant || undefined }),
+    });
   };
   const isRefused = status.error instanceof ApiError && status.error.httpStatus === 403;
-  const dot = status.isError ? controls.dotError : status.data?.accepting === false ? controls.dotWarn : status.data ? controls.dotOk : "";
-  const health = isRefused ? "not yours to read" : status.isError ? "does not answer" : status.data?.accepting === false ? "refuses new data" : "this server";
+  const dot = status.isError
+    ? controls.dotError
+    : status.data?.accepting === false
+      ? controls.dotWarn
+      : status.data
+        ? controls.dotOk
+        : "";
+  const health = isRefused
+    ? "not yours to read"
+    : status.isError
+      ? "does not answer"
+      : status.data?.accepting === false
+        ? "refuses new data"
+        : "this server";
   return (
     <Popover.Root open={open} onOpenChange={setOpen}>
       <Popover.Trigger asChild>
@@ -42,10 +57,26 @@ export function TenantPicker() {
           <ChevronDown size={14} aria-hidden="true" />
         </Button>
       </Popover.Trigger>
-      <Popover.Content className={`${controls.float} ${css.popover}`} align="start" sideOffset={4} aria-label="Tenant">
-        <TenantForm choose={choose}>{status.data && <p>Heliograph {status.data.version}{status.data.dataDirectory && `, data in ${status.data.dataDirectory}`}</p>}</TenantForm>
+      <Popover.Content
+        className={`${controls.float} ${css.popover}`}
+        align="start"
+        sideOffset={4}
+        aria-label="Tenant"
+      >
+        <TenantForm choose={choose}>
+          {status.data && (
+            <p>
+              Heliograph {status.data.version}
+              {status.data.dataDirectory && `, data in ${status.data.dataDirectory}`}
+            </p>
+          )}
+        </TenantForm>
       </Popover.Content>
-      {status.data?.cluster && !status.isError && <Suspense><ServersLink cluster={status.data.cluster} /></Suspense>}
+      {status.data?.cluster && !status.isError && (
+        <Suspense>
+          <ServersLink cluster={status.data.cluster} />
+        </Suspense>
+      )}
     </Popover.Root>
   );
 }

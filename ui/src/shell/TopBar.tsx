@@ -40,19 +40,34 @@ export function TopBar({ openPalette, openHelp, rangeOpen, setRangeOpen }: TopBa
         <button type="button" onClick={refresh} aria-label="Refresh" title="Refresh">
           <RefreshCw size={14} aria-hidden="true" />
         </button>
-        <button type="button" aria-pressed={live} onClick={() => setLive(!live)} title="Refresh every 5 s">
+        <button
+          type="button"
+          aria-pressed={live}
+          onClick={() => setLive(!live)}
+          title="Refresh every 5 s"
+        >
           <i className={`${controls.dot} ${live ? controls.dotOk : ""}`} />
           Live
         </button>
       </div>
       <ShareButton />
-      <Button look="ghost" icon onClick={toggleTheme} aria-label={`Theme: ${theme}`} title="Theme (Shift D)">
+      <Button
+        look="ghost"
+        icon
+        onClick={toggleTheme}
+        aria-label={`Theme: ${theme}`}
+        title="Theme (Shift D)"
+      >
         <ThemeIcon size={16} aria-hidden="true" />
       </Button>
       <Button look="ghost" icon onClick={openHelp} aria-label="Help" title="Help (?)">
         <CircleQuestionMark size={16} aria-hidden="true" />
       </Button>
-      {identity?.requiresAuthentication && identity.principal !== "" && <Suspense><Account identity={identity} /></Suspense>}
+      {identity?.requiresAuthentication && identity.principal !== "" && (
+        <Suspense>
+          <Account identity={identity} />
+        </Suspense>
+      )}
     </header>
   );
 }
@@ -68,7 +83,11 @@ function ShareButton() {
   };
   return (
     <Button look="ghost" onClick={share} title="Copy a link to this view with its times (y)">
-      {copied ? <Check size={14} aria-hidden="true" className="okText" /> : <Share2 size={14} aria-hidden="true" />}
+      {copied ? (
+        <Check size={14} aria-hidden="true" className="okText" />
+      ) : (
+        <Share2 size={14} aria-hidden="true" />
+      )}
       <span className={css.optional}>{copied ? "Copied" : "Share"}</span>
     </Button>
   );

@@ -1,7 +1,27 @@
-import { Bell, ChartLine, ChartNoAxesGantt, House, LayoutDashboard, Server, Settings, TextAlignStart, Waypoints, type LucideIcon } from "lucide-react";
+import {
+  Bell,
+  ChartLine,
+  ChartNoAxesGantt,
+  House,
+  LayoutDashboard,
+  Server,
+  Settings,
+  TextAlignStart,
+  Waypoints,
+  type LucideIcon,
+} from "lucide-react";
 
 export interface Page {
-  readonly path: "/" | "/services" | "/map" | "/traces" | "/logs" | "/metrics/explore" | "/dashboards" | "/alerts" | "/settings";
+  readonly path:
+    | "/"
+    | "/services"
+    | "/map"
+    | "/traces"
+    | "/logs"
+    | "/metrics/explore"
+    | "/dashboards"
+    | "/alerts"
+    | "/settings";
   readonly name: string;
   /** After `g`. */
   readonly key: string;
@@ -18,7 +38,13 @@ export const PAGES: readonly Page[] = [
   { path: "/traces", name: "Traces", key: "t", icon: ChartNoAxesGantt },
   { path: "/logs", name: "Logs", key: "l", icon: TextAlignStart },
   { path: "/metrics/explore", name: "Metrics", key: "x", icon: ChartLine },
-  { path: "/dashboards", name: "Dashboards", key: "d", icon: LayoutDashboard, alsoBelow: "/ready-made/" },
+  {
+    path: "/dashboards",
+    name: "Dashboards",
+    key: "d",
+    icon: LayoutDashboard,
+    alsoBelow: "/ready-made/",
+  },
   { path: "/alerts", name: "Alerts", key: "a", icon: Bell },
   { path: "/settings", name: "Settings", key: "e", icon: Settings },
 ];

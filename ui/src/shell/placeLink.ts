@@ -4,11 +4,21 @@ import { quoteIfNeeded } from "../query/syntax";
 import { formatCount, formatIso } from "../time/format";
 import type { ResolvedRange } from "../time/range";
 import { unixNanos } from "../time/units";
-import type { LogsSearch, MetricsSearch, SharedSearch, TraceSearch, TracesSearch } from "../app/search";
+import type {
+  LogsSearch,
+  MetricsSearch,
+  SharedSearch,
+  TraceSearch,
+  TracesSearch,
+} from "../app/search";
 
 /** The page that shows what was found, in the form that the router takes. */
 type PlaceLink =
-  | { readonly to: "/trace/$traceId"; readonly params: { readonly traceId: string }; readonly search: TraceSearch }
+  | {
+      readonly to: "/trace/$traceId";
+      readonly params: { readonly traceId: string };
+      readonly search: TraceSearch;
+    }
   | { readonly to: "/traces"; readonly search: TracesSearch }
   | { readonly to: "/logs"; readonly search: LogsSearch }
   | { readonly to: "/metrics/explore"; readonly search: MetricsSearch };
@@ -18,18 +28,42 @@ const AROUND_NANOS = 60_000_000_000n;
 /** A single trace is opened at its span; several are listed, over a range in which all of them are. */
 export function placeLink(place: TextPlace, shared: SharedSearch, range: ResolvedRange): PlaceLink {
   const { signal, attribute, text } = place;
-  const times = place.first === 0n || (place.first >= range.start && place.last < range.end)
-    ? shared
-    : { ...shared, from: formatIso(unixNanos(place.first - AROUND_NANOS)), to: formatIso(unixNanos(place.last + AROUND_NANOS)) };
+  const times =
+    place.first === 0n || (place.first >= range.start && place.last < range.end)
+      ? shared
+      : {
+          ...shared,
+          from: formatIso(unixNanos(place.first - AROUND_NANOS)),
+          to: formatIso(unixNanos(place.last + AROUND_NANOS)),
+        };
   switch (signal) {
     case "traces":
       return place.count === 1 && !place.hasMore
-        ? { to: "/trace/$traceId", params: { traceId: place.traceId }, search: { ...shared, span: place.spanId || undefined } }
-        : { to: "/traces", search: { ...times, q: `${quoteIfNeeded(attribute ?? "")}=${quoteIfNeeded(text)}` } };
+        ? {
+            to: "/trace/$traceId",
+            params: { traceId: place.traceId },
+            search: { ...shared, span: place.spanId || undefined },
+          }
+        : {
+            to: "/traces",
+            search: { ...times, q: `${quoteIfNeeded(attribute ?? "")}=${quoteIfNeeded(text)}` },
+          };
     case "logs":
-      return { to: "/logs", search: { ...times, q: attribute === undefined ? phrase(text) : `${quoteIfNeeded(attribute)}:${quoteIfNeeded(text)}` } };
+      return {
+        to: "/logs",
+        search: {
+          ...times,
+          q:
+            attribute === undefined
+              ? phrase(text)
+              : `${quoteIfNeeded(attribute)}:${quoteIfNeeded(text)}`,
+        },
+      };
     case "metrics":
-      return { to: "/metrics/explore", search: { ...shared, expr: `{${JSON.stringify(attribute)}=${JSON.stringify(text)}}` } };
+      return {
+        to: "/metrics/explore",
+        search: { ...shared, expr: `{${JSON.stringify(attribute)}=${JSON.stringify(text)}}` },
+      };
   }
 }
 
@@ -38,10 +72,20 @@ function phrase(text: string): string {
   return `"${text.replace(/["\\]/g, " ")}"`;
 }
 
-const ITEMS: Readonly<Record<TextPlace["signal"], readonly [string, string]>> = { traces: ["trace", "traces"], logs: ["log record", "log records"], metrics: ["series", "series"] };
+const ITEMS: Readonly<Record<TextPlace["signal"], readonly [string, string]>> = {
+  traces: ["trace", "traces"],
+  logs: ["log record", "log records"],
+  metrics: ["series", "series"],
+};
 
 /** `order.id: ORD-17` and `12 traces`. */
-export function placeText({ signal, attribute, text, count, hasMore }: TextPlace): { readonly name: string; readonly hint: string } {
+export function placeText({ signal, attribute, text, count, hasMore }: TextPlace): {
+  readonly name: string;
+  readonly hint: string;
+} {
   const [one, many] = ITEMS[signal];
-  return { name: `${attribute === undefined ? "message" : plainText(attribute)}: ${plainText(text)}`, hint: `${formatCount(count)}${hasMore ? "+" : ""} ${count === 1 && !hasMore ? one : many}` };
+  return {
+    name: `${attribute === undefined ? "message" : plainText(attribute)}: ${plainText(text)}`,
+    hint: `${formatCount(count)}${hasMore ? "+" : ""} ${count === 1 && !hasMore ? one : many}`,
+  };
 }

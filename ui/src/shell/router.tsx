@@ -1,104 +1,175 @@
-import { createRootRoute, createRoute, createRouter, lazyRouteComponent, redirect } from "@tanstack/react-router";
+import {
+  createRootRoute,
+  createRoute,
+  createRouter,
+  lazyRouteComponent,
+  redirect,
+} from "@tanstack/react-router";
 import { BASE_PATH } from "../api/base";
 import { identify } from "../app/pasted";
 import { NotFound } from "./NotFound";
-import { readAlertsSearch, readComparedSearch, readCompareSearch, readDashboardSearch, readDashboardsSearch, readFileSearch, readIncidentSearch, readLogsSearch, readMetricsSearch, readServiceSearch, readServicesSearch, readShared, readTraceSearch, readTracesSearch } from "../app/search";
+import {
+  readAlertsSearch,
+  readComparedSearch,
+  readCompareSearch,
+  readDashboardSearch,
+  readDashboardsSearch,
+  readFileSearch,
+  readIncidentSearch,
+  readLogsSearch,
+  readMetricsSearch,
+  readServiceSearch,
+  readServicesSearch,
+  readShared,
+  readTraceSearch,
+  readTracesSearch,
+} from "../app/search";
 import { Shell } from "./Shell";
 
-const root = createRootRoute({ component: Shell, validateSearch: readShared, notFoundComponent: NotFound });
+const root = createRootRoute({
+  component: Shell,
+  validateSearch: readShared,
+  notFoundComponent: NotFound,
+});
 
 const home = createRoute({
-  getParentRoute: () => root, path: "/", validateSearch: readComparedSearch,
+  getParentRoute: () => root,
+  path: "/",
+  validateSearch: readComparedSearch,
   component: lazyRouteComponent(() => import("../home/HomePage"), "HomePage"),
 });
 const send = createRoute({
-  getParentRoute: () => root, path: "/send",
+  getParentRoute: () => root,
+  path: "/send",
   component: lazyRouteComponent(() => import("../home/SendDataPage"), "SendDataPage"),
 });
 const services = createRoute({
-  getParentRoute: () => root, path: "/services", validateSearch: readServicesSearch,
+  getParentRoute: () => root,
+  path: "/services",
+  validateSearch: readServicesSearch,
   component: lazyRouteComponent(() => import("../services/ServicesPage"), "ServicesPage"),
 });
 const service = createRoute({
-  getParentRoute: () => root, path: "/services/$service", validateSearch: readServiceSearch,
+  getParentRoute: () => root,
+  path: "/services/$service",
+  validateSearch: readServiceSearch,
   component: lazyRouteComponent(() => import("../pages/ServicePage"), "ServicePage"),
 });
 const map = createRoute({
-  getParentRoute: () => root, path: "/map",
+  getParentRoute: () => root,
+  path: "/map",
   component: lazyRouteComponent(() => import("../pages/MapPage"), "MapPage"),
 });
 const traces = createRoute({
-  getParentRoute: () => root, path: "/traces", validateSearch: readTracesSearch,
+  getParentRoute: () => root,
+  path: "/traces",
+  validateSearch: readTracesSearch,
   component: lazyRouteComponent(() => import("../pages/TracesPage"), "TracesPage"),
 });
 const trace = createRoute({
-  getParentRoute: () => root, path: "/trace/$traceId", validateSearch: readTraceSearch,
+  getParentRoute: () => root,
+  path: "/trace/$traceId",
+  validateSearch: readTraceSearch,
   component: lazyRouteComponent(() => import("../trace/TracePage"), "TracePage"),
 });
 const compare = createRoute({
-  getParentRoute: () => root, path: "/compare/$traceId", validateSearch: readCompareSearch,
+  getParentRoute: () => root,
+  path: "/compare/$traceId",
+  validateSearch: readCompareSearch,
   component: lazyRouteComponent(() => import("../trace/compare/ComparePage"), "ComparePage"),
 });
 const file = createRoute({
-  getParentRoute: () => root, path: "/file", validateSearch: readFileSearch,
+  getParentRoute: () => root,
+  path: "/file",
+  validateSearch: readFileSearch,
   component: lazyRouteComponent(() => import("../trace/file/FilePage"), "FilePage"),
 });
 const logs = createRoute({
-  getParentRoute: () => root, path: "/logs", validateSearch: readLogsSearch,
+  getParentRoute: () => root,
+  path: "/logs",
+  validateSearch: readLogsSearch,
   component: lazyRouteComponent(() => import("../pages/LogsPage"), "LogsPage"),
 });
 /** Not /metrics, where the server tells its own. */
 const metrics = createRoute({
-  getParentRoute: () => root, path: "/metrics/explore", validateSearch: readMetricsSearch,
+  getParentRoute: () => root,
+  path: "/metrics/explore",
+  validateSearch: readMetricsSearch,
   component: lazyRouteComponent(() => import("../pages/MetricsPage"), "MetricsPage"),
 });
 const dashboards = createRoute({
-  getParentRoute: () => root, path: "/dashboards", validateSearch: readDashboardsSearch,
-  component: lazyRouteComponent(() => import("../dashboards/list/DashboardsPage"), "DashboardsPage"),
+  getParentRoute: () => root,
+  path: "/dashboards",
+  validateSearch: readDashboardsSearch,
+  component: lazyRouteComponent(
+    () => import("../dashboards/list/DashboardsPage"),
+    "DashboardsPage",
+  ),
 });
 const dashboard = createRoute({
-  getParentRoute: () => root, path: "/dashboards/$id", validateSearch: readDashboardSearch,
+  getParentRoute: () => root,
+  path: "/dashboards/$id",
+  validateSearch: readDashboardSearch,
   component: lazyRouteComponent(() => import("../dashboards/DashboardPage"), "DashboardPage"),
 });
 const readyMade = createRoute({
-  getParentRoute: () => root, path: "/ready-made/$name", validateSearch: readDashboardSearch,
-  component: lazyRouteComponent(() => import("../dashboards/ready/ReadyDashboard"), "ReadyDashboard"),
+  getParentRoute: () => root,
+  path: "/ready-made/$name",
+  validateSearch: readDashboardSearch,
+  component: lazyRouteComponent(
+    () => import("../dashboards/ready/ReadyDashboard"),
+    "ReadyDashboard",
+  ),
 });
 const alerts = createRoute({
-  getParentRoute: () => root, path: "/alerts", validateSearch: readAlertsSearch,
+  getParentRoute: () => root,
+  path: "/alerts",
+  validateSearch: readAlertsSearch,
   component: lazyRouteComponent(() => import("../alerts/AlertsPage"), "AlertsPage"),
 });
 const incident = createRoute({
-  getParentRoute: () => root, path: "/incidents/$id", validateSearch: readIncidentSearch,
+  getParentRoute: () => root,
+  path: "/incidents/$id",
+  validateSearch: readIncidentSearch,
   component: lazyRouteComponent(() => import("../incidents/IncidentPage"), "IncidentPage"),
 });
 const detection = createRoute({
-  getParentRoute: () => root, path: "/detection",
+  getParentRoute: () => root,
+  path: "/detection",
   component: lazyRouteComponent(() => import("../detection/DetectionPage"), "DetectionPage"),
 });
 const settings = createRoute({
-  getParentRoute: () => root, path: "/settings",
+  getParentRoute: () => root,
+  path: "/settings",
   component: lazyRouteComponent(() => import("../settings/SettingsPage"), "SettingsPage"),
 });
 const settingsSection = createRoute({
-  getParentRoute: () => root, path: "/settings/$section",
+  getParentRoute: () => root,
+  path: "/settings/$section",
   component: lazyRouteComponent(() => import("../settings/SettingsPage"), "SettingsPage"),
 });
 const tokens = createRoute({
-  getParentRoute: () => root, path: "/tokens",
+  getParentRoute: () => root,
+  path: "/tokens",
   component: lazyRouteComponent(() => import("../access/TokensPage"), "TokensPage"),
 });
 const usage = createRoute({
-  getParentRoute: () => root, path: "/usage",
+  getParentRoute: () => root,
+  path: "/usage",
   component: lazyRouteComponent(() => import("../usage/UsagePage"), "UsagePage"),
 });
 /** Opens whatever an ID names, for links written by other programs. */
 const go = createRoute({
-  getParentRoute: () => root, path: "/go/$id",
+  getParentRoute: () => root,
+  path: "/go/$id",
   beforeLoad: ({ params }) => {
     const pasted = identify(params.id);
     if (pasted?.kind === "trace") {
-      throw redirect({ to: "/trace/$traceId", params: { traceId: pasted.traceId }, search: { span: pasted.spanId } });
+      throw redirect({
+        to: "/trace/$traceId",
+        params: { traceId: pasted.traceId },
+        search: { span: pasted.spanId },
+      });
     }
     throw redirect({ to: "/traces", search: pasted ? { q: `span_id:${pasted.spanId}` } : {} });
   },
@@ -112,12 +183,39 @@ if (!`${location.pathname}/`.startsWith(`${BASE_PATH}/`)) {
 /** The URL is the view: every value in it is plain text. */
 export const router = createRouter({
   basepath: BASE_PATH || "/",
-  routeTree: root.addChildren([home, send, services, traces, trace, compare, file, logs, go, service, map, metrics, dashboards, dashboard, readyMade, alerts, incident, detection, tokens, usage, settings, settingsSection]),
+  routeTree: root.addChildren([
+    home,
+    send,
+    services,
+    traces,
+    trace,
+    compare,
+    file,
+    logs,
+    go,
+    service,
+    map,
+    metrics,
+    dashboards,
+    dashboard,
+    readyMade,
+    alerts,
+    incident,
+    detection,
+    tokens,
+    usage,
+    settings,
+    settingsSection,
+  ]),
   parseSearch: (text) => Object.fromEntries(new URLSearchParams(text)),
   stringifySearch: (search) => {
-    const present = Object.entries(search).filter(([, value]) => typeof value === "string" && value !== "");
+    const present = Object.entries(search).filter(
+      ([, value]) => typeof value === "string" && value !== "",
+    );
     const text = new URLSearchParams(present as [string, string][]).toString();
-    return text === "" ? "" : `?${text.replace(/%3A/g, ":").replace(/%2C/g, ",").replace(/%2F/g, "/")}`;
+    return text === ""
+      ? ""
+      : `?${text.replace(/%3A/g, ":").replace(/%2C/g, ",").replace(/%2F/g, "/")}`;
   },
   defaultPreload: "intent",
   scrollRestoration: false,

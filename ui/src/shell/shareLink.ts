@@ -10,7 +10,11 @@ const TIMELESS = /^\/(?:trace|compare|file|send|settings|tokens|go|incidents)(?:
  * The address of a view with the times that are on display now, so that whoever opens it later sees the same.
  * @param tenant the one on display if the address names none, where that is not the default one
  */
-export function shareLink(address: string, { start, end }: ResolvedRange, tenant = firstTenant(knownIdentity())): string {
+export function shareLink(
+  address: string,
+  { start, end }: ResolvedRange,
+  tenant = firstTenant(knownIdentity()),
+): string {
   const url = new URL(address);
   if (tenant !== "" && !url.searchParams.has("tenant")) {
     url.searchParams.set("tenant", tenant);

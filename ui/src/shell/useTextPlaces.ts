@@ -8,7 +8,10 @@ const LENGTH_MIN = 4;
 const TYPING_MILLIS = 200;
 
 /** Where a text is that was typed or pasted, once nobody types any more. */
-export function useTextPlaces(text: string): { readonly places: readonly TextPlace[]; readonly isLooking: boolean } {
+export function useTextPlaces(text: string): {
+  readonly places: readonly TextPlace[];
+  readonly isLooking: boolean;
+} {
   const { http, nowMillis } = useSession();
   const wanted = text.trim().length >= LENGTH_MIN && /[\p{L}\p{N}]/u.test(text) ? text.trim() : "";
   const [settled, setSettled] = useState("");
@@ -22,7 +25,10 @@ export function useTextPlaces(text: string): { readonly places: readonly TextPla
     queryFn: ({ signal }) => findText(http, settled, signal),
   });
   const isCurrent = settled === wanted && wanted !== "";
-  return { places: (isCurrent && found.data) || NONE, isLooking: wanted !== "" && (!isCurrent || found.isFetching) };
+  return {
+    places: (isCurrent && found.data) || NONE,
+    isLooking: wanted !== "" && (!isCurrent || found.isFetching),
+  };
 }
 
 const NONE: readonly TextPlace[] = [];

@@ -2,7 +2,12 @@
  * Gives a canvas the device's resolution and returns its context in CSS pixels; undefined where there is none. One that
  * covers all its pixels costs less without an alpha channel.
  */
-export function contextFor(canvas: HTMLCanvasElement, width: number, height: number, alpha = true): CanvasRenderingContext2D | undefined {
+export function contextFor(
+  canvas: HTMLCanvasElement,
+  width: number,
+  height: number,
+  alpha = true,
+): CanvasRenderingContext2D | undefined {
   const ratio = window.devicePixelRatio || 1;
   const pixelWidth = Math.max(1, Math.round(width * ratio));
   const pixelHeight = Math.max(1, Math.round(height * ratio));

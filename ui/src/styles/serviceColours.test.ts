@@ -13,6 +13,9 @@ test("a service keeps its colour, and no two share one while there are others", 
 
 test("canvases draw a list of services in the same colours", () => {
   const palette = Array.from({ length: SERVICE_COLOURS }, (_, index) => `#${index}`);
-  expect(coloursOf(["service-3", "service-1"], palette)).toEqual([`#${colourPlace("service-3")}`, `#${colourPlace("service-1")}`]);
+  expect(coloursOf(["service-3", "service-1"], palette)).toEqual([
+    `#${colourPlace("service-3")}`,
+    `#${colourPlace("service-1")}`,
+  ]);
   expect(coloursOf([], palette)).toBe(palette);
 });

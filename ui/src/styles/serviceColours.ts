@@ -12,7 +12,9 @@ const places = new Map<string, number>(stored());
 
 function stored(): [string, number][] {
   try {
-    return Object.entries(JSON.parse(localStorage.getItem(STORAGE_KEY) ?? "{}") as Record<string, number>).filter(([, place]) => place >= 0 && place < SERVICE_COLOURS);
+    return Object.entries(
+      JSON.parse(localStorage.getItem(STORAGE_KEY) ?? "{}") as Record<string, number>,
+    ).filter(([, place]) => place >= 0 && place < SERVICE_COLOURS);
   } catch {
     return [];
   }
@@ -29,7 +31,10 @@ export function colourPlace(service: string): number {
   }
   const wanted = hashOf(service);
   const taken = new Set(places.values());
-  const free = Array.from({ length: SERVICE_COLOURS }, (_, step) => ((wanted + step) % DISTINCT) + (step < DISTINCT ? 0 : DISTINCT)).find((place) => !taken.has(place));
+  const free = Array.from(
+    { length: SERVICE_COLOURS },
+    (_, step) => ((wanted + step) % DISTINCT) + (step < DISTINCT ? 0 : DISTINCT),
+  ).find((place) => !taken.has(place));
   const place = free ?? wanted % SERVICE_COLOURS;
   places.set(service, place);
   remember();
@@ -38,7 +43,10 @@ export function colourPlace(service: string): number {
 
 function remember(): void {
   try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify(Object.fromEntries([...places].slice(0, REMEMBERED_MAX))));
+    localStorage.setItem(
+      STORAGE_KEY,
+      JSON.stringify(Object.fromEntries([...places].slice(0, REMEMBERED_MAX))),
+    );
   } catch {
     // Storage is off: the colours last until the page is closed.
   }
@@ -58,11 +66,22 @@ export function serviceColour(service: string): string {
 }
 
 /** The colours for canvases of services that are known by their place in a list. */
-export function coloursOf(services: readonly string[], colours: readonly string[]): readonly string[] {
-  return services.length === 0 ? colours : services.map((one) => colours[colourPlace(one) % colours.length]);
+export function coloursOf(
+  services: readonly string[],
+  colours: readonly string[],
+): readonly string[] {
+  return services.length === 0
+    ? colours
+    : services.map((one) => colours[colourPlace(one) % colours.length]);
 }
 
-const SERVICE_KEYS: ReadonlySet<string> = new Set(["job", "service", "service_name", "service.name", "resource.service.name"]);
+const SERVICE_KEYS: ReadonlySet<string> = new Set([
+  "job",
+  "service",
+  "service_name",
+  "service.name",
+  "resource.service.name",
+]);
 
 /**
  * The place of a series' colour: its service's where services are all that tells the series apart, else its own. A job may
@@ -70,6 +89,11 @@ const SERVICE_KEYS: ReadonlySet<string> = new Set(["job", "service", "service_na
  *
  * @param labels without the metric's name
  */
-export function seriesPlace(labels: readonly { readonly key: string; readonly text: string }[], place: number): number {
-  return labels.length === 1 && SERVICE_KEYS.has(labels[0].key) ? colourPlace(labels[0].text.replace(/^.*\//, "")) : place;
+export function seriesPlace(
+  labels: readonly { readonly key: string; readonly text: string }[],
+  place: number,
+): number {
+  return labels.length === 1 && SERVICE_KEYS.has(labels[0].key)
+    ? colourPlace(labels[0].text.replace(/^.*\//, ""))
+    : place;
 }

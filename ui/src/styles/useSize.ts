@@ -13,7 +13,10 @@ export function useSize(element: RefObject<HTMLElement | null>): Size {
     if (target === null) {
       return undefined;
     }
-    const measure = () => setSize((before) => same(before, target) ? before : { width: target.clientWidth, height: target.clientHeight });
+    const measure = () =>
+      setSize((before) =>
+        same(before, target) ? before : { width: target.clientWidth, height: target.clientHeight },
+      );
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(target);

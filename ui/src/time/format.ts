@@ -33,14 +33,26 @@ export function formatDuration(nanos: number): string {
 
 /** Three digits, for figures that are made of many durations: `184 µs`, `3.91 ms`, `12.4 s`. */
 export function formatRough(nanos: number): string {
-  const [unit, name] = nanos < 999.5 ? [1, "ns"] : nanos < 999.5 * MICROSECOND ? [MICROSECOND, "µs"] : nanos < 999.5 * MILLISECOND ? [MILLISECOND, "ms"] : [SECOND, "s"];
+  const [unit, name] =
+    nanos < 999.5
+      ? [1, "ns"]
+      : nanos < 999.5 * MICROSECOND
+        ? [MICROSECOND, "µs"]
+        : nanos < 999.5 * MILLISECOND
+          ? [MILLISECOND, "ms"]
+          : [SECOND, "s"];
   const value = nanos / unit;
-  return nanos >= MINUTE ? formatDuration(nanos) : `${value.toFixed(unit === 1 || value >= 99.95 ? 0 : value >= 9.995 ? 1 : 2)} ${name}`;
+  return nanos >= MINUTE
+    ? formatDuration(nanos)
+    : `${value.toFixed(unit === 1 || value >= 99.95 ? 0 : value >= 9.995 ? 1 : 2)} ${name}`;
 }
 
 /** `10 s`, `5 min`, `2 h`: for durations that people have chosen, without the digits that are zero. */
 export function formatStep(nanos: number): string {
-  return formatDuration(nanos).replace(/\.0+(?= )/, "").replace(/ 0 s$/, "").replace(/ 00 min$/, "");
+  return formatDuration(nanos)
+    .replace(/\.0+(?= )/, "")
+    .replace(/ 0 s$/, "")
+    .replace(/ 00 min$/, "");
 }
 
 /** All digits in the unit that fits: `812.204 µs`, `1.672408 ms`. A double has not all of them beyond 104 days. */
@@ -68,7 +80,10 @@ export function formatOffset(nanos: number): string {
 
 /** `12 500`, parted by thin spaces. */
 export function formatCount(count: number | bigint): string {
-  return String(typeof count === "bigint" ? count : Math.round(count)).replace(/\B(?=(\d{3})+(?!\d))/g, THIN_SPACE);
+  return String(typeof count === "bigint" ? count : Math.round(count)).replace(
+    /\B(?=(\d{3})+(?!\d))/g,
+    THIN_SPACE,
+  );
 }
 
 /** `811`, `16.5 K`, `1.42 M`: for columns where the size matters and the last digit does not. */
@@ -85,7 +100,14 @@ export function formatBytes(bytes: number): string {
   if (bytes < 1000) {
     return `${bytes} B`;
   }
-  const [unit, name] = bytes < 1e6 ? [1e3, "kB"] : bytes < 1e9 ? [1e6, "MB"] : bytes < 1e12 ? [1e9, "GB"] : [1e12, "TB"];
+  const [unit, name] =
+    bytes < 1e6
+      ? [1e3, "kB"]
+      : bytes < 1e9
+        ? [1e6, "MB"]
+        : bytes < 1e12
+          ? [1e9, "GB"]
+          : [1e12, "TB"];
   return `${(bytes / unit).toFixed(bytes / unit < 10 ? 1 : 0)} ${name}`;
 }
 
@@ -140,7 +162,9 @@ export function formatIso(time: UnixNanos): string {
 
 /** `2026-11-24 09:31:02` in the chosen zone. */
 export function formatWall(time: UnixNanos): string {
-  return wallClock(Number(time / 1_000_000n)).slice(0, 19).replace("T", " ");
+  return wallClock(Number(time / 1_000_000n))
+    .slice(0, 19)
+    .replace("T", " ");
 }
 
 /** `09:31` in the chosen zone. */

@@ -13,7 +13,9 @@ test("absolute times keep nanoseconds", () => {
   expect(resolveTime("2026-11-24 09:31", NOW)).toBe(1_795_512_660_000_000_000n);
 });
 
-test.each(["", "yesterday", "now+5m", "2026-13-01T00:00:00Z"])("%j is no time", (text) => expect(resolveTime(text, NOW)).toBeUndefined());
+test.each(["", "yesterday", "now+5m", "2026-13-01T00:00:00Z"])("%j is no time", (text) =>
+  expect(resolveTime(text, NOW)).toBeUndefined(),
+);
 
 test("a range that makes no sense becomes the default", () => {
   const range = resolveRange({ from: "now", to: "now-1h" }, NOW);
@@ -22,11 +24,16 @@ test("a range that makes no sense becomes the default", () => {
 
 test("the range before ends where this one begins", () => {
   const range = resolveRange({ from: "2026-11-24T09:00:00Z", to: "2026-11-24T09:15:00Z" }, NOW);
-  expect(shifted(range, -1)).toEqual({ from: "2026-11-24T08:45:00.000000000Z", to: "2026-11-24T09:00:00.000000000Z" });
+  expect(shifted(range, -1)).toEqual({
+    from: "2026-11-24T08:45:00.000000000Z",
+    to: "2026-11-24T09:00:00.000000000Z",
+  });
 });
 
 test("labels name presets and cut absolute times", () => {
   expect(rangeLabel({ from: "now-15m", to: "now" })).toBe("Last 15 min");
   expect(rangeLabel({ from: "now-3h", to: "now" })).toBe("Last 3 h");
-  expect(rangeLabel({ from: "2026-11-24T09:17:00.123456789Z", to: "2026-11-24T09:20:00Z" })).toBe("2026-11-24 09:17:00.123 to 2026-11-24 09:20:00");
+  expect(rangeLabel({ from: "2026-11-24T09:17:00.123456789Z", to: "2026-11-24T09:20:00Z" })).toBe(
+    "2026-11-24 09:17:00.123 to 2026-11-24 09:20:00",
+  );
 });

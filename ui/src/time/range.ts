@@ -91,5 +91,9 @@ export function rangeLabel(range: RangeText): string {
 /** A time as it stands in the URL, as clocks in the chosen zone show it. */
 export function wallText(text: string): string {
   const time = /now/.test(text) ? undefined : resolveTime(text, 0);
-  return time === undefined ? text : wallClock(Number(time / 1_000_000n)).replace("T", " ").replace(/\.000$/, "");
+  return time === undefined
+    ? text
+    : wallClock(Number(time / 1_000_000n))
+        .replace("T", " ")
+        .replace(/\.000$/, "");
 }

@@ -24,14 +24,35 @@ export function CompareMenu({ traceId, search }: CompareMenuProps) {
   return (
     <Popover.Root>
       <Popover.Trigger asChild>
-        <Button look="ghost" title="Compare with another trace"><GitCompareArrows size={14} aria-hidden="true" /><span className={css.label}>Compare</span></Button>
+        <Button look="ghost" title="Compare with another trace">
+          <GitCompareArrows size={14} aria-hidden="true" />
+          <span className={css.label}>Compare</span>
+        </Button>
       </Popover.Trigger>
-      <Popover.Content className={`${controls.float} ${css.menu}`} align="end" sideOffset={4} aria-label="Compare with">
-        {http && <Link to="/compare/$traceId" params={{ traceId }} search={shared} className={css.item}><b>Typical traces</b><span>the last 100 of the same kind within an hour</span></Link>}
+      <Popover.Content
+        className={`${controls.float} ${css.menu}`}
+        align="end"
+        sideOffset={4}
+        aria-label="Compare with"
+      >
+        {http && (
+          <Link to="/compare/$traceId" params={{ traceId }} search={shared} className={css.item}>
+            <b>Typical traces</b>
+            <span>the last 100 of the same kind within an hour</span>
+          </Link>
+        )}
         {recentTraces(traceId).map((one) => (
-          <Link key={one.traceId} to="/compare/$traceId" params={{ traceId }} search={{ ...shared, with: one.traceId }} className={css.item}>
+          <Link
+            key={one.traceId}
+            to="/compare/$traceId"
+            params={{ traceId }}
+            search={{ ...shared, with: one.traceId }}
+            className={css.item}
+          >
             <b className="cut">{plainText(one.label)}</b>
-            <span><span className="mono">{one.traceId.slice(0, 8)}</span> {formatDuration(one.duration)}</span>
+            <span>
+              <span className="mono">{one.traceId.slice(0, 8)}</span> {formatDuration(one.duration)}
+            </span>
           </Link>
         ))}
         <OtherTrace traceId={traceId} shared={shared} />
@@ -40,7 +61,13 @@ export function CompareMenu({ traceId, search }: CompareMenuProps) {
   );
 }
 
-function OtherTrace({ traceId, shared }: { readonly traceId: string; readonly shared: SharedSearch }) {
+function OtherTrace({
+  traceId,
+  shared,
+}: {
+  readonly traceId: string;
+  readonly shared: SharedSearch;
+}) {
   const navigate = useNavigate();
   const [text, setText] = useState("");
   const [refused, setRefused] = useState(false);
@@ -48,14 +75,30 @@ function OtherTrace({ traceId, shared }: { readonly traceId: string; readonly sh
     event.preventDefault();
     const other = identify(text);
     if (other) {
-      void navigate({ to: "/compare/$traceId", params: { traceId }, search: { ...shared, with: other.kind === "trace" ? other.traceId : other.spanId } });
+      void navigate({
+        to: "/compare/$traceId",
+        params: { traceId },
+        search: { ...shared, with: other.kind === "trace" ? other.traceId : other.spanId },
+      });
     } else {
       setRefused(true);
     }
   };
   return (
     <form onSubmit={submit} className={css.form}>
-      <label>Another trace<input className={controls.input} value={text} onChange={(event) => { setText(event.target.value); setRefused(false); }} placeholder="Trace ID or traceparent" spellCheck={false} /></label>
+      <label>
+        Another trace
+        <input
+          className={controls.input}
+          value={text}
+          onChange={(event) => {
+            setText(event.target.value);
+            setRefused(false);
+          }}
+          placeholder="Trace ID or traceparent"
+          spellCheck={false}
+        />
+      </label>
       {refused && <p role="alert">A trace ID has 32 hexadecimal digits, or the last 16 of them.</p>}
       <Button type="submit">Compare</Button>
     </form>

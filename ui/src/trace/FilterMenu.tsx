@@ -9,7 +9,10 @@ import { useParts } from "./waterfall/useView";
 import type { WaterfallView } from "./waterfall/view";
 import css from "./menus.module.css";
 
-const CONDITIONS: readonly { readonly key: "errors" | "criticalPath" | "long"; readonly label: string }[] = [
+const CONDITIONS: readonly {
+  readonly key: "errors" | "criticalPath" | "long";
+  readonly label: string;
+}[] = [
   { key: "errors", label: "Errors only" },
   { key: "criticalPath", label: "Critical path only" },
   { key: "long", label: "At least 1 % of the trace" },
@@ -18,23 +21,42 @@ const CONDITIONS: readonly { readonly key: "errors" | "criticalPath" | "long"; r
 /** Which spans the waterfall shows. */
 export function FilterMenu({ view }: { readonly view: WaterfallView }) {
   const { filter } = useParts(view, ["filter"]);
-  const count = CONDITIONS.filter(({ key }) => filter[key]).length + (filter.hidden.length > 0 ? 1 : 0);
+  const count =
+    CONDITIONS.filter(({ key }) => filter[key]).length + (filter.hidden.length > 0 ? 1 : 0);
   return (
     <Popover.Root>
       <Popover.Trigger asChild>
-        <Button look="ghost" aria-pressed={count > 0} title="Which spans are shown"><ListFilter size={14} aria-hidden="true" /><span className={css.label}>Filter</span>{count > 0 && <b>{count}</b>}</Button>
+        <Button look="ghost" aria-pressed={count > 0} title="Which spans are shown">
+          <ListFilter size={14} aria-hidden="true" />
+          <span className={css.label}>Filter</span>
+          {count > 0 && <b>{count}</b>}
+        </Button>
       </Popover.Trigger>
-      <Popover.Content className={`${controls.float} ${css.menu}`} align="end" sideOffset={4} aria-label="Filter">
+      <Popover.Content
+        className={`${controls.float} ${css.menu}`}
+        align="end"
+        sideOffset={4}
+        aria-label="Filter"
+      >
         {CONDITIONS.map(({ key, label }) => (
           <label key={key} className={css.check}>
-            <input type="checkbox" checked={filter[key]} onChange={() => view.showOnly({ ...filter, [key]: !filter[key] })} />{label}
+            <input
+              type="checkbox"
+              checked={filter[key]}
+              onChange={() => view.showOnly({ ...filter, [key]: !filter[key] })}
+            />
+            {label}
           </label>
         ))}
         <h3>Services</h3>
         <div className={css.services}>
-          {view.trace.skeleton.services.map((service) => <ServiceChoice key={service} view={view} filter={filter} service={service} />)}
+          {view.trace.skeleton.services.map((service) => (
+            <ServiceChoice key={service} view={view} filter={filter} service={service} />
+          ))}
         </div>
-        {isFiltering(filter) && <Button onClick={() => view.showOnly(NO_FILTER)}>Show all spans</Button>}
+        {isFiltering(filter) && (
+          <Button onClick={() => view.showOnly(NO_FILTER)}>Show all spans</Button>
+        )}
       </Popover.Content>
     </Popover.Root>
   );
@@ -49,15 +71,34 @@ interface ServiceChoiceProps {
 function ServiceChoice({ view, filter, service }: ServiceChoiceProps) {
   const { services } = view.trace.skeleton;
   const isShown = !filter.hidden.includes(service);
-  const hide = (hidden: readonly string[]) => view.showOnly({ ...filter, hidden: [...hidden].sort() });
+  const hide = (hidden: readonly string[]) =>
+    view.showOnly({ ...filter, hidden: [...hidden].sort() });
   return (
     <div className={css.service}>
       <label className={css.check}>
-        <input type="checkbox" checked={isShown} onChange={() => hide(isShown ? [...filter.hidden, service] : filter.hidden.filter((one) => one !== service))} />
+        <input
+          type="checkbox"
+          checked={isShown}
+          onChange={() =>
+            hide(
+              isShown
+                ? [...filter.hidden, service]
+                : filter.hidden.filter((one) => one !== service),
+            )
+          }
+        />
         <ServiceSquare service={service} />
         <span className="cut">{plainText(service) || "(no name)"}</span>
       </label>
-      {services.length > 1 && <button type="button" onClick={() => hide(services.filter((one) => one !== service))} aria-label={`Only ${plainText(service)}`}>only</button>}
+      {services.length > 1 && (
+        <button
+          type="button"
+          onClick={() => hide(services.filter((one) => one !== service))}
+          aria-label={`Only ${plainText(service)}`}
+        >
+          only
+        </button>
+      )}
     </div>
   );
 }

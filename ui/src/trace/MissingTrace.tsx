@@ -15,10 +15,20 @@ interface MissingTraceProps {
 /** Says why a trace may not be here: nothing has ever been, it is too old, or it has not arrived yet. */
 export function MissingTrace({ traceId, search }: MissingTraceProps) {
   const { http } = useSession();
-  const status = useQuery({ queryKey: ["status", http.tenant], queryFn: ({ signal }) => getStatus(http, signal) });
+  const status = useQuery({
+    queryKey: ["status", http.tenant],
+    queryFn: ({ signal }) => getStatus(http, signal),
+  });
   if (status.data && isEmpty(status.data)) {
     return (
-      <Message title="Nothing has been received yet" actions={<Link to="/send" search={keepShared(search)} className="accentText">Send data</Link>}>
+      <Message
+        title="Nothing has been received yet"
+        actions={
+          <Link to="/send" search={keepShared(search)} className="accentText">
+            Send data
+          </Link>
+        }
+      >
         <p>This server has no traces at all, so it cannot have this one.</p>
         <p className="mono">{traceId}</p>
       </Message>
@@ -26,23 +36,43 @@ export function MissingTrace({ traceId, search }: MissingTraceProps) {
   }
   const actions = (
     <>
-      <Link to="/traces" search={keepShared(search)} className="accentText">Search traces</Link>
-      <Link to="/file" search={keepShared(search)} className="accentText">Open a trace file</Link>
+      <Link to="/traces" search={keepShared(search)} className="accentText">
+        Search traces
+      </Link>
+      <Link to="/file" search={keepShared(search)} className="accentText">
+        Open a trace file
+      </Link>
     </>
   );
   return (
     <Message title="No span of this trace is here" actions={actions}>
       <p className="mono">{traceId}</p>
-      <p>It may still be on its way; this page looks again for half a minute. It may also have been left out by sampling.</p>
+      <p>
+        It may still be on its way; this page looks again for half a minute. It may also have been
+        left out by sampling.
+      </p>
       {status.data && <Retention status={status.data} />}
     </Message>
   );
 }
 
-function Retention({ status: { stores: { traces } } }: { readonly status: ServerStatus }) {
+function Retention({
+  status: {
+    stores: { traces },
+  },
+}: {
+  readonly status: ServerStatus;
+}) {
   if (traces.oldest === 0n) {
     return null;
   }
-  const kept = traces.retentionNanos > 0 ? ` Traces are kept for ${formatDuration(traces.retentionNanos)}.` : "";
-  return <p>The oldest trace here began at {formatWall(traces.oldest)} {zoneName()}.{kept}</p>;
+  const kept =
+    traces.retentionNanos > 0
+      ? ` Traces are kept for ${formatDuration(traces.retentionNanos)}.`
+      : "";
+  return (
+    <p>
+      The oldest trace here began at {formatWall(traces.oldest)} {zoneName()}.{kept}
+    </p>
+  );
 }

@@ -31,26 +31,64 @@ export function TraceHeader({ trace, search, reload }: TraceHeaderProps) {
   return (
     <>
       <div className={css.title}>
-        {reload ? <Link to="/traces" search={keepShared(search)} className={css.crumb}>Traces</Link> : <Link to="/file" search={keepShared(search)} className={css.crumb}>File</Link>}
+        {reload ? (
+          <Link to="/traces" search={keepShared(search)} className={css.crumb}>
+            Traces
+          </Link>
+        ) : (
+          <Link to="/file" search={keepShared(search)} className={css.crumb}>
+            File
+          </Link>
+        )}
         <span className="text3">/</span>
         <RootName trace={trace} />
         <span className="grow" />
-        {reload && <Suspense><TraceNotes skeleton={skeleton} /></Suspense>}
+        {reload && (
+          <Suspense>
+            <TraceNotes skeleton={skeleton} />
+          </Suspense>
+        )}
         <CompareMenu traceId={skeleton.traceId} search={search} />
         <DownloadButton traceId={skeleton.traceId} />
-        {reload && <Button look="ghost" icon onClick={reload} aria-label="Reload" title="Load again: late spans may have arrived"><RefreshCw size={14} aria-hidden="true" /></Button>}
+        {reload && (
+          <Button
+            look="ghost"
+            icon
+            onClick={reload}
+            aria-label="Reload"
+            title="Load again: late spans may have arrived"
+          >
+            <RefreshCw size={14} aria-hidden="true" />
+          </Button>
+        )}
       </div>
       <div className={css.facts}>
         <dl className={css.fact}>
           <dt>Trace ID</dt>
-          <dd><span className="mono">{skeleton.traceId}</span><CopyButton text={skeleton.traceId} what="trace ID" /></dd>
+          <dd>
+            <span className="mono">{skeleton.traceId}</span>
+            <CopyButton text={skeleton.traceId} what="trace ID" />
+          </dd>
         </dl>
-        <Fact name={`Start, ${zoneName()}`}><Timestamp time={skeleton.start} withDate /></Fact>
-        <Fact name="Duration"><b className="strong" title={`${formatCount(skeleton.duration)} ns`}>{formatDuration(skeleton.duration)}</b></Fact>
+        <Fact name={`Start, ${zoneName()}`}>
+          <Timestamp time={skeleton.start} withDate />
+        </Fact>
+        <Fact name="Duration">
+          <b className="strong" title={`${formatCount(skeleton.duration)} ns`}>
+            {formatDuration(skeleton.duration)}
+          </b>
+        </Fact>
         <Fact name="Spans">{formatCount(skeleton.spanCount)}</Fact>
         <Fact name="Services">{formatCount(skeleton.services.length)}</Fact>
         <Fact name="Errors">
-          {skeleton.errorCount > 0 ? <span className={buttons.errorCount}><CircleAlert size={13} aria-hidden="true" />{formatCount(skeleton.errorCount)}</span> : "0"}
+          {skeleton.errorCount > 0 ? (
+            <span className={buttons.errorCount}>
+              <CircleAlert size={13} aria-hidden="true" />
+              {formatCount(skeleton.errorCount)}
+            </span>
+          ) : (
+            "0"
+          )}
         </Fact>
         <Fact name="Depth">{formatCount(skeleton.maxDepth + 1)}</Fact>
         <PathShare trace={trace} />
@@ -69,7 +107,10 @@ function RootName({ trace }: { readonly trace: LoadedTrace }) {
   return (
     <>
       <ServiceSquare service={services[columns.service[row]]} size={10} />
-      <h1><span>{plainText(services[columns.service[row]])}</span> · {plainText(names[columns.name[row]])}</h1>
+      <h1>
+        <span>{plainText(services[columns.service[row]])}</span> ·{" "}
+        {plainText(names[columns.name[row]])}
+      </h1>
       {kind !== "" && <Chip>{kind}</Chip>}
       {row === 1 && <Chip tone="warn">root not received</Chip>}
     </>
@@ -79,17 +120,33 @@ function RootName({ trace }: { readonly trace: LoadedTrace }) {
 function DownloadButton({ traceId }: { readonly traceId: string }) {
   const source = useSource();
   const [failure, setFailure] = useState<string | undefined>();
-  const download = () => downloadTrace(source, traceId).then(() => setFailure(undefined), (error: unknown) => setFailure(String(error)));
+  const download = () =>
+    downloadTrace(source, traceId).then(
+      () => setFailure(undefined),
+      (error: unknown) => setFailure(String(error)),
+    );
   return (
     <>
-      {failure && <span className="errorText" role="alert">Not downloaded: {failure}</span>}
-      <Button look="ghost" onClick={() => void download()} title="Download as OTLP JSON"><Download size={14} aria-hidden="true" /><span className={menus.label}>OTLP</span></Button>
+      {failure && (
+        <span className="errorText" role="alert">
+          Not downloaded: {failure}
+        </span>
+      )}
+      <Button look="ghost" onClick={() => void download()} title="Download as OTLP JSON">
+        <Download size={14} aria-hidden="true" />
+        <span className={menus.label}>OTLP</span>
+      </Button>
     </>
   );
 }
 
 function Fact({ name, children }: { readonly name: string; readonly children: React.ReactNode }) {
-  return <dl className={css.fact}><dt>{name}</dt><dd>{children}</dd></dl>;
+  return (
+    <dl className={css.fact}>
+      <dt>{name}</dt>
+      <dd>{children}</dd>
+    </dl>
+  );
 }
 
 const NAMED = 2;
@@ -98,19 +155,35 @@ const SHOWN = 16;
 /** Whom the trace waited for: the critical path by service, the largest part first. */
 function PathShare({ trace: { skeleton, path } }: { readonly trace: LoadedTrace }) {
   const shares = useMemo(
-    () => Array.from(path.waitedByService, (nanos, index) => ({ nanos, index })).filter((one) => one.nanos > 0).sort((a, b) => b.nanos - a.nanos),
+    () =>
+      Array.from(path.waitedByService, (nanos, index) => ({ nanos, index }))
+        .filter((one) => one.nanos > 0)
+        .sort((a, b) => b.nanos - a.nanos),
     [path],
   );
-  const text = (index: number, nanos: number) => `${plainText(skeleton.services[index])} ${formatPercent(nanos, skeleton.duration)}`;
+  const text = (index: number, nanos: number) =>
+    `${plainText(skeleton.services[index])} ${formatPercent(nanos, skeleton.duration)}`;
   return (
     <dl className={css.share}>
       <dt>
         Critical path
-        {shares.slice(0, NAMED).map(({ index, nanos }) => <span key={index}><ServiceSquare service={skeleton.services[index]} />{text(index, nanos)}</span>)}
+        {shares.slice(0, NAMED).map(({ index, nanos }) => (
+          <span key={index}>
+            <ServiceSquare service={skeleton.services[index]} />
+            {text(index, nanos)}
+          </span>
+        ))}
       </dt>
       <dd>
         {shares.slice(0, SHOWN).map(({ index, nanos }) => (
-          <i key={index} title={text(index, nanos)} style={{ flex: `${nanos / Math.max(1, skeleton.duration)} 1 0`, background: serviceColour(skeleton.services[index]) }} />
+          <i
+            key={index}
+            title={text(index, nanos)}
+            style={{
+              flex: `${nanos / Math.max(1, skeleton.duration)} 1 0`,
+              background: serviceColour(skeleton.services[index]),
+            }}
+          />
         ))}
       </dd>
     </dl>

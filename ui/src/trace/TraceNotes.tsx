@@ -19,7 +19,10 @@ const BEFORE_NANOS = 30 * MINUTE;
 const after = ({ start }: Skeleton, nanos: number) => unixNanos(start + BigInt(Math.round(nanos)));
 
 function scopeOf(skeleton: Skeleton): NoteScope {
-  return { range: { start: after(skeleton, -BEFORE_NANOS), end: after(skeleton, skeleton.duration + 1) }, services: skeleton.services };
+  return {
+    range: { start: after(skeleton, -BEFORE_NANOS), end: after(skeleton, skeleton.duration + 1) },
+    services: skeleton.services,
+  };
 }
 
 /** Opens the notes about a trace's services, with a new one on its time. */
@@ -27,8 +30,21 @@ export function TraceNotes({ skeleton }: { readonly skeleton: Skeleton }) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <Button look="ghost" icon aria-label="Notes" title="Notes" onClick={() => setOpen(true)}><Flag size={14} aria-hidden="true" /></Button>
-      {isOpen && <NoteDialog scope={scopeOf(skeleton)} first={{ text: "", service: "", start: skeleton.start, end: after(skeleton, skeleton.duration) }} close={() => setOpen(false)} />}
+      <Button look="ghost" icon aria-label="Notes" title="Notes" onClick={() => setOpen(true)}>
+        <Flag size={14} aria-hidden="true" />
+      </Button>
+      {isOpen && (
+        <NoteDialog
+          scope={scopeOf(skeleton)}
+          first={{
+            text: "",
+            service: "",
+            start: skeleton.start,
+            end: after(skeleton, skeleton.duration),
+          }}
+          close={() => setOpen(false)}
+        />
+      )}
     </>
   );
 }
@@ -46,11 +62,26 @@ export function NoteLane({ view }: { readonly view: WaterfallView }) {
     <>
       {latest && (
         <div className={css.ruler} role="group" aria-label="Notes of this time">
-          <button type="button" className={css.rulerNames} title={byline(latest)} onClick={() => open(latest)}>
+          <button
+            type="button"
+            className={css.rulerNames}
+            title={byline(latest)}
+            onClick={() => open(latest)}
+          >
             <span className="cut accentText">{headline(latest)}</span>
-            <span style={{ flex: "none", paddingLeft: 8 }}>{[gap > 0 && `${formatRough(gap)} before`, total > 1 && `${total - 1} more`].filter(Boolean).join(", ")}</span>
+            <span style={{ flex: "none", paddingLeft: 8 }}>
+              {[gap > 0 && `${formatRough(gap)} before`, total > 1 && `${total - 1} more`]
+                .filter(Boolean)
+                .join(", ")}
+            </span>
           </button>
-          <div className={css.rulerTimes}><NoteMarks notes={notes} range={{ start: after(skeleton, window.start), end: after(skeleton, window.end) }} open={open} /></div>
+          <div className={css.rulerTimes}>
+            <NoteMarks
+              notes={notes}
+              range={{ start: after(skeleton, window.start), end: after(skeleton, window.end) }}
+              open={open}
+            />
+          </div>
         </div>
       )}
       {opened && <NoteDialog scope={scope} first={opened} close={() => open(undefined)} />}

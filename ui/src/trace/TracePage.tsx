@@ -17,17 +17,34 @@ export function TracePage() {
   const { traceId } = useParams({ from: "/trace/$traceId" });
   const search = useSearch({ from: "/trace/$traceId" });
   if (!TRACE_ID.test(traceId)) {
-    return <Message title="This is not a trace ID"><p>A trace ID has up to 32 hexadecimal digits; this has {traceId.length} characters.</p></Message>;
+    return (
+      <Message title="This is not a trace ID">
+        <p>A trace ID has up to 32 hexadecimal digits; this has {traceId.length} characters.</p>
+      </Message>
+    );
   }
   return <LoadedPage key={traceId} traceId={traceId} search={search} />;
 }
 
-function LoadedPage({ traceId, search }: { readonly traceId: string; readonly search: TraceSearch }) {
+function LoadedPage({
+  traceId,
+  search,
+}: {
+  readonly traceId: string;
+  readonly search: TraceSearch;
+}) {
   const { http } = useSession();
   const source = useMemo(() => serverSource(http), [http]);
   const query = useLoadedTrace(traceId);
   if (query.data && query.data.skeleton.traceId !== traceId) {
-    return <Navigate to="/trace/$traceId" params={{ traceId: query.data.skeleton.traceId }} search={search} replace />;
+    return (
+      <Navigate
+        to="/trace/$traceId"
+        params={{ traceId: query.data.skeleton.traceId }}
+        search={search}
+        replace
+      />
+    );
   }
   if (query.data) {
     return (
@@ -41,7 +58,13 @@ function LoadedPage({ traceId, search }: { readonly traceId: string; readonly se
     return <MissingTrace traceId={traceId} search={search} />;
   }
   if (query.error) {
-    return <Failure what="The trace could not be loaded" error={query.error} retry={() => void query.refetch()} />;
+    return (
+      <Failure
+        what="The trace could not be loaded"
+        error={query.error}
+        retry={() => void query.refetch()}
+      />
+    );
   }
   return <Loading />;
 }
@@ -60,7 +83,12 @@ function Loading() {
     <>
       <LoadingBar on />
       {seconds * 1_000 >= PATIENCE_MILLIS && (
-        <Message title="Loading the trace" actions={<Button onClick={() => void navigate({ to: "/traces" })}>Cancel</Button>}><p>{seconds} s so far</p></Message>
+        <Message
+          title="Loading the trace"
+          actions={<Button onClick={() => void navigate({ to: "/traces" })}>Cancel</Button>}
+        >
+          <p>{seconds} s so far</p>
+        </Message>
       )}
     </>
   );

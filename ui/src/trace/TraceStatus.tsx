@@ -39,10 +39,39 @@ export function TraceStatus({ view, tab, disconnected }: TraceStatusProps) {
   const { earlyCount } = view.trace.structure;
   return (
     <StatusBar keys={KEYS[tab ?? "waterfall"]}>
-      {mask ? <span><b>{formatCount(mask.matchCount)}</b> of <b>{formatCount(spanCount)}</b> spans match</span> : <span><b>{formatCount(spanCount)}</b> spans{tab === undefined && <> in <b>{formatCount(rows.count)}</b> rows</>}</span>}
-      {tab === undefined && rows.runs.count > 0 && <span><b>{formatCount(rows.runs.count)}</b> {rows.runs.count === 1 ? "run of repeats holds" : "runs of repeats hold"} <b>{formatCount(rows.runs.spanCount)}</b></span>}
-      {missingParentCount > 0 && <span><b>{formatCount(missingParentCount)}</b> {missingParentCount === 1 ? "parent" : "parents"} not received</span>}
-      {earlyCount > 0 && <span title="Spans that start before their parent: clocks differ, or work began ahead"><b>{formatCount(earlyCount)}</b> {earlyCount === 1 ? "starts" : "start"} early</span>}
+      {mask ? (
+        <span>
+          <b>{formatCount(mask.matchCount)}</b> of <b>{formatCount(spanCount)}</b> spans match
+        </span>
+      ) : (
+        <span>
+          <b>{formatCount(spanCount)}</b> spans
+          {tab === undefined && (
+            <>
+              {" "}
+              in <b>{formatCount(rows.count)}</b> rows
+            </>
+          )}
+        </span>
+      )}
+      {tab === undefined && rows.runs.count > 0 && (
+        <span>
+          <b>{formatCount(rows.runs.count)}</b>{" "}
+          {rows.runs.count === 1 ? "run of repeats holds" : "runs of repeats hold"}{" "}
+          <b>{formatCount(rows.runs.spanCount)}</b>
+        </span>
+      )}
+      {missingParentCount > 0 && (
+        <span>
+          <b>{formatCount(missingParentCount)}</b> {missingParentCount === 1 ? "parent" : "parents"}{" "}
+          not received
+        </span>
+      )}
+      {earlyCount > 0 && (
+        <span title="Spans that start before their parent: clocks differ, or work began ahead">
+          <b>{formatCount(earlyCount)}</b> {earlyCount === 1 ? "starts" : "start"} early
+        </span>
+      )}
       {!complete && <span className="warnText">Partial</span>}
       {disconnected && <span className="warnText">The server does not answer</span>}
     </StatusBar>

@@ -1,4 +1,15 @@
-import { ChevronDown, ChevronUp, CircleAlert, ListCollapse, ListTree, Maximize2, PanelRight, Route, Search, Undo2 } from "lucide-react";
+import {
+  ChevronDown,
+  ChevronUp,
+  CircleAlert,
+  ListCollapse,
+  ListTree,
+  Maximize2,
+  PanelRight,
+  Route,
+  Search,
+  Undo2,
+} from "lucide-react";
 import type { KeyboardEvent } from "react";
 import type { TraceTab } from "../app/search";
 import { Button } from "../controls/Button";
@@ -42,16 +53,39 @@ export function TraceToolbar({ view, find, logCount, tab, showTab, panel }: Trac
   };
   return (
     <div className={css.toolbar}>
-      <div className={css.tabs} role="tablist" aria-label="Views of the trace" onKeyDown={onKeyDown}>
+      <div
+        className={css.tabs}
+        role="tablist"
+        aria-label="Views of the trace"
+        onKeyDown={onKeyDown}
+      >
         {TABS.map((one, index) => (
-          <button key={one.name} type="button" role="tab" id={`trace-tab-${index}`} aria-selected={one.tab === tab} aria-controls="trace-view" tabIndex={one.tab === tab ? 0 : -1} title={`${one.name} (${index + 1})`} onClick={() => showTab(one.tab)}>
-            {one.name} {one.tab === "logs" && logCount !== undefined && <small>{formatCount(logCount)}</small>}
+          <button
+            key={one.name}
+            type="button"
+            role="tab"
+            id={`trace-tab-${index}`}
+            aria-selected={one.tab === tab}
+            aria-controls="trace-view"
+            tabIndex={one.tab === tab ? 0 : -1}
+            title={`${one.name} (${index + 1})`}
+            onClick={() => showTab(one.tab)}
+          >
+            {one.name}{" "}
+            {one.tab === "logs" && logCount !== undefined && <small>{formatCount(logCount)}</small>}
           </button>
         ))}
       </div>
       <span className="grow" />
       {tab === undefined && <WaterfallTools view={view} find={find} />}
-      <Button look="ghost" icon onClick={panel.toggle} aria-pressed={panel.open} aria-label="Side panel" title="Side panel (i)">
+      <Button
+        look="ghost"
+        icon
+        onClick={panel.toggle}
+        aria-pressed={panel.open}
+        aria-label="Side panel"
+        title="Side panel (i)"
+      >
         <PanelRight size={14} aria-hidden="true" />
       </Button>
     </div>
@@ -61,21 +95,84 @@ export function TraceToolbar({ view, find, logCount, tab, showTab, panel }: Trac
 type WaterfallToolsProps = Pick<TraceToolbarProps, "view" | "find">;
 
 function WaterfallTools({ view, find }: WaterfallToolsProps) {
-  const { folding, rows, showPath, filter, root } = useParts(view, ["folding", "rows", "showPath", "filter", "root"]);
+  const { folding, rows, showPath, filter, root } = useParts(view, [
+    "folding",
+    "rows",
+    "showPath",
+    "filter",
+    "root",
+  ]);
   const zoomed = useView(view, () => view.isZoomed);
   const isOpen = rows.count === view.trace.skeleton.rowCount;
-  const foldAll = (does: "open" | "shut") => view.fold(folding.after(does === "shut" ? [{ row: -1, does }, { row: 0, does: "toggle" }] : [{ row: -1, does }]));
+  const foldAll = (does: "open" | "shut") =>
+    view.fold(
+      folding.after(
+        does === "shut"
+          ? [
+              { row: -1, does },
+              { row: 0, does: "toggle" },
+            ]
+          : [{ row: -1, does }],
+      ),
+    );
   return (
     <>
-      {zoomed && <Button look="ghost" onClick={() => view.fitAll()} title="Show the whole time (0)"><Maximize2 size={13} aria-hidden="true" /><span className={menus.label}>Fit</span></Button>}
-      {root >= 0 && <Button look="ghost" onClick={() => view.openAsRoot(-1)} title="Show the whole trace again (o)"><Undo2 size={13} aria-hidden="true" /><span className={menus.label}>Whole trace</span></Button>}
-      <Button look="ghost" onClick={() => view.togglePath()} aria-pressed={showPath} title="What the trace waited for (p)"><Route size={14} aria-hidden="true" /><span className={menus.label}>Critical path</span></Button>
-      <Button look="ghost" onClick={() => view.showOnly({ ...filter, errors: !filter.errors })} aria-pressed={filter.errors} disabled={view.trace.skeleton.errorCount === 0} title="Only spans that failed, and those above them"><CircleAlert size={14} aria-hidden="true" /><span className={menus.label}>Errors only</span></Button>
+      {zoomed && (
+        <Button look="ghost" onClick={() => view.fitAll()} title="Show the whole time (0)">
+          <Maximize2 size={13} aria-hidden="true" />
+          <span className={menus.label}>Fit</span>
+        </Button>
+      )}
+      {root >= 0 && (
+        <Button
+          look="ghost"
+          onClick={() => view.openAsRoot(-1)}
+          title="Show the whole trace again (o)"
+        >
+          <Undo2 size={13} aria-hidden="true" />
+          <span className={menus.label}>Whole trace</span>
+        </Button>
+      )}
+      <Button
+        look="ghost"
+        onClick={() => view.togglePath()}
+        aria-pressed={showPath}
+        title="What the trace waited for (p)"
+      >
+        <Route size={14} aria-hidden="true" />
+        <span className={menus.label}>Critical path</span>
+      </Button>
+      <Button
+        look="ghost"
+        onClick={() => view.showOnly({ ...filter, errors: !filter.errors })}
+        aria-pressed={filter.errors}
+        disabled={view.trace.skeleton.errorCount === 0}
+        title="Only spans that failed, and those above them"
+      >
+        <CircleAlert size={14} aria-hidden="true" />
+        <span className={menus.label}>Errors only</span>
+      </Button>
       <FilterMenu view={view} />
       {isOpen ? (
-        <Button look="ghost" icon onClick={() => foldAll("shut")} aria-label="Fold all" title="Fold all"><ListCollapse size={14} aria-hidden="true" /></Button>
+        <Button
+          look="ghost"
+          icon
+          onClick={() => foldAll("shut")}
+          aria-label="Fold all"
+          title="Fold all"
+        >
+          <ListCollapse size={14} aria-hidden="true" />
+        </Button>
       ) : (
-        <Button look="ghost" icon onClick={() => foldAll("open")} aria-label="Unfold all" title="Unfold all"><ListTree size={14} aria-hidden="true" /></Button>
+        <Button
+          look="ghost"
+          icon
+          onClick={() => foldAll("open")}
+          aria-label="Unfold all"
+          title="Unfold all"
+        >
+          <ListTree size={14} aria-hidden="true" />
+        </Button>
       )}
       <FindBox view={view} find={find} />
     </>
@@ -88,7 +185,8 @@ function FindBox({ view, find }: WaterfallToolsProps) {
   const { selected } = useParts(view, ["selected"]);
   const at = upperBound(hits, selected);
   const onHit = at > 0 && hits[at - 1] === selected;
-  const step = (forward: boolean) => jumpTo(view, text === find.text ? hits : findRows(view.trace.skeleton, text), forward);
+  const step = (forward: boolean) =>
+    jumpTo(view, text === find.text ? hits : findRows(view.trace.skeleton, text), forward);
   const change = (next: string) => {
     setText(next);
     find.lookFor(next);
@@ -104,12 +202,39 @@ function FindBox({ view, find }: WaterfallToolsProps) {
   return (
     <div className={css.find} role="search">
       <Search size={14} aria-hidden="true" />
-      <input value={text} onChange={(event) => change(event.target.value)} onKeyDown={onKeyDown} placeholder="Find (f)" aria-label="Find operation, service, span ID or attribute=value" title="An operation, a service, a span ID, or attribute=value" data-find data-query spellCheck={false} />
+      <input
+        value={text}
+        onChange={(event) => change(event.target.value)}
+        onKeyDown={onKeyDown}
+        placeholder="Find (f)"
+        aria-label="Find operation, service, span ID or attribute=value"
+        title="An operation, a service, a span ID, or attribute=value"
+        data-find
+        data-query
+        spellCheck={false}
+      />
       {text.trim() !== "" && (
         <>
-          <span className={css.count} role="status">{onHit ? `${formatCount(at)} / ` : ""}{hits.length === 0 ? "none" : formatCount(hits.length)}</span>
-          <button type="button" onClick={() => step(false)} aria-label="Previous hit" disabled={hits.length === 0}><ChevronUp size={14} aria-hidden="true" /></button>
-          <button type="button" onClick={() => step(true)} aria-label="Next hit" disabled={hits.length === 0}><ChevronDown size={14} aria-hidden="true" /></button>
+          <span className={css.count} role="status">
+            {onHit ? `${formatCount(at)} / ` : ""}
+            {hits.length === 0 ? "none" : formatCount(hits.length)}
+          </span>
+          <button
+            type="button"
+            onClick={() => step(false)}
+            aria-label="Previous hit"
+            disabled={hits.length === 0}
+          >
+            <ChevronUp size={14} aria-hidden="true" />
+          </button>
+          <button
+            type="button"
+            onClick={() => step(true)}
+            aria-label="Next hit"
+            disabled={hits.length === 0}
+          >
+            <ChevronDown size={14} aria-hidden="true" />
+          </button>
         </>
       )}
     </div>

@@ -49,9 +49,11 @@ export function TraceView({ trace, search, reload }: TraceViewProps) {
   const { selected } = useParts(view, ["selected"]);
   useEffect(() => rememberTrace(trace.skeleton), [trace]);
 
-  const change = (next: Partial<TraceSearch>, replace: boolean) => void navigate({ to: ".", replace, search: (before: object) => ({ ...before, ...next }) });
+  const change = (next: Partial<TraceSearch>, replace: boolean) =>
+    void navigate({ to: ".", replace, search: (before: object) => ({ ...before, ...next }) });
   const showTab = (tab: TraceTab | undefined) => change({ view: tab }, false);
-  const panelOpen = search.panel === undefined ? window.innerWidth >= PANEL_PAGE_WIDTH_MIN : search.panel === "on";
+  const panelOpen =
+    search.panel === undefined ? window.innerWidth >= PANEL_PAGE_WIDTH_MIN : search.panel === "on";
   const togglePanel = () => change({ panel: panelOpen ? "off" : "on" }, true);
   useKeys({
     i: togglePanel,
@@ -62,12 +64,41 @@ export function TraceView({ trace, search, reload }: TraceViewProps) {
     <div className={css.page}>
       <div className={css.left}>
         <TraceHeader trace={trace} search={search} reload={reload} />
-        {(!trace.skeleton.complete || trace.skeleton.warnings.length > 0) && <Strip>{trace.skeleton.warnings.join(" ") || "Some spans of this trace could not be read."}</Strip>}
-        {late.count > 0 && reload && <Strip>{formatCount(late.count)} more {late.count === 1 ? "span has" : "spans have"} arrived. <Button onClick={reload}>Show {late.count === 1 ? "it" : "them"}</Button></Strip>}
-        <TraceToolbar view={view} find={find} logCount={correlated.data?.logs.length} tab={search.view} showTab={showTab} panel={{ open: panelOpen, toggle: togglePanel }} />
-        <div className={css.view} id="trace-view" role="tabpanel" aria-labelledby={`trace-tab-${TABS.findIndex(({ tab }) => tab === search.view)}`}>
+        {(!trace.skeleton.complete || trace.skeleton.warnings.length > 0) && (
+          <Strip>
+            {trace.skeleton.warnings.join(" ") || "Some spans of this trace could not be read."}
+          </Strip>
+        )}
+        {late.count > 0 && reload && (
+          <Strip>
+            {formatCount(late.count)} more {late.count === 1 ? "span has" : "spans have"} arrived.{" "}
+            <Button onClick={reload}>Show {late.count === 1 ? "it" : "them"}</Button>
+          </Strip>
+        )}
+        <TraceToolbar
+          view={view}
+          find={find}
+          logCount={correlated.data?.logs.length}
+          tab={search.view}
+          showTab={showTab}
+          panel={{ open: panelOpen, toggle: togglePanel }}
+        />
+        <div
+          className={css.view}
+          id="trace-view"
+          role="tabpanel"
+          aria-labelledby={`trace-tab-${TABS.findIndex(({ tab }) => tab === search.view)}`}
+        >
           <Suspense fallback={<LoadingBar on />}>
-            {search.view === undefined && <Waterfall view={view} marks={marks} hits={find.hits} find={find.text.trim()}>{reload && <Suspense><NoteLane view={view} /></Suspense>}</Waterfall>}
+            {search.view === undefined && (
+              <Waterfall view={view} marks={marks} hits={find.hits} find={find.text.trim()}>
+                {reload && (
+                  <Suspense>
+                    <NoteLane view={view} />
+                  </Suspense>
+                )}
+              </Waterfall>
+            )}
             {search.view === "flame" && <FlameView view={view} search={search} change={change} />}
             {search.view === "map" && <MapView view={view} />}
             {search.view === "table" && <TableView view={view} search={search} change={change} />}
@@ -76,7 +107,9 @@ export function TraceView({ trace, search, reload }: TraceViewProps) {
         </div>
         <TraceStatus view={view} tab={search.view} disconnected={late.disconnected} />
       </div>
-      {panelOpen && selected >= 0 && <SidePanel view={view} row={selected} correlated={correlated.data} close={togglePanel} />}
+      {panelOpen && selected >= 0 && (
+        <SidePanel view={view} row={selected} correlated={correlated.data} close={togglePanel} />
+      )}
     </div>
   );
 }
@@ -97,8 +130,19 @@ function Waterfall({ view, marks, hits, find, children }: WaterfallProps) {
   }
   if (rows.count === 0) {
     return (
-      <Message title="No span matches the filter" actions={<Button look="primary" onClick={() => view.showOnly(NO_FILTER)}>Show all {formatCount(view.trace.skeleton.spanCount)} spans</Button>}>
-        <p>{filter.hidden.length > 0 ? "Spans of hidden services are left out." : "The trace has spans, but none that was asked for."}</p>
+      <Message
+        title="No span matches the filter"
+        actions={
+          <Button look="primary" onClick={() => view.showOnly(NO_FILTER)}>
+            Show all {formatCount(view.trace.skeleton.spanCount)} spans
+          </Button>
+        }
+      >
+        <p>
+          {filter.hidden.length > 0
+            ? "Spans of hidden services are left out."
+            : "The trace has spans, but none that was asked for."}
+        </p>
       </Message>
     );
   }

@@ -52,7 +52,10 @@ class Merge {
   private readonly operations = new Map<number, number>();
   private readonly known = new Map<number, number>();
 
-  constructor(private readonly skeleton: Skeleton, private readonly structure: TraceStructure) {
+  constructor(
+    private readonly skeleton: Skeleton,
+    private readonly structure: TraceStructure,
+  ) {
     this.callOfRow = new Int32Array(skeleton.rowCount).fill(-1);
   }
 
@@ -68,7 +71,16 @@ class Merge {
     if (index === undefined) {
       index = this.calls.length;
       this.known.set(key, index);
-      this.calls.push({ parent, row, spanCount: 0, errorCount: 0, duration: 0, self: 0, offset: Infinity, longest: row });
+      this.calls.push({
+        parent,
+        row,
+        spanCount: 0,
+        errorCount: 0,
+        duration: 0,
+        self: 0,
+        offset: Infinity,
+        longest: row,
+      });
     }
     this.callOfRow[row] = index;
     this.count(this.calls[index], row);
@@ -76,7 +88,9 @@ class Merge {
 
   private operationOf(row: number): number {
     const { columns, names } = this.skeleton;
-    const key = (columns.service[row] * names.length + columns.name[row]) * 8 + kindNumber(columns.flags[row]);
+    const key =
+      (columns.service[row] * names.length + columns.name[row]) * 8 +
+      kindNumber(columns.flags[row]);
     const known = this.operations.get(key);
     if (known !== undefined) {
       return known;
@@ -98,8 +112,10 @@ class Merge {
   inOrder(): CallTree {
     const { columns } = this.skeleton;
     const { order, depth, size } = this.preOrder();
-    const column = <T>(type: { from(list: ArrayLike<number>, of: (index: number) => number): T }, of: (call: Call) => number) =>
-      type.from(order, (index) => of(this.calls[index]));
+    const column = <T>(
+      type: { from(list: ArrayLike<number>, of: (index: number) => number): T },
+      of: (call: Call) => number,
+    ) => type.from(order, (index) => of(this.calls[index]));
     return {
       depth,
       size,
@@ -117,7 +133,9 @@ class Merge {
 
   private preOrder(): { order: Uint32Array; depth: Uint16Array; size: Uint32Array } {
     const { calls } = this;
-    const byOffset = Uint32Array.from(calls, (_, index) => index).sort((a, b) => calls[a].offset - calls[b].offset || a - b);
+    const byOffset = Uint32Array.from(calls, (_, index) => index).sort(
+      (a, b) => calls[a].offset - calls[b].offset || a - b,
+    );
     // Lists of children: the first of each call, and the one after each. Place 0 is the top.
     const first = new Int32Array(calls.length + 1).fill(-1);
     const next = new Int32Array(calls.length).fill(-1);
@@ -131,7 +149,7 @@ class Merge {
     const size = new Uint32Array(calls.length);
     const path: { readonly call: number; readonly place: number }[] = [];
     let place = 0;
-    for (let call = first[0]; call >= 0 || path.length > 0; ) {
+    for (let call = first[0]; call >= 0 || path.length > 0;) {
       if (call < 0) {
         const done = path.pop() as (typeof path)[number];
         size[done.place] = place - done.place;

@@ -53,7 +53,10 @@ class PathWalk {
   private readonly siblings: Int32Array;
   private startOrder: StartOrder | undefined;
 
-  constructor(private readonly skeleton: Skeleton, private readonly structure: TraceStructure) {
+  constructor(
+    private readonly skeleton: Skeleton,
+    private readonly structure: TraceStructure,
+  ) {
     this.time = skeleton.duration;
     this.parents = structure.parent.slice();
     this.children = new Int32Array(skeleton.rowCount).fill(UNKNOWN);
@@ -62,16 +65,28 @@ class PathWalk {
   }
 
   walk(): CriticalPath {
-    for (let row = this.time > 0 ? this.later : NONE; row !== NONE; row = this.time > 0 ? this.endedLast() : NONE) {
-      for (let next = row; next !== NONE; ) {
+    for (
+      let row = this.time > 0 ? this.later : NONE;
+      row !== NONE;
+      row = this.time > 0 ? this.endedLast() : NONE
+    ) {
+      for (let next = row; next !== NONE;) {
         next = this.goBackIn(next);
       }
     }
-    return this.summedUp(new Uint32Array(this.rows.reverse()), new Float64Array(this.starts.reverse()));
+    return this.summedUp(
+      new Uint32Array(this.rows.reverse()),
+      new Float64Array(this.starts.reverse()),
+    );
   }
 
   private summedUp(rows: Uint32Array, starts: Float64Array): CriticalPath {
-    const { columns: { flags, service }, services, duration, rowCount } = this.skeleton;
+    const {
+      columns: { flags, service },
+      services,
+      duration,
+      rowCount,
+    } = this.skeleton;
     const waitedBefore = new Float64Array(rowCount + 1);
     const waitedByService = new Float64Array(services.length);
     for (let at = 0; at < rows.length; at++) {
@@ -149,7 +164,10 @@ class PathWalk {
   private nextChild(row: number): number {
     const end = this.end(row);
     let child = this.children[row] === UNKNOWN ? this.linkChildren(row) : this.children[row];
-    while (child !== NONE && (Math.min(this.end(child), end) > this.time || this.start(child) >= this.time)) {
+    while (
+      child !== NONE &&
+      (Math.min(this.end(child), end) > this.time || this.start(child) >= this.time)
+    ) {
       child = this.siblings[child];
     }
     const isOfUse = child !== NONE && Math.min(this.end(child), end) > this.start(row);
@@ -191,7 +209,7 @@ class PathWalk {
     while (found !== NONE && this.start(found) >= this.time) {
       found = parents[found];
     }
-    for (let passed = row; passed !== found; ) {
+    for (let passed = row; passed !== found;) {
       const next = parents[passed];
       parents[passed] = found;
       passed = next;
@@ -206,8 +224,13 @@ class StartOrder {
   /** For each place, the row that ended last of those up to it. */
   private readonly last: Uint32Array;
 
-  constructor({ columns: { start }, rowCount }: Skeleton, compareEnds: (a: number, b: number) => number) {
-    const rows = Uint32Array.from({ length: rowCount }, (_, row) => row).sort((a, b) => start[a] - start[b]);
+  constructor(
+    { columns: { start }, rowCount }: Skeleton,
+    compareEnds: (a: number, b: number) => number,
+  ) {
+    const rows = Uint32Array.from({ length: rowCount }, (_, row) => row).sort(
+      (a, b) => start[a] - start[b],
+    );
     this.starts = Float64Array.from(rows, (row) => start[row]);
     let last = rows[0];
     this.last = rows.map((row) => (last = compareEnds(row, last) < 0 ? row : last));
@@ -221,6 +244,10 @@ class StartOrder {
 }
 
 /** How long the trace waited for a row or what is below it. */
-export function waitedWithin({ subtreeSize }: TraceStructure, { waitedBefore }: CriticalPath, row: number): number {
+export function waitedWithin(
+  { subtreeSize }: TraceStructure,
+  { waitedBefore }: CriticalPath,
+  row: number,
+): number {
   return waitedBefore[row + subtreeSize[row]] - waitedBefore[row];
 }

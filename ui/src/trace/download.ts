@@ -8,7 +8,9 @@ export async function downloadTrace({ http }: TraceSource, traceId: string): Pro
     save(path, traceId);
     return;
   }
-  const bytes = http ? await http.getBytes(`/traces/${traceId}`) : JSON.stringify(await askWorker("spansFromFile", { traceId, spanIds: [] }));
+  const bytes = http
+    ? await http.getBytes(`/traces/${traceId}`)
+    : JSON.stringify(await askWorker("spansFromFile", { traceId, spanIds: [] }));
   const url = URL.createObjectURL(new Blob([bytes], { type: "application/json" }));
   save(url, traceId);
   setTimeout(() => URL.revokeObjectURL(url), 60_000);

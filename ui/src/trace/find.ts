@@ -13,7 +13,8 @@ export function findRows(skeleton: Skeleton, text: string): Uint32Array {
   const asId = /^[0-9a-f]{6,16}$/.test(wanted);
   const rows: number[] = [];
   for (let row = 0; row < skeleton.rowCount; row++) {
-    const named = !(flags[row] & FLAG_PLACEHOLDER) && (nameHits[name[row]] | serviceHits[service[row]]);
+    const named =
+      !(flags[row] & FLAG_PLACEHOLDER) && nameHits[name[row]] | serviceHits[service[row]];
     if (named || (asId && spanIdOf(spanId, row).includes(wanted))) {
       rows.push(row);
     }

@@ -14,7 +14,11 @@ const OPEN_SHARE = 0.02;
 const SPREAD_SHARE = 0.05;
 
 /** How a trace is folded at first, a byte a row: a small one is whole, of a large one what takes time is open. */
-export function firstFoldsOf(skeleton: Skeleton, structure: TraceStructure, repeats: Repeats): Uint8Array {
+export function firstFoldsOf(
+  skeleton: Skeleton,
+  structure: TraceStructure,
+  repeats: Repeats,
+): Uint8Array {
   const folds = new Uint8Array(skeleton.rowCount);
   spreadImportantRuns(skeleton, structure, repeats, folds);
   if (skeleton.rowCount - hiddenInRuns(repeats) > ROWS_AT_FIRST) {
@@ -27,7 +31,12 @@ function hiddenInRuns({ first, end, outer }: Repeats): number {
   return first.reduce((hidden, row, run) => hidden + (outer[run] < 0 ? end[run] - row - 1 : 0), 0);
 }
 
-function spreadImportantRuns(skeleton: Skeleton, { subtreeSize }: TraceStructure, repeats: Repeats, folds: Uint8Array): void {
+function spreadImportantRuns(
+  skeleton: Skeleton,
+  { subtreeSize }: TraceStructure,
+  repeats: Repeats,
+  folds: Uint8Array,
+): void {
   const least = skeleton.duration * SPREAD_SHARE;
   repeats.first.forEach((first, run) => {
     for (let row = first; row < repeats.end[run]; row += subtreeSize[row]) {

@@ -21,7 +21,10 @@ export function loadTrace(tenant: string, traceId: string): Promise<LoadedTrace>
 }
 
 /** Has the worker do something; rejects with an ApiError where it fails. */
-export function askWorker<K extends TaskName>(task: K, input: Tasks[K]["input"]): Promise<Tasks[K]["output"]> {
+export function askWorker<K extends TaskName>(
+  task: K,
+  input: Tasks[K]["input"],
+): Promise<Tasks[K]["output"]> {
   return new Promise((resolve, reject) => {
     const request = { id: ++lastId, task, input } as TaskRequest;
     pending.set(request.id, { resolve: resolve as Pending["resolve"], reject });

@@ -11,8 +11,14 @@ const KEPT = 6;
 let recent: readonly RecentTrace[] = [];
 
 export function rememberTrace({ traceId, columns, services, names, duration }: Skeleton): void {
-  const label = columns.depth.length === 0 ? "empty trace" : `${services[columns.service[0]] ?? ""} ${names[columns.name[0]] ?? ""}`;
-  recent = [{ traceId, label, duration }, ...recent.filter((one) => one.traceId !== traceId)].slice(0, KEPT);
+  const label =
+    columns.depth.length === 0
+      ? "empty trace"
+      : `${services[columns.service[0]] ?? ""} ${names[columns.name[0]] ?? ""}`;
+  recent = [{ traceId, label, duration }, ...recent.filter((one) => one.traceId !== traceId)].slice(
+    0,
+    KEPT,
+  );
 }
 
 /** The last ones first. */

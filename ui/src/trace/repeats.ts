@@ -43,7 +43,11 @@ export function repeatsOf({ columns, rowCount }: Skeleton, { parent }: TraceStru
     for (let below = level + 1; below <= above; below++) {
       close(below, row);
     }
-    if (count[level] > 0 && parent[first[level]] === parent[row] && isSame(columns, first[level], row)) {
+    if (
+      count[level] > 0 &&
+      parent[first[level]] === parent[row] &&
+      isSame(columns, first[level], row)
+    ) {
       count[level]++;
     } else {
       close(level, row);
@@ -56,7 +60,12 @@ export function repeatsOf({ columns, rowCount }: Skeleton, { parent }: TraceStru
 }
 
 function isSame({ name, service, flags }: Skeleton["columns"], a: number, b: number): boolean {
-  return name[a] === name[b] && service[a] === service[b] && kindOf(flags[a]) === kindOf(flags[b]) && !((flags[a] | flags[b]) & FLAG_PLACEHOLDER);
+  return (
+    name[a] === name[b] &&
+    service[a] === service[b] &&
+    kindOf(flags[a]) === kindOf(flags[b]) &&
+    !((flags[a] | flags[b]) & FLAG_PLACEHOLDER)
+  );
 }
 
 function inOrder(runs: Run[]): Repeats {
@@ -111,23 +120,40 @@ export interface RunSummary {
   readonly end: number;
 }
 
-export function summaryOf({ columns }: Skeleton, { subtreeSize }: TraceStructure, repeats: Repeats, run: number): RunSummary {
+export function summaryOf(
+  { columns }: Skeleton,
+  { subtreeSize }: TraceStructure,
+  repeats: Repeats,
+  run: number,
+): RunSummary {
   const members = new Uint32Array(repeats.count[run]);
   const durations = new Float64Array(members.length);
   const lanes = new Uint8Array(members.length);
   const laneEnds: number[] = [];
   let errorCount = 0;
   let end = 0;
-  for (let row = repeats.first[run], index = 0; row < repeats.end[run]; row += subtreeSize[row], index++) {
+  for (
+    let row = repeats.first[run], index = 0;
+    row < repeats.end[run];
+    row += subtreeSize[row], index++
+  ) {
     members[index] = row;
     durations[index] = columns.duration[row];
-    lanes[index] = takeLane(laneEnds, columns.start[row], columns.start[row] + columns.duration[row]);
+    lanes[index] = takeLane(
+      laneEnds,
+      columns.start[row],
+      columns.start[row] + columns.duration[row],
+    );
     errorCount += columns.flags[row] & FLAG_ERROR ? 1 : 0;
     end = Math.max(end, columns.start[row] + columns.duration[row]);
   }
   durations.sort();
   return {
-    members, lanes, laneCount: laneEnds.length, errorCount, end,
+    members,
+    lanes,
+    laneCount: laneEnds.length,
+    errorCount,
+    end,
     start: columns.start[members[0]],
     p50: quantile(durations, 0.5),
     p99: quantile(durations, 0.99),
@@ -139,7 +165,12 @@ export function summaryOf({ columns }: Skeleton, { subtreeSize }: TraceStructure
 /** The first lane that is free, a new one, or the one that is free next. */
 function takeLane(laneEnds: number[], start: number, end: number): number {
   const free = laneEnds.findIndex((laneEnd) => laneEnd <= start);
-  const lane = free >= 0 ? free : laneEnds.length < LANES_MAX ? laneEnds.length : laneEnds.indexOf(Math.min(...laneEnds));
+  const lane =
+    free >= 0
+      ? free
+      : laneEnds.length < LANES_MAX
+        ? laneEnds.length
+        : laneEnds.indexOf(Math.min(...laneEnds));
   laneEnds[lane] = Math.max(end, laneEnds[lane] ?? 0);
   return lane;
 }

@@ -83,7 +83,9 @@ export function readSkeleton(bytes: ArrayBuffer): Skeleton {
     throw new Error(`trace skeleton: version ${prefix.getUint16(4, true)} (expected: ${VERSION})`);
   }
   const headerEnd = PREFIX_BYTES + prefix.getUint32(8, true);
-  const header = JSON.parse(new TextDecoder().decode(new Uint8Array(bytes, PREFIX_BYTES, headerEnd - PREFIX_BYTES))) as Header;
+  const header = JSON.parse(
+    new TextDecoder().decode(new Uint8Array(bytes, PREFIX_BYTES, headerEnd - PREFIX_BYTES)),
+  ) as Header;
   const columns = new ColumnReader(bytes, Math.ceil(headerEnd / 8) * 8, header);
   return {
     traceId: header.traceId,
@@ -129,7 +131,9 @@ class ColumnReader {
       case "f64":
         return new Float64Array(this.bytes, at, rows);
       default:
-        throw new Error(`trace skeleton: column ${name} of type ${type} (expected: u16, u32 or f64)`);
+        throw new Error(
+          `trace skeleton: column ${name} of type ${type} (expected: u16, u32 or f64)`,
+        );
     }
   }
 

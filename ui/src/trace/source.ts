@@ -14,8 +14,16 @@ export interface TraceSource {
   /** The server that knows more about the trace; undefined for one from a file. */
   readonly http: HttpClient | undefined;
   /** IDs of spans with an attribute. */
-  readonly find: (trace: Skeleton, wanted: WantedAttribute, signal?: AbortSignal) => Promise<string[]>;
-  readonly spans: (traceId: string, spanIds: readonly string[], signal?: AbortSignal) => Promise<SpanDetails[]>;
+  readonly find: (
+    trace: Skeleton,
+    wanted: WantedAttribute,
+    signal?: AbortSignal,
+  ) => Promise<string[]>;
+  readonly spans: (
+    traceId: string,
+    spanIds: readonly string[],
+    signal?: AbortSignal,
+  ) => Promise<SpanDetails[]>;
 }
 
 export function serverSource(http: HttpClient): TraceSource {
@@ -23,7 +31,14 @@ export function serverSource(http: HttpClient): TraceSource {
     key: `tenant ${http.tenant}`,
     http,
     spans: (traceId, spanIds, signal) => getSpans(http, traceId, spanIds, signal),
-    find: ({ traceId, start, duration }, wanted, signal) => findSpans(http, traceId, wanted, { start, end: unixNanos(start + BigInt(Math.ceil(duration)) + 1n) }, signal),
+    find: ({ traceId, start, duration }, wanted, signal) =>
+      findSpans(
+        http,
+        traceId,
+        wanted,
+        { start, end: unixNanos(start + BigInt(Math.ceil(duration)) + 1n) },
+        signal,
+      ),
   };
 }
 
@@ -39,7 +54,11 @@ export const fileSource: TraceSource = {
   spans: fileSpans,
   find: async ({ traceId }, { key, value }) => {
     const spans = await fileSpans(traceId, []);
-    return spans.filter((span) => [...span.attributes, ...span.resource].some((one) => one.key === key && one.text === value)).map((span) => span.spanId);
+    return spans
+      .filter((span) =>
+        [...span.attributes, ...span.resource].some((one) => one.key === key && one.text === value),
+      )
+      .map((span) => span.spanId);
   },
 };
 

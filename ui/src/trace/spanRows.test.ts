@@ -18,11 +18,16 @@ test("every span is found by its ID, others are not", () => {
 test("many spans are found at once", () => {
   const rows = Array.from({ length: BIG.rowCount }, (_, row) => row).filter((row) => row % 3 === 0);
   const ids = rows.map((row) => spanIdOf(BIG.columns.spanId, row));
-  expect([...rowsOfSpans(BIG, [...ABSENT, ...ids.toReversed()])]).toEqual(ids.map((id, index) => [id, rows[index]]));
+  expect([...rowsOfSpans(BIG, [...ABSENT, ...ids.toReversed()])]).toEqual(
+    ids.map((id, index) => [id, rows[index]]),
+  );
 });
 
 test("the words of an ID are not taken for each other", () => {
-  const skeleton = skeletonFrom([[0, 0, 9], [1, 1, 2]]);
+  const skeleton = skeletonFrom([
+    [0, 0, 9],
+    [1, 1, 2],
+  ]);
   expect(rowOfSpan(skeleton, "0000000000000002")).toBe(1);
   expect(rowOfSpan(skeleton, "0000000200000000")).toBe(-1);
   expect(rowsOfSpans(skeleton, ["0000000200000000"]).size).toBe(0);

@@ -19,7 +19,10 @@ export function rowOfSpan({ columns: { spanId } }: Skeleton, id: string): number
 }
 
 /** The rows of spans by their IDs, found in one pass over the trace; what it does not have is absent. */
-export function rowsOfSpans({ columns: { spanId }, rowCount }: Skeleton, ids: readonly string[]): ReadonlyMap<string, number> {
+export function rowsOfSpans(
+  { columns: { spanId }, rowCount }: Skeleton,
+  ids: readonly string[],
+): ReadonlyMap<string, number> {
   const wanted = new Set(ids.filter(isSpanId));
   const found = new Map<string, number>();
   // Most rows are passed over by the lowest bits of their IDs.
@@ -37,9 +40,21 @@ export function rowsOfSpans({ columns: { spanId }, rowCount }: Skeleton, ids: re
 }
 
 /** Whether a row is a server's span with the ID of the client's above it, as tracing with Zipkin makes them. */
-export function isAnswer({ skeleton: { columns: { spanId } }, structure: { parent } }: LoadedTrace, row: number): boolean {
+export function isAnswer(
+  {
+    skeleton: {
+      columns: { spanId },
+    },
+    structure: { parent },
+  }: LoadedTrace,
+  row: number,
+): boolean {
   const above = parent[row];
-  return above >= 0 && spanId[2 * row] === spanId[2 * above] && spanId[2 * row + 1] === spanId[2 * above + 1];
+  return (
+    above >= 0 &&
+    spanId[2 * row] === spanId[2 * above] &&
+    spanId[2 * row + 1] === spanId[2 * above + 1]
+  );
 }
 
 /** The server's span below a client's with the same ID; the row itself where there is none. */

@@ -53,7 +53,10 @@ function subtreeSizesOf(parent: Int32Array, rowCount: number): Uint32Array {
 }
 
 /** Children come sorted by start, so the union of a parent's children is covered from left to right. */
-function selfTimesOf({ columns: { start, duration }, rowCount }: Skeleton, parent: Int32Array): NumberColumn {
+function selfTimesOf(
+  { columns: { start, duration }, rowCount }: Skeleton,
+  parent: Int32Array,
+): NumberColumn {
   const self = duration.slice();
   const coveredTo = start.slice();
   for (let row = 0; row < rowCount; row++) {
@@ -72,7 +75,10 @@ function selfTimesOf({ columns: { start, duration }, rowCount }: Skeleton, paren
   return self;
 }
 
-function lastEndsOf({ columns: { start, duration }, duration: whole, rowCount }: Skeleton, parent: Int32Array): NumberColumn {
+function lastEndsOf(
+  { columns: { start, duration }, duration: whole, rowCount }: Skeleton,
+  parent: Int32Array,
+): NumberColumn {
   const lastEnd = whole > U32_MAX ? new Float64Array(rowCount) : new Uint32Array(rowCount);
   for (let row = rowCount - 1; row >= 0; row--) {
     lastEnd[row] = Math.max(lastEnd[row], start[row] + duration[row]);

@@ -33,10 +33,20 @@ describe("zoom", () => {
       window = zoom(window, 0.5, age, age, WIDTH);
     }
     expect(window.end - window.start).toBeGreaterThan(WIDTH);
-    expect(new Set(ticks(new TimeScale(window, WIDTH)).map((tick) => tick.time)).size).toBe(ticks(new TimeScale(window, WIDTH)).length);
+    expect(new Set(ticks(new TimeScale(window, WIDTH)).map((tick) => tick.time)).size).toBe(
+      ticks(new TimeScale(window, WIDTH)).length,
+    );
   });
-  test("a trace of 20 ns cannot be zoomed out of itself", () => expect(zoom({ start: nanos(0), end: nanos(20) }, 0.5, 10, nanos(20), WIDTH)).toEqual({ start: 0, end: 20 }));
-  test("never leaves the trace", () => expect(zoom({ start: nanos(0), end: nanos(10) }, 100, 5, nanos(50), cssPixels(80))).toEqual({ start: 0, end: 50 }));
+  test("a trace of 20 ns cannot be zoomed out of itself", () =>
+    expect(zoom({ start: nanos(0), end: nanos(20) }, 0.5, 10, nanos(20), WIDTH)).toEqual({
+      start: 0,
+      end: 20,
+    }));
+  test("never leaves the trace", () =>
+    expect(zoom({ start: nanos(0), end: nanos(10) }, 100, 5, nanos(50), cssPixels(80))).toEqual({
+      start: 0,
+      end: 50,
+    }));
 });
 
 test("pan stops at the ends", () => {
@@ -50,10 +60,30 @@ test("around a span leaves a little room", () => {
 });
 
 describe("ticks", () => {
-  const labels = (start: number, end: number) => ticks(new TimeScale({ start: nanos(start), end: nanos(end) }, WIDTH)).map((tick) => tick.label);
-  test("are round and in one unit", () => expect(labels(0, 2_800_000)).toEqual(["0", "500 µs", "1.0 ms", "1.5 ms", "2.0 ms", "2.5 ms"]));
-  test("count nanoseconds when zoomed in", () => expect(labels(1_000, 1_080)).toEqual(["1.00 µs", "1.01 µs", "1.02 µs", "1.03 µs", "1.04 µs", "1.05 µs", "1.06 µs", "1.07 µs", "1.08 µs"]));
-  test("count hours over days", () => expect(labels(0, 3 * 86_400e9)).toEqual(["0", "12 h", "24 h", "36 h", "48 h", "60 h", "72 h"]));
-  test("count days over years", () => expect(labels(0, 1_795_512_662e9)).toEqual(["0", "5000 d", "10000 d", "15000 d", "20000 d"]));
-  test.each([[0.3, 1], [3, 5], [1_001, 2_000], [61e9, 120e9]])("the step above %d is %d", (atLeast, step) => expect(roundStep(atLeast)).toBe(step));
+  const labels = (start: number, end: number) =>
+    ticks(new TimeScale({ start: nanos(start), end: nanos(end) }, WIDTH)).map((tick) => tick.label);
+  test("are round and in one unit", () =>
+    expect(labels(0, 2_800_000)).toEqual(["0", "500 µs", "1.0 ms", "1.5 ms", "2.0 ms", "2.5 ms"]));
+  test("count nanoseconds when zoomed in", () =>
+    expect(labels(1_000, 1_080)).toEqual([
+      "1.00 µs",
+      "1.01 µs",
+      "1.02 µs",
+      "1.03 µs",
+      "1.04 µs",
+      "1.05 µs",
+      "1.06 µs",
+      "1.07 µs",
+      "1.08 µs",
+    ]));
+  test("count hours over days", () =>
+    expect(labels(0, 3 * 86_400e9)).toEqual(["0", "12 h", "24 h", "36 h", "48 h", "60 h", "72 h"]));
+  test("count days over years", () =>
+    expect(labels(0, 1_795_512_662e9)).toEqual(["0", "5000 d", "10000 d", "15000 d", "20000 d"]));
+  test.each([
+    [0.3, 1],
+    [3, 5],
+    [1_001, 2_000],
+    [61e9, 120e9],
+  ])("the step above %d is %d", (atLeast, step) => expect(roundStep(atLeast)).toBe(step));
 });

@@ -18,7 +18,8 @@ export class TimeScale {
     readonly window: TimeWindow,
     readonly width: CssPixels,
   ) {
-    this.pixelsPerNano = Math.max(1, width - 2 * EDGE_PIXELS) / Math.max(1, window.end - window.start);
+    this.pixelsPerNano =
+      Math.max(1, width - 2 * EDGE_PIXELS) / Math.max(1, window.end - window.start);
   }
 
   x(time: number): CssPixels {
@@ -35,9 +36,18 @@ export function wholeTrace(duration: Nanos): TimeWindow {
 }
 
 /** Scales the window about a time that stays where it is; factor below 1 zooms in. */
-export function zoom(window: TimeWindow, factor: number, about: number, duration: Nanos, width: CssPixels): TimeWindow {
+export function zoom(
+  window: TimeWindow,
+  factor: number,
+  about: number,
+  duration: Nanos,
+  width: CssPixels,
+): TimeWindow {
   const whole = Math.max(1, duration);
-  const length = Math.min(Math.max(smallestWindow(whole, width), (window.end - window.start) * factor), whole);
+  const length = Math.min(
+    Math.max(smallestWindow(whole, width), (window.end - window.start) * factor),
+    whole,
+  );
   const share = (about - window.start) / (window.end - window.start || 1);
   return within(about - share * length, length, duration);
 }
@@ -47,7 +57,12 @@ export function pan(window: TimeWindow, by: number, duration: Nanos): TimeWindow
 }
 
 /** A window around a span with a little room on both sides. */
-export function around(start: number, length: number, duration: Nanos, width: CssPixels): TimeWindow {
+export function around(
+  start: number,
+  length: number,
+  duration: Nanos,
+  width: CssPixels,
+): TimeWindow {
   const shown = Math.max(length * 1.1, smallestWindow(duration, width));
   return within(start + length / 2 - shown / 2, shown, duration);
 }
@@ -106,7 +121,19 @@ function tickLabel(time: number, step: number): string {
     return "0";
   }
   const [unit, name] =
-    time < 1e3 ? [1, "ns"] : time < 1e6 ? [1e3, "µs"] : time < 1e9 ? [1e6, "ms"] : time < 60e9 || step < 60e9 ? [1e9, "s"] : time < 3600e9 || step < 3600e9 ? [60e9, "min"] : step < DAY ? [3600e9, "h"] : [DAY, "d"];
+    time < 1e3
+      ? [1, "ns"]
+      : time < 1e6
+        ? [1e3, "µs"]
+        : time < 1e9
+          ? [1e6, "ms"]
+          : time < 60e9 || step < 60e9
+            ? [1e9, "s"]
+            : time < 3600e9 || step < 3600e9
+              ? [60e9, "min"]
+              : step < DAY
+                ? [3600e9, "h"]
+                : [DAY, "d"];
   const digits = Math.max(0, Math.ceil(Math.log10(unit / step) - 1e-9));
   return `${(time / unit).toFixed(Math.min(9, digits))} ${name}`;
 }

@@ -14,18 +14,33 @@ self.onmessage = async ({ data }: MessageEvent<TaskRequest>) => {
   } catch (error) {
     const known = error instanceof ApiError ? error : undefined;
     const message = messageOf(error);
-    reply({ id: data.id, failure: { httpStatus: known?.httpStatus ?? 0, message, requestId: known?.requestId } }, []);
+    reply(
+      {
+        id: data.id,
+        failure: { httpStatus: known?.httpStatus ?? 0, message, requestId: known?.requestId },
+      },
+      [],
+    );
   }
 };
 
 async function run({ task, input }: TaskRequest): Promise<Tasks[TaskName]["output"]> {
   switch (task) {
-    case "load": return prepareTrace(readSkeleton(await new HttpClient(input.tenant).getBytes(`/traces/${input.traceId}/skeleton`)));
-    case "calls": return callsOf(input.skeleton, input.structure);
+    case "load":
+      return prepareTrace(
+        readSkeleton(
+          await new HttpClient(input.tenant).getBytes(`/traces/${input.traceId}/skeleton`),
+        ),
+      );
+    case "calls":
+      return callsOf(input.skeleton, input.structure);
     // What only files need is loaded with the first one.
-    case "openFile": return (await import("./file/openFiles")).openFile(input.file);
-    case "loadFromFile": return (await import("./file/openFiles")).loadFromFile(input.traceId);
-    case "spansFromFile": return (await import("./file/openFiles")).spansFromFile(input.traceId, input.spanIds);
+    case "openFile":
+      return (await import("./file/openFiles")).openFile(input.file);
+    case "loadFromFile":
+      return (await import("./file/openFiles")).loadFromFile(input.traceId);
+    case "spansFromFile":
+      return (await import("./file/openFiles")).spansFromFile(input.traceId, input.spanIds);
   }
 }
 

@@ -30,7 +30,8 @@ export function viewKey(search: ViewSearch): string {
 /** What a URL says about a trace's view; what it does not say keeps its default. */
 export function viewFromUrl(trace: LoadedTrace, search: ViewSearch): Picture {
   const { skeleton } = trace;
-  const named = [search.span, search.c, search.root, search.top].join().match(/[0-9a-f]{16}/g) ?? [];
+  const named =
+    [search.span, search.c, search.root, search.top].join().match(/[0-9a-f]{16}/g) ?? [];
   const rows = rowsOfSpans(skeleton, named);
   const row = (id = "") => {
     const first = rows.get(id.replace(ANSWER, "")) ?? -1;
@@ -38,7 +39,10 @@ export function viewFromUrl(trace: LoadedTrace, search: ViewSearch): Picture {
   };
   const filter = filterFromUrl(search);
   const selected = search.span === undefined ? 0 : row(search.span);
-  const steps = (search.c ?? "").split(",").map((text) => stepFromUrl(text, row)).filter((step) => step !== undefined);
+  const steps = (search.c ?? "")
+    .split(",")
+    .map((text) => stepFromUrl(text, row))
+    .filter((step) => step !== undefined);
   const folding = firstFolding(trace, filter).after(steps);
   const [topId, pixels = "0"] = (search.top ?? "").split(".");
   return {
@@ -67,43 +71,75 @@ function measureFromUrl(text: string): Picture["measure"] {
 
 function filterFromUrl({ only, hide }: ViewSearch): SpanFilter {
   const wanted = (only ?? "").split(",");
-  return only === undefined && hide === undefined ? NO_FILTER : {
-    errors: wanted.includes("errors"),
-    criticalPath: wanted.includes("path"),
-    long: wanted.includes("long"),
-    hidden: (hide ?? "").split(",").filter((name) => name !== "").map((name) => name.replaceAll("%2C", ",").replaceAll("%25", "%")),
-  };
+  return only === undefined && hide === undefined
+    ? NO_FILTER
+    : {
+        errors: wanted.includes("errors"),
+        criticalPath: wanted.includes("path"),
+        long: wanted.includes("long"),
+        hidden: (hide ?? "")
+          .split(",")
+          .filter((name) => name !== "")
+          .map((name) => name.replaceAll("%2C", ",").replaceAll("%25", "%")),
+      };
 }
 
-const STEP_LETTERS: Readonly<Record<string, FoldStep["does"]>> = { "": "toggle", r: "run", o: "open", s: "shut" };
+const STEP_LETTERS: Readonly<Record<string, FoldStep["does"]>> = {
+  "": "toggle",
+  r: "run",
+  o: "open",
+  s: "shut",
+};
 
 /** A span's ID and a letter for what was done; without an ID it was done to the whole trace. */
 function stepFromUrl(text: string, rowOf: (id: string) => number): FoldStep | undefined {
   const [, id, letter] = /^([0-9a-f]{16}_?)?([ros]?)$/.exec(text) ?? [];
   const row = id === undefined ? -1 : rowOf(id);
-  return letter === undefined || (id === undefined && letter !== "o" && letter !== "s") || (id !== undefined && row < 0) ? undefined : { row, does: STEP_LETTERS[letter] };
+  return letter === undefined ||
+    (id === undefined && letter !== "o" && letter !== "s") ||
+    (id !== undefined && row < 0)
+    ? undefined
+    : { row, does: STEP_LETTERS[letter] };
 }
 
 /** The same view as URL values; undefined for what is at its default. */
 export function viewToUrl(trace: LoadedTrace, state: ViewState, isZoomed: boolean): ViewSearch {
-  const id = (row: number) => spanIdOf(trace.skeleton.columns.spanId, row) + (isAnswer(trace, row) ? ANSWER : "");
+  const id = (row: number) =>
+    spanIdOf(trace.skeleton.columns.spanId, row) + (isAnswer(trace, row) ? ANSWER : "");
   const { window, selected, root, filter, measure, rows, scrollTop } = state;
-  const only = [filter.errors && "errors", filter.criticalPath && "path", filter.long && "long"].filter((one) => one !== false);
+  const only = [
+    filter.errors && "errors",
+    filter.criticalPath && "path",
+    filter.long && "long",
+  ].filter((one) => one !== false);
   return {
     span: selected > 0 ? id(selected) : undefined,
     z: isZoomed ? `${trimmed(window.start)}-${trimmed(window.end)}` : undefined,
     c: foldsToUrl(state, id),
     root: root >= 0 ? id(root) : undefined,
     only: only.join(",") || undefined,
-    hide: filter.hidden.map((name) => name.replace(/[%,]/g, encodeURIComponent)).join(",") || undefined,
-    m: measure && (measure.to === undefined ? trimmed(measure.from) : `${trimmed(measure.from)}-${trimmed(measure.to)}`),
+    hide:
+      filter.hidden.map((name) => name.replace(/[%,]/g, encodeURIComponent)).join(",") || undefined,
+    m:
+      measure &&
+      (measure.to === undefined
+        ? trimmed(measure.from)
+        : `${trimmed(measure.from)}-${trimmed(measure.to)}`),
     cp: state.showPath ? undefined : "off",
-    top: scrollTop > 0 ? topToUrl(id(rows.rowAt(Math.floor(scrollTop / ROW_HEIGHT))), scrollTop % ROW_HEIGHT) : undefined,
+    top:
+      scrollTop > 0
+        ? topToUrl(id(rows.rowAt(Math.floor(scrollTop / ROW_HEIGHT))), scrollTop % ROW_HEIGHT)
+        : undefined,
   };
 }
 
-function foldsToUrl({ folding, selected }: ViewState, id: (row: number) => string): string | undefined {
-  const texts = folding.steps.map(({ row, does }) => `${row < 0 ? "" : id(row)}${does === "toggle" ? "" : does[0]}`);
+function foldsToUrl(
+  { folding, selected }: ViewState,
+  id: (row: number) => string,
+): string | undefined {
+  const texts = folding.steps.map(
+    ({ row, does }) => `${row < 0 ? "" : id(row)}${does === "toggle" ? "" : does[0]}`,
+  );
   if (texts.length === 0) {
     return selected > 0 && folding.reveal(selected) !== folding ? AS_AT_FIRST : undefined;
   }

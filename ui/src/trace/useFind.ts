@@ -30,7 +30,16 @@ export function useFind(trace: LoadedTrace, { find: inUrl = "" }: TraceSearch): 
   const lookFor = (next: string) => {
     startTransition(() => setText(next));
     clearTimeout(writing.current);
-    writing.current = window.setTimeout(() => isLeaving(router) || void navigate({ to: ".", replace: true, search: (before: object) => ({ ...before, find: next || undefined }) }), PAUSE_MILLIS);
+    writing.current = window.setTimeout(
+      () =>
+        isLeaving(router) ||
+        void navigate({
+          to: ".",
+          replace: true,
+          search: (before: object) => ({ ...before, find: next || undefined }),
+        }),
+      PAUSE_MILLIS,
+    );
   };
   return { text, hits: named.length > 0 ? named : attributed, lookFor };
 }
@@ -64,7 +73,10 @@ function useAttributeHits(trace: LoadedTrace, text: string): Uint32Array {
     enabled: wanted !== undefined,
     staleTime: Infinity,
   });
-  return useMemo(() => Uint32Array.from(rowsOfSpans(skeleton, query.data ?? []).values()), [query.data, skeleton]);
+  return useMemo(
+    () => Uint32Array.from(rowsOfSpans(skeleton, query.data ?? []).values()),
+    [query.data, skeleton],
+  );
 }
 
 function attributeOf(text: string): WantedAttribute | undefined {

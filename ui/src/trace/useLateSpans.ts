@@ -32,9 +32,15 @@ export function useLateSpans({ skeleton }: LoadedTrace): LateSpans {
     gcTime: 0,
     queryFn: ({ signal }) => {
       // Late spans may also begin before the first one that was here.
-      const range = { start: unixNanos(skeleton.start - WATCHED_NANOS), end: unixNanos(end + WATCHED_NANOS) };
+      const range = {
+        start: unixNanos(skeleton.start - WATCHED_NANOS),
+        end: unixNanos(end + WATCHED_NANOS),
+      };
       return http ? countSpans(http, skeleton.traceId, range, signal) : 0;
     },
   });
-  return { count: Math.max(0, (query.data ?? 0) - skeleton.spanCount), disconnected: query.isError };
+  return {
+    count: Math.max(0, (query.data ?? 0) - skeleton.spanCount),
+    disconnected: query.isError,
+  };
 }

@@ -27,7 +27,12 @@ export function useLoadedTrace(traceId: string) {
     staleTime: Infinity,
     gcTime: KEEP_MILLIS,
     // Somebody may follow a link before the trace has arrived.
-    refetchInterval: ({ state }) => state.error instanceof ApiError && state.error.isNotFound && state.errorUpdateCount < LOOK_AGAIN ? LOOK_AGAIN_MILLIS : false,
+    refetchInterval: ({ state }) =>
+      state.error instanceof ApiError &&
+      state.error.isNotFound &&
+      state.errorUpdateCount < LOOK_AGAIN
+        ? LOOK_AGAIN_MILLIS
+        : false,
   });
 }
 
@@ -36,7 +41,8 @@ export function useCorrelated(traceId: string) {
   const { http, key } = useSource();
   return useQuery({
     queryKey: ["correlated", key, traceId],
-    queryFn: ({ signal }) => (http ? correlate(http, traceId, signal) : Promise.reject(new Error("a file has no logs"))),
+    queryFn: ({ signal }) =>
+      http ? correlate(http, traceId, signal) : Promise.reject(new Error("a file has no logs")),
     enabled: http !== undefined,
     structuralSharing: false,
     staleTime: Infinity,
@@ -80,7 +86,9 @@ export function useWaterfallView(trace: LoadedTrace, search: TraceSearch): Water
       timer = undefined;
       const next = viewToUrl(trace, view.snapshot(), view.isZoomed);
       if (viewKey(next) !== viewKey(written.search) && !isLeaving(router)) {
-        const replace = (["root", "only", "hide"] as const).every((key) => next[key] === written.search[key]);
+        const replace = (["root", "only", "hide"] as const).every(
+          (key) => next[key] === written.search[key],
+        );
         written.search = next;
         void navigate({ to: ".", replace, search: (before: object) => ({ ...before, ...next }) });
       }
@@ -91,7 +99,10 @@ export function useWaterfallView(trace: LoadedTrace, search: TraceSearch): Water
     });
     // Somebody who goes elsewhere at once wants to come back to what they left.
     const writeNow = (event: Event) => {
-      if (timer !== undefined && (event.type === "pointerdown" || (event as KeyboardEvent).key === "Enter")) {
+      if (
+        timer !== undefined &&
+        (event.type === "pointerdown" || (event as KeyboardEvent).key === "Enter")
+      ) {
         write();
       }
     };

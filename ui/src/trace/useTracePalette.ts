@@ -7,5 +7,8 @@ import type { Skeleton } from "./skeleton";
 /** The tokens for canvases that draw a trace, with a colour for each of its services, in its order. */
 export function useTracePalette({ services }: Pick<Skeleton, "services">): Palette {
   const palette = usePalette();
-  return useMemo(() => ({ ...palette, services: coloursOf(services, palette.services) }), [palette, services]);
+  return useMemo(
+    () => ({ ...palette, services: coloursOf(services, palette.services) }),
+    [palette, services],
+  );
 }

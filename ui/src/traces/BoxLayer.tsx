@@ -2,7 +2,16 @@ import { useRef, useState, type KeyboardEvent, type PointerEvent } from "react";
 import { formatCount, formatRough, timeParts } from "../time/format";
 import type { UnixNanos } from "../time/units";
 import { firstBox, shifted, tallyIn, type Box, type Shift } from "./box";
-import { boxOf, CORNER, cursorOf, dragged, gripAt, rectangleOf, type Grip, type Rectangle } from "./boxDrag";
+import {
+  boxOf,
+  CORNER,
+  cursorOf,
+  dragged,
+  gripAt,
+  rectangleOf,
+  type Grip,
+  type Rectangle,
+} from "./boxDrag";
 import type { Heat } from "./heat";
 import type { PlotScale } from "./plotScale";
 import css from "./traces.module.css";
@@ -29,7 +38,15 @@ interface Drag {
 }
 
 /** Over a plot: a box is drawn, moved and resized with the pointer or with the arrow keys. */
-export function BoxLayer({ heat, scale, hasDurations, box, select, label, children }: BoxLayerProps) {
+export function BoxLayer({
+  heat,
+  scale,
+  hasDurations,
+  box,
+  select,
+  label,
+  children,
+}: BoxLayerProps) {
   const layer = useRef<HTMLDivElement>(null);
   const [drag, setDrag] = useState<Drag>();
   const [pointer, setPointer] = useState<{ readonly x: number; readonly y: number }>();
@@ -80,24 +97,55 @@ export function BoxLayer({ heat, scale, hasDurations, box, select, label, childr
       select(firstBox(heat, hasDurations));
     }
   };
-  const grip = drag?.grip ?? (pointer && rectangle && gripAt(rectangle, pointer.x, pointer.y, hasDurations));
+  const grip =
+    drag?.grip ?? (pointer && rectangle && gripAt(rectangle, pointer.x, pointer.y, hasDurations));
   return (
-    <div ref={layer} className={css.boxLayer} style={{ cursor: cursorOf(grip) }} tabIndex={0} role="group" aria-label={`${label}. Enter marks a part, arrows move it, with Shift they resize it.`}
-      onPointerDown={down} onPointerMove={move} onPointerUp={up} onPointerCancel={() => setDrag(undefined)} onPointerLeave={() => setPointer(undefined)} onKeyDown={onKeyDown}>
+    <div
+      ref={layer}
+      className={css.boxLayer}
+      style={{ cursor: cursorOf(grip) }}
+      tabIndex={0}
+      role="group"
+      aria-label={`${label}. Enter marks a part, arrows move it, with Shift they resize it.`}
+      onPointerDown={down}
+      onPointerMove={move}
+      onPointerUp={up}
+      onPointerCancel={() => setDrag(undefined)}
+      onPointerLeave={() => setPointer(undefined)}
+      onKeyDown={onKeyDown}
+    >
       {rectangle && (
-        <div className={css.brush} style={{ left: rectangle.x0, top: rectangle.y0, width: rectangle.x1 - rectangle.x0, height: rectangle.y1 - rectangle.y0 }}>
-          {!drag && <i /> }
+        <div
+          className={css.brush}
+          style={{
+            left: rectangle.x0,
+            top: rectangle.y0,
+            width: rectangle.x1 - rectangle.x0,
+            height: rectangle.y1 - rectangle.y0,
+          }}
+        >
+          {!drag && <i />}
         </div>
       )}
       {shown && rectangle && !drag && children && (
         <div className={css.brushFloat} style={floatPlace(rectangle, scale)}>
-          <b className="strong">{formatCount(tallyIn(shown, heat).count)} {heat.items}</b>
-          <p>{clock(shown.start)} to {clock(shown.end)}</p>
-          {shown.durations && <p>{formatRough(shown.durations.from)} to {formatRough(shown.durations.to)}</p>}
+          <b className="strong">
+            {formatCount(tallyIn(shown, heat).count)} {heat.items}
+          </b>
+          <p>
+            {clock(shown.start)} to {clock(shown.end)}
+          </p>
+          {shown.durations && (
+            <p>
+              {formatRough(shown.durations.from)} to {formatRough(shown.durations.to)}
+            </p>
+          )}
           <div>{children}</div>
         </div>
       )}
-      {pointer && !drag && !grip && <Readout heat={heat} scale={scale} hasDurations={hasDurations} {...pointer} />}
+      {pointer && !drag && !grip && (
+        <Readout heat={heat} scale={scale} hasDurations={hasDurations} {...pointer} />
+      )}
     </div>
   );
 }
@@ -118,7 +166,9 @@ const FLOAT_PIXELS = 216;
 
 function floatPlace(box: Rectangle, scale: PlotScale): React.CSSProperties {
   const top = Math.max(0, Math.min(box.y0 - 4, scale.height - 104));
-  return box.x1 + FLOAT_PIXELS < scale.width ? { left: box.x1 + 10, top } : { right: Math.max(4, scale.width - box.x0 + 10), top };
+  return box.x1 + FLOAT_PIXELS < scale.width
+    ? { left: box.x1 + 10, top }
+    : { right: Math.max(4, scale.width - box.x0 + 10), top };
 }
 
 function clock(time: UnixNanos): string {
@@ -140,17 +190,35 @@ function Readout({ heat, scale, hasDurations, x, y }: ReadoutProps) {
     return null;
   }
   const column = Math.floor(Number(scale.timeAt(x) - heat.start) / heat.stepNanos);
-  const box = hasDurations ? boxOf({ x0: x - 2, x1: x + 2, y0: y - 2, y1: y + 2 }, scale, heat, true) : undefined;
-  const { count, errors } = box ? tallyIn({ ...box, start: heat.columnStart(column), end: heat.columnStart(column + 1) }, heat) : heat.tally(column, column + 1);
+  const box = hasDurations
+    ? boxOf({ x0: x - 2, x1: x + 2, y0: y - 2, y1: y + 2 }, scale, heat, true)
+    : undefined;
+  const { count, errors } = box
+    ? tallyIn({ ...box, start: heat.columnStart(column), end: heat.columnStart(column + 1) }, heat)
+    : heat.tally(column, column + 1);
   const quantile = (share: number) => formatRough(heat.quantile(share, column, column + 1) ?? 0);
   const side = x < scale.width / 2 ? { left: x + 14 } : { right: scale.width - x + 14 };
   return (
-    <div className={css.readout} style={{ ...side, top: Math.max(0, Math.min(y - 8, scale.height - 64)) }} aria-hidden="true">
+    <div
+      className={css.readout}
+      style={{ ...side, top: Math.max(0, Math.min(y - 8, scale.height - 64)) }}
+      aria-hidden="true"
+    >
       {clock(heat.columnStart(column))}
-      {box?.durations && <span>{formatRough(box.durations.from)} to {formatRough(box.durations.to)}</span>}
-      <b>{formatCount(count)} {count === 1 ? heat.items.slice(0, -1) : heat.items}</b>
+      {box?.durations && (
+        <span>
+          {formatRough(box.durations.from)} to {formatRough(box.durations.to)}
+        </span>
+      )}
+      <b>
+        {formatCount(count)} {count === 1 ? heat.items.slice(0, -1) : heat.items}
+      </b>
       {errors > 0 && <span className="errorText">{formatCount(errors)} failed</span>}
-      {!box && count > 0 && <span>p50 {quantile(0.5)}, p99 {quantile(0.99)}</span>}
+      {!box && count > 0 && (
+        <span>
+          p50 {quantile(0.5)}, p99 {quantile(0.99)}
+        </span>
+      )}
     </div>
   );
 }

@@ -20,53 +20,93 @@ export function EmptyResult({ query, change }: EmptyResultProps) {
   const store = status.data?.stores.traces;
   if (store && store.itemCount === 0) {
     return (
-      <Message title="No trace has ever arrived" actions={<Link to="/send" className="accentText">Send your first data</Link>}>
+      <Message
+        title="No trace has ever arrived"
+        actions={
+          <Link to="/send" className="accentText">
+            Send your first data
+          </Link>
+        }
+      >
         <p>The receiver is listening. Point an exporter at it, or send a test trace.</p>
       </Message>
     );
   }
   if (store && store.oldest > 0n && range.end <= store.oldest) {
     return (
-      <Message title="This range has passed its retention time" actions={<JumpButton to={store.newest} />}>
-        <p>{store.retentionNanos > 0 ? `Traces are kept for ${formatDuration(store.retentionNanos)}. ` : ""}The oldest trace here began at {formatWall(store.oldest)}.</p>
+      <Message
+        title="This range has passed its retention time"
+        actions={<JumpButton to={store.newest} />}
+      >
+        <p>
+          {store.retentionNanos > 0
+            ? `Traces are kept for ${formatDuration(store.retentionNanos)}. `
+            : ""}
+          The oldest trace here began at {formatWall(store.oldest)}.
+        </p>
       </Message>
     );
   }
   if (query.text.trim() === "") {
     return <NothingInRange store={store} />;
   }
-  return query.language === "filter" ? <FilteredAway query={query} change={change} store={store} /> : (
-    <Message title="No trace matches the query" actions={<Button onClick={() => change({ ...query, text: "" })}>Clear the query</Button>}>
-      <p>A condition between braces must hold on a single span. An attribute needs its level, such as span. or resource., or a dot before it.</p>
+  return query.language === "filter" ? (
+    <FilteredAway query={query} change={change} store={store} />
+  ) : (
+    <Message
+      title="No trace matches the query"
+      actions={<Button onClick={() => change({ ...query, text: "" })}>Clear the query</Button>}
+    >
+      <p>
+        A condition between braces must hold on a single span. An attribute needs its level, such as
+        span. or resource., or a dot before it.
+      </p>
     </Message>
   );
 }
 
 function NothingInRange({ store }: { readonly store: StoreStatus | undefined }) {
   const { nowMillis } = useSession();
-  const age = store && store.newest > 0n ? Number(unixNanosOfMillis(nowMillis) - store.newest) : undefined;
+  const age =
+    store && store.newest > 0n ? Number(unixNanosOfMillis(nowMillis) - store.newest) : undefined;
   return (
-    <Message title="No trace in this range" actions={store && store.newest > 0n && <JumpButton to={store.newest} />}>
+    <Message
+      title="No trace in this range"
+      actions={store && store.newest > 0n && <JumpButton to={store.newest} />}
+    >
       {age !== undefined && <p>The newest trace began {formatAge(age)}.</p>}
     </Message>
   );
 }
 
-function FilteredAway({ query, change, store }: EmptyResultProps & { readonly store: StoreStatus | undefined }) {
+function FilteredAway({
+  query,
+  change,
+  store,
+}: EmptyResultProps & { readonly store: StoreStatus | undefined }) {
   const hints = useHints(query.text);
   const actions = (
     <>
       {hints.data?.map((hint) => (
-        <Button key={hint.condition} onClick={() => change({ ...query, text: hint.remaining })}>Without <code className="mono">{hint.condition}</code><span className="text3">{formatShort(hint.count)} spans</span></Button>
+        <Button key={hint.condition} onClick={() => change({ ...query, text: hint.remaining })}>
+          Without <code className="mono">{hint.condition}</code>
+          <span className="text3">{formatShort(hint.count)} spans</span>
+        </Button>
       ))}
-      <Button look="ghost" onClick={() => change({ ...query, text: "" })}>Clear the query</Button>
+      <Button look="ghost" onClick={() => change({ ...query, text: "" })}>
+        Clear the query
+      </Button>
       {store && store.newest > 0n && hints.data?.length === 0 && <JumpButton to={store.newest} />}
     </>
   );
   return (
     <Message title="No trace matches all conditions" actions={actions}>
       {hints.data && hints.data.length > 0 && <p>Spans match when one of these is left out:</p>}
-      {hints.data?.length === 0 && <p>Leaving out a single condition does not help. All conditions must hold on the same span.</p>}
+      {hints.data?.length === 0 && (
+        <p>
+          Leaving out a single condition does not help. All conditions must hold on the same span.
+        </p>
+      )}
     </Message>
   );
 }
@@ -76,8 +116,15 @@ const AROUND_NANOS = 450_000_000_000n;
 function JumpButton({ to }: { readonly to: UnixNanos }) {
   const navigate = useNavigate();
   const jump = () => {
-    const range = { from: formatIso(unixNanos(to - 2n * AROUND_NANOS)), to: formatIso(unixNanos(to + 1_000_000_000n)) };
+    const range = {
+      from: formatIso(unixNanos(to - 2n * AROUND_NANOS)),
+      to: formatIso(unixNanos(to + 1_000_000_000n)),
+    };
     void navigate({ to: ".", search: (before: object) => ({ ...before, ...range }) });
   };
-  return <Button look="primary" onClick={jump}>Go to the newest</Button>;
+  return (
+    <Button look="primary" onClick={jump}>
+      Go to the newest
+    </Button>
+  );
 }

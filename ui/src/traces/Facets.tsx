@@ -1,7 +1,12 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { ChevronDown, ChevronRight } from "lucide-react";
 import { useState } from "react";
-import { listAttributeKeys, listAttributeValues, type KnownKey, type ValueSource } from "../api/traces";
+import {
+  listAttributeKeys,
+  listAttributeValues,
+  type KnownKey,
+  type ValueSource,
+} from "../api/traces";
 import { useSession } from "../app/session";
 import { useRemembered } from "../app/useRemembered";
 import controls from "../controls/controls.module.css";
@@ -32,8 +37,21 @@ const OPEN_AT_FIRST: readonly string[] = OWN.map((one) => one.key);
 
 /** Attributes that most systems have and most questions are about; the others are found by name. */
 const USUAL: readonly string[] = [
-  "service.version", "deployment.environment.name", "deployment.environment", "host.name", "k8s.namespace.name", "k8s.pod.name", "cloud.region",
-  "http.route", "http.response.status_code", "rpc.method", "messaging.destination.name", "db.system.name", "db.system", "error.type", "exception.type",
+  "service.version",
+  "deployment.environment.name",
+  "deployment.environment",
+  "host.name",
+  "k8s.namespace.name",
+  "k8s.pod.name",
+  "cloud.region",
+  "http.route",
+  "http.response.status_code",
+  "rpc.method",
+  "messaging.destination.name",
+  "db.system.name",
+  "db.system",
+  "error.type",
+  "exception.type",
 ];
 
 interface FacetsProps {
@@ -46,35 +64,80 @@ export function Facets({ query, change }: FacetsProps) {
   const { http, range, key } = useSession();
   const [wanted, setWanted] = useState("");
   const [open, setOpen] = useRemembered("open facets", OPEN_AT_FIRST);
-  const known = useQuery({ queryKey: ["attribute keys", ...key], queryFn: ({ signal }) => listAttributeKeys(http, range, signal), placeholderData: keepPreviousData });
-  const facets = [...OWN, ...attributeFacets(known.data ?? [], wanted)].filter((one) => one.name.toLowerCase().includes(wanted.toLowerCase()));
-  const toggle = (facet: Facet) => setOpen(open.includes(facet.key) ? open.filter((one) => one !== facet.key) : [...open, facet.key]);
+  const known = useQuery({
+    queryKey: ["attribute keys", ...key],
+    queryFn: ({ signal }) => listAttributeKeys(http, range, signal),
+    placeholderData: keepPreviousData,
+  });
+  const facets = [...OWN, ...attributeFacets(known.data ?? [], wanted)].filter((one) =>
+    one.name.toLowerCase().includes(wanted.toLowerCase()),
+  );
+  const toggle = (facet: Facet) =>
+    setOpen(
+      open.includes(facet.key) ? open.filter((one) => one !== facet.key) : [...open, facet.key],
+    );
   return (
     <aside className={css.facets} aria-label="Facets" tabIndex={0}>
-      <h2><input className={controls.input} value={wanted} onChange={(event) => setWanted(event.target.value)} placeholder="Find an attribute" aria-label="Find an attribute" /></h2>
+      <h2>
+        <input
+          className={controls.input}
+          value={wanted}
+          onChange={(event) => setWanted(event.target.value)}
+          placeholder="Find an attribute"
+          aria-label="Find an attribute"
+        />
+      </h2>
       {facets.map((facet) => (
-        <FacetSection key={facet.key} facet={facet} open={open.includes(facet.key)} toggle={() => toggle(facet)} query={query} change={change} />
+        <FacetSection
+          key={facet.key}
+          facet={facet}
+          open={open.includes(facet.key)}
+          toggle={() => toggle(facet)}
+          query={query}
+          change={change}
+        />
       ))}
-      {facets.length === 0 && <p className={css.noFacet}>No span in this range has such an attribute.</p>}
+      {facets.length === 0 && (
+        <p className={css.noFacet}>No span in this range has such an attribute.</p>
+      )}
     </aside>
   );
 }
 
 function attributeFacets(known: readonly KnownKey[], wanted: string): Facet[] {
-  const listed = wanted === ""
-    ? USUAL.flatMap((key) => known.filter((one) => one.key === key))
-    : known.filter((one) => one.key.toLowerCase().includes(wanted.toLowerCase())).slice(0, FOUND_MAX);
-  return listed.filter((one) => one.key !== "service.name").map(({ key, level }) => ({ key: traceKey({ key, level }), name: key, source: { key, level } }));
+  const listed =
+    wanted === ""
+      ? USUAL.flatMap((key) => known.filter((one) => one.key === key))
+      : known
+          .filter((one) => one.key.toLowerCase().includes(wanted.toLowerCase()))
+          .slice(0, FOUND_MAX);
+  return listed
+    .filter((one) => one.key !== "service.name")
+    .map(({ key, level }) => ({
+      key: traceKey({ key, level }),
+      name: key,
+      source: { key, level },
+    }));
 }
 
-type FacetSectionProps = FacetsProps & { readonly facet: Facet; readonly open: boolean; readonly toggle: () => void };
+type FacetSectionProps = FacetsProps & {
+  readonly facet: Facet;
+  readonly open: boolean;
+  readonly toggle: () => void;
+};
 
 function FacetSection({ facet, open, toggle, query, change }: FacetSectionProps) {
   const [all, setAll] = useState(false);
   const values = useFacetValues(facet, query, open);
   const listed = values.data ?? [];
-  const chosen = chosenValues(query, facet.key, listed.map((one) => one.text));
-  const missing = chosen.filter((text) => !listed.some((one) => one.text === text)).map((text) => ({ text, count: 0 }));
+  const chosen = chosenValues(
+    query,
+    facet.key,
+    listed.map((one) => one.text),
+  );
+  const missing = chosen
+    .filter((text) => !listed.some((one) => one.text === text))
+    .map((text) => ({ text, count: 0 }));
   const most = Math.max(1, ...listed.map((one) => one.count));
   const shown = [...missing, ...(all ? listed : listed.slice(0, SHOWN_AT_FIRST))];
   const Caret = open ? ChevronDown : ChevronRight;
@@ -82,21 +145,39 @@ function FacetSection({ facet, open, toggle, query, change }: FacetSectionProps)
     <section className={css.facet}>
       <h3>
         <button type="button" aria-expanded={open} onClick={toggle}>
-          <Caret size={12} aria-hidden="true" /><span className="cut" title={plainText(facet.name)}>{plainText(facet.name)}</span>
+          <Caret size={12} aria-hidden="true" />
+          <span className="cut" title={plainText(facet.name)}>
+            {plainText(facet.name)}
+          </span>
           {open && listed.length > 0 && <small>{listed.length}</small>}
         </button>
       </h3>
-      {open && shown.map((value) => (
-        <label key={value.text} className={css.value}>
-          <span className={css.share}><i style={{ width: `${(100 * value.count) / most}%` }} /></span>
-          <input type="checkbox" checked={chosen.includes(value.text)} onChange={() => change(withToggledValue(query, facet.key, value.text))} />
-          {facet.key === "service" && <ServiceSquare service={value.text} />}
-          {facet.key === "status" && value.text === "error" && <i className={`${controls.dot} ${controls.dotError}`} />}
-          <span className="cut" title={plainText(value.text)}>{plainText(value.text) || "(empty)"}</span>
-          <small>{formatShort(value.count)}</small>
-        </label>
-      ))}
-      {open && listed.length > SHOWN_AT_FIRST && !all && <button type="button" className={css.more} onClick={() => setAll(true)}>{listed.length - SHOWN_AT_FIRST} more</button>}
+      {open &&
+        shown.map((value) => (
+          <label key={value.text} className={css.value}>
+            <span className={css.share}>
+              <i style={{ width: `${(100 * value.count) / most}%` }} />
+            </span>
+            <input
+              type="checkbox"
+              checked={chosen.includes(value.text)}
+              onChange={() => change(withToggledValue(query, facet.key, value.text))}
+            />
+            {facet.key === "service" && <ServiceSquare service={value.text} />}
+            {facet.key === "status" && value.text === "error" && (
+              <i className={`${controls.dot} ${controls.dotError}`} />
+            )}
+            <span className="cut" title={plainText(value.text)}>
+              {plainText(value.text) || "(empty)"}
+            </span>
+            <small>{formatShort(value.count)}</small>
+          </label>
+        ))}
+      {open && listed.length > SHOWN_AT_FIRST && !all && (
+        <button type="button" className={css.more} onClick={() => setAll(true)}>
+          {listed.length - SHOWN_AT_FIRST} more
+        </button>
+      )}
       {open && values.data && shown.length === 0 && <p className={css.noFacet}>No value</p>}
     </section>
   );
@@ -108,7 +189,8 @@ function useFacetValues({ key: facetKey, source }: Facet, query: TraceQuery, ena
   const { filter, query: traceql } = serverQuery(without(query, facetKey));
   return useQuery({
     queryKey: ["facet", source, filter, traceql, ...key],
-    queryFn: ({ signal }) => listAttributeValues(http, { source, contains: "", range, filter, query: traceql }, signal),
+    queryFn: ({ signal }) =>
+      listAttributeValues(http, { source, contains: "", range, filter, query: traceql }, signal),
     enabled,
     placeholderData: keepPreviousData,
   });
@@ -118,6 +200,8 @@ function without(query: TraceQuery, key: string): TraceQuery {
   if (query.language === "traceql") {
     return query;
   }
-  const own = topLevelParts(query.text).filter((part) => part.kind === "condition" && part.key.text === key);
+  const own = topLevelParts(query.text).filter(
+    (part) => part.kind === "condition" && part.key.text === key,
+  );
   return { ...query, text: own.reduceRight((text, part) => withoutPart(text, part), query.text) };
 }

@@ -8,7 +8,14 @@ import { useRemembered, useRememberedScroll } from "../app/useRemembered";
 import { Failure, LoadingBar, Message } from "../controls/states";
 import { plainText } from "../controls/plainText";
 import { formatCount, formatRough, formatPercent } from "../time/format";
-import { countQuery, durationQuery, groupCondition, groupsOf, groupStep, type Group } from "./groups";
+import {
+  countQuery,
+  durationQuery,
+  groupCondition,
+  groupsOf,
+  groupStep,
+  type Group,
+} from "./groups";
 import { Spark } from "./Spark";
 import type { Spans } from "./traceView";
 import { rangeKey } from "./useTraceSearch";
@@ -17,7 +24,12 @@ import css from "./lists.module.css";
 const SHOWN_MAX = 500;
 
 type Order = "count" | "errors" | "p50" | "p99";
-const ORDERS: Readonly<Record<Order, (group: Group) => number>> = { count: (one) => one.count, errors: (one) => one.errors / one.count, p50: (one) => one.p50, p99: (one) => one.p99 };
+const ORDERS: Readonly<Record<Order, (group: Group) => number>> = {
+  count: (one) => one.count,
+  errors: (one) => one.errors / one.count,
+  p50: (one) => one.p50,
+  p99: (one) => one.p99,
+};
 
 interface GroupListProps {
   readonly spans: Spans;
@@ -34,7 +46,13 @@ interface GroupListProps {
 export default function GroupList({ spans, by, marked, mark, narrow }: GroupListProps) {
   const result = useGroups(spans, by);
   const [order, setOrder] = useRemembered<Order>("order of groups", "count");
-  const groups = useMemo(() => [...(result.data ?? [])].sort((a, b) => ORDERS[order](b) - ORDERS[order](a)).slice(0, SHOWN_MAX), [result.data, order]);
+  const groups = useMemo(
+    () =>
+      [...(result.data ?? [])]
+        .sort((a, b) => ORDERS[order](b) - ORDERS[order](a))
+        .slice(0, SHOWN_MAX),
+    [result.data, order],
+  );
   const scroller = useRef<HTMLDivElement>(null);
   const [active, setActive] = useRemembered("active group", -1);
   useRememberedScroll(scroller, "groups", result.data !== undefined);
@@ -43,46 +61,128 @@ export default function GroupList({ spans, by, marked, mark, narrow }: GroupList
     setActive(next);
     scroller.current?.querySelectorAll("[data-group]")[next]?.scrollIntoView({ block: "nearest" });
   };
-  const act = (what: (condition: string) => void, negated = false) => groups[active] && what(groupCondition(by, groups[active].value, negated));
+  const act = (what: (condition: string) => void, negated = false) =>
+    groups[active] && what(groupCondition(by, groups[active].value, negated));
   useKeys({
-    j: () => move(1), ArrowDown: () => move(1), k: () => move(-1), ArrowUp: () => move(-1),
-    Enter: () => act(mark), f: () => act(narrow), "Shift+F": () => act(narrow, true),
+    j: () => move(1),
+    ArrowDown: () => move(1),
+    k: () => move(-1),
+    ArrowUp: () => move(-1),
+    Enter: () => act(mark),
+    f: () => act(narrow),
+    "Shift+F": () => act(narrow, true),
   });
   if (result.error && !result.data) {
-    return <Failure what="The groups could not be made" error={result.error} retry={() => void result.refetch()} />;
+    return (
+      <Failure
+        what="The groups could not be made"
+        error={result.error}
+        retry={() => void result.refetch()}
+      />
+    );
   }
-  const head = (name: string, column: Order) => <button type="button" className="number" aria-pressed={order === column} onClick={() => setOrder(column)} title="The greatest first">{name}</button>;
+  const head = (name: string, column: Order) => (
+    <button
+      type="button"
+      className="number"
+      aria-pressed={order === column}
+      onClick={() => setOrder(column)}
+      title="The greatest first"
+    >
+      {name}
+    </button>
+  );
   const most = Math.max(1, ...groups.map((one) => one.count));
   const total = groups.reduce((sum, one) => sum + one.count, 0);
   return (
     <>
       <LoadingBar on={result.isFetching} />
       <div className={`${css.groupLine} ${css.head}`}>
-        <span className="cut">{plainText(by)}</span><span>Share</span>{head("Spans", "count")}<span>Over time</span>{head("Errors", "errors")}{head("p50", "p50")}{head("p99", "p99")}<span />
+        <span className="cut">{plainText(by)}</span>
+        <span>Share</span>
+        {head("Spans", "count")}
+        <span>Over time</span>
+        {head("Errors", "errors")}
+        {head("p50", "p50")}
+        {head("p99", "p99")}
+        <span />
       </div>
-      <div ref={scroller} className={css.list} role="region" aria-label="Groups" tabIndex={0} data-stale={result.isPlaceholderData || undefined}>
+      <div
+        ref={scroller}
+        className={css.list}
+        role="region"
+        aria-label="Groups"
+        tabIndex={0}
+        data-stale={result.isPlaceholderData || undefined}
+      >
         {groups.map((group, index) => {
           const condition = groupCondition(by, group.value);
           return (
-            <div key={`${group.value.type} ${group.value.text}`} className={`${css.groupLine} ${css.line}`} data-group data-active={index === active || undefined} data-marked={condition === marked || undefined}>
-              <button type="button" className={css.groupName} aria-pressed={condition === marked} onClick={() => { setActive(index); mark(condition === marked ? "" : condition); }} title="Explain this group">
-                {group.value.type === "empty" ? <span className="text3">no value</span> : <span className="cut">{plainText(group.value.text) || "(empty)"}</span>}
+            <div
+              key={`${group.value.type} ${group.value.text}`}
+              className={`${css.groupLine} ${css.line}`}
+              data-group
+              data-active={index === active || undefined}
+              data-marked={condition === marked || undefined}
+            >
+              <button
+                type="button"
+                className={css.groupName}
+                aria-pressed={condition === marked}
+                onClick={() => {
+                  setActive(index);
+                  mark(condition === marked ? "" : condition);
+                }}
+                title="Explain this group"
+              >
+                {group.value.type === "empty" ? (
+                  <span className="text3">no value</span>
+                ) : (
+                  <span className="cut">{plainText(group.value.text) || "(empty)"}</span>
+                )}
               </button>
               <Share group={group} most={most} />
-              <span className="number"><b className="medium">{formatCount(group.count)}</b> <small className="text3">{formatPercent(group.count, total)}</small></span>
+              <span className="number">
+                <b className="medium">{formatCount(group.count)}</b>{" "}
+                <small className="text3">{formatPercent(group.count, total)}</small>
+              </span>
               <Spark values={group.spark} width={110} />
-              <span className={`number ${group.errors > 0 ? "errorText" : "text3"}`}>{formatPercent(group.errors, group.count)}</span>
+              <span className={`number ${group.errors > 0 ? "errorText" : "text3"}`}>
+                {formatPercent(group.errors, group.count)}
+              </span>
               <span className="number">{formatRough(group.p50)}</span>
               <span className="number strong">{formatRough(group.p99)}</span>
               <span className={css.acts}>
-                <button type="button" onClick={() => narrow(condition)} aria-label={`Filter for ${plainText(group.value.text)}`} title="Filter for (f)"><ListFilter size={13} aria-hidden="true" /></button>
-                <button type="button" onClick={() => narrow(groupCondition(by, group.value, true))} aria-label={`Filter out ${plainText(group.value.text)}`} title="Filter out (F)"><ListX size={13} aria-hidden="true" /></button>
+                <button
+                  type="button"
+                  onClick={() => narrow(condition)}
+                  aria-label={`Filter for ${plainText(group.value.text)}`}
+                  title="Filter for (f)"
+                >
+                  <ListFilter size={13} aria-hidden="true" />
+                </button>
+                <button
+                  type="button"
+                  onClick={() => narrow(groupCondition(by, group.value, true))}
+                  aria-label={`Filter out ${plainText(group.value.text)}`}
+                  title="Filter out (F)"
+                >
+                  <ListX size={13} aria-hidden="true" />
+                </button>
               </span>
             </div>
           );
         })}
-        {result.data?.length === 0 && <Message title="No span to group"><p>Nothing matches in this range.</p></Message>}
-        {(result.data?.length ?? 0) > SHOWN_MAX && <p className={css.end}>The first {formatCount(SHOWN_MAX)} of {formatCount(result.data?.length ?? 0)} groups</p>}
+        {result.data?.length === 0 && (
+          <Message title="No span to group">
+            <p>Nothing matches in this range.</p>
+          </Message>
+        )}
+        {(result.data?.length ?? 0) > SHOWN_MAX && (
+          <p className={css.end}>
+            The first {formatCount(SHOWN_MAX)} of {formatCount(result.data?.length ?? 0)} groups
+          </p>
+        )}
       </div>
     </>
   );
@@ -103,7 +203,11 @@ function useGroups({ range, query }: Spans, by: string) {
     queryKey: ["groups", http.tenant, rangeKey(range), nowMillis, query, by],
     queryFn: async ({ signal }) => {
       const [counts, durations] = await Promise.all([
-        querySpanSeries(http, { range, query: countQuery(query, by), stepNanos: groupStep(range) }, signal),
+        querySpanSeries(
+          http,
+          { range, query: countQuery(query, by), stepNanos: groupStep(range) },
+          signal,
+        ),
         querySpanSeries(http, { range, query: durationQuery(query, by), stepNanos: 0 }, signal),
       ]);
       return groupsOf(counts.series, durations.series, range);

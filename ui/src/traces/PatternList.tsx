@@ -37,35 +37,96 @@ export default function PatternList({ asked, order, shared }: PatternListProps) 
   const [active, setActive] = useRemembered("active pattern", -1);
   const scroller = useRef<HTMLDivElement>(null);
   useRememberedScroll(scroller, "patterns", traces !== undefined);
-  const toggle = (key: string) => setOpen(open.includes(key) ? open.filter((one) => one !== key) : [...open, key]);
+  const toggle = (key: string) =>
+    setOpen(open.includes(key) ? open.filter((one) => one !== key) : [...open, key]);
   const move = (by: number) => {
     const next = Math.min(Math.max(0, active + by), patterns.length - 1);
     setActive(next);
-    scroller.current?.querySelectorAll("[data-pattern]")[next]?.scrollIntoView({ block: "nearest" });
+    scroller.current
+      ?.querySelectorAll("[data-pattern]")
+      [next]?.scrollIntoView({ block: "nearest" });
   };
-  useKeys({ j: () => move(1), ArrowDown: () => move(1), k: () => move(-1), ArrowUp: () => move(-1), Enter: () => patterns[active] && toggle(patterns[active].key) });
+  useKeys({
+    j: () => move(1),
+    ArrowDown: () => move(1),
+    k: () => move(-1),
+    ArrowUp: () => move(-1),
+    Enter: () => patterns[active] && toggle(patterns[active].key),
+  });
   if (result.error && !traces) {
-    return <Failure what="The patterns could not be made" error={result.error} retry={() => void result.refetch()} />;
+    return (
+      <Failure
+        what="The patterns could not be made"
+        error={result.error}
+        retry={() => void result.refetch()}
+      />
+    );
   }
-  const lines = patterns.flatMap((pattern): Line[] => [{ pattern }, ...(open.includes(pattern.key) ? pattern.traces.slice(0, EXAMPLES).map((trace) => ({ trace })) : [])]);
+  const lines = patterns.flatMap((pattern): Line[] => [
+    { pattern },
+    ...(open.includes(pattern.key)
+      ? pattern.traces.slice(0, EXAMPLES).map((trace) => ({ trace }))
+      : []),
+  ]);
   const longest = patterns.reduce((most, one) => Math.max(most, one.traces[0].durationNanos), 0);
   const total = traces?.length ?? 0;
   return (
     <>
       <LoadingBar on={result.isFetching} />
       <div className={`${css.patternLine} ${css.head}`}>
-        <span /><span>Root</span><span>Services</span><span className="number">Traces</span><span className="number">With errors</span><span className="number">Median</span><span className="number">Longest</span>
+        <span />
+        <span>Root</span>
+        <span>Services</span>
+        <span className="number">Traces</span>
+        <span className="number">With errors</span>
+        <span className="number">Median</span>
+        <span className="number">Longest</span>
       </div>
-      <div ref={scroller} className={css.list} role="region" aria-label="Patterns" tabIndex={0} data-stale={result.isPlaceholderData || undefined}>
+      <div
+        ref={scroller}
+        className={css.list}
+        role="region"
+        aria-label="Patterns"
+        tabIndex={0}
+        data-stale={result.isPlaceholderData || undefined}
+      >
         <div className={css.lines} style={{ height: lines.length * ROW_PIXELS }}>
-          {lines.map((line, index) => "trace" in line ? (
-            <TraceRow key={line.trace.traceId} trace={line.trace} longest={longest} top={index * ROW_PIXELS} active={false} shared={shared} />
-          ) : (
-            <PatternLine key={line.pattern.key} pattern={line.pattern} top={index * ROW_PIXELS} total={total} isOpen={open.includes(line.pattern.key)} isActive={patterns[active] === line.pattern} toggle={toggle} />
-          ))}
+          {lines.map((line, index) =>
+            "trace" in line ? (
+              <TraceRow
+                key={line.trace.traceId}
+                trace={line.trace}
+                longest={longest}
+                top={index * ROW_PIXELS}
+                active={false}
+                shared={shared}
+              />
+            ) : (
+              <PatternLine
+                key={line.pattern.key}
+                pattern={line.pattern}
+                top={index * ROW_PIXELS}
+                total={total}
+                isOpen={open.includes(line.pattern.key)}
+                isActive={patterns[active] === line.pattern}
+                toggle={toggle}
+              />
+            ),
+          )}
         </div>
-        {traces?.length === 0 ? <Message title="No trace matches"><p>There is nothing to compare in this range.</p></Message>
-          : traces && <p className={css.end}>{total === TRACES_MAX ? `Of the ${order === "newest" ? "newest" : "longest"} ${formatCount(TRACES_MAX)} traces` : `Of all ${formatCount(total)} traces`}</p>}
+        {traces?.length === 0 ? (
+          <Message title="No trace matches">
+            <p>There is nothing to compare in this range.</p>
+          </Message>
+        ) : (
+          traces && (
+            <p className={css.end}>
+              {total === TRACES_MAX
+                ? `Of the ${order === "newest" ? "newest" : "longest"} ${formatCount(TRACES_MAX)} traces`
+                : `Of all ${formatCount(total)} traces`}
+            </p>
+          )
+        )}
       </div>
     </>
   );
@@ -84,18 +145,40 @@ function PatternLine({ pattern, top, total, isOpen, isActive, toggle }: PatternL
   const Caret = isOpen ? ChevronDown : ChevronRight;
   const count = pattern.traces.length;
   return (
-    <button type="button" className={`${css.patternLine} ${css.line} ${css.placed}`} style={{ transform: `translateY(${top}px)` }} data-pattern data-active={isActive || undefined} aria-expanded={isOpen} onClick={() => toggle(pattern.key)}>
+    <button
+      type="button"
+      className={`${css.patternLine} ${css.line} ${css.placed}`}
+      style={{ transform: `translateY(${top}px)` }}
+      data-pattern
+      data-active={isActive || undefined}
+      aria-expanded={isOpen}
+      onClick={() => toggle(pattern.key)}
+    >
       <Caret size={12} aria-hidden="true" />
-      <span className={css.way}><ServiceSquare service={pattern.rootService} /><span className="text3">{plainText(pattern.rootService)}</span><b className="cut">{plainText(pattern.rootOperation)}</b></span>
+      <span className={css.way}>
+        <ServiceSquare service={pattern.rootService} />
+        <span className="text3">{plainText(pattern.rootService)}</span>
+        <b className="cut">{plainText(pattern.rootOperation)}</b>
+      </span>
       <span className={css.way}>
         {pattern.services.map((one) => (
           <span key={one.name} className={one.failed ? "errorText" : undefined}>
-            {one.failed ? <CircleAlert size={11} aria-label="failed:" /> : <ServiceSquare service={one.name} />}{plainText(one.name)}
+            {one.failed ? (
+              <CircleAlert size={11} aria-label="failed:" />
+            ) : (
+              <ServiceSquare service={one.name} />
+            )}
+            {plainText(one.name)}
           </span>
         ))}
       </span>
-      <span className="number"><b className="medium">{formatCount(count)}</b> <small className="text3">{formatPercent(count, total)}</small></span>
-      <span className={`number ${pattern.errorCount > 0 ? "errorText" : "text3"}`}>{formatCount(pattern.errorCount)}</span>
+      <span className="number">
+        <b className="medium">{formatCount(count)}</b>{" "}
+        <small className="text3">{formatPercent(count, total)}</small>
+      </span>
+      <span className={`number ${pattern.errorCount > 0 ? "errorText" : "text3"}`}>
+        {formatCount(pattern.errorCount)}
+      </span>
       <span className="number">{formatRough(pattern.medianNanos)}</span>
       <span className="number strong">{formatRough(pattern.traces[0].durationNanos)}</span>
     </button>
@@ -105,8 +188,17 @@ function PatternLine({ pattern, top, total, isOpen, isActive, toggle }: PatternL
 function useTraces(asked: Asked, order: TraceOrder) {
   const { http, nowMillis } = useSession();
   return useQuery({
-    queryKey: ["trace patterns", http.tenant, rangeKey(asked.range), nowMillis, asked.filter, asked.query, order],
-    queryFn: async ({ signal }) => (await searchTraces(http, { ...asked, order, limit: TRACES_MAX }, "", signal)).traces,
+    queryKey: [
+      "trace patterns",
+      http.tenant,
+      rangeKey(asked.range),
+      nowMillis,
+      asked.filter,
+      asked.query,
+      order,
+    ],
+    queryFn: async ({ signal }) =>
+      (await searchTraces(http, { ...asked, order, limit: TRACES_MAX }, "", signal)).traces,
     placeholderData: keepPreviousData,
   });
 }

@@ -10,7 +10,12 @@ import type { PlotKind, TraceView } from "./traceView";
 import { useDeploys, useHeat } from "./useTraceSearch";
 import css from "./traces.module.css";
 
-const KINDS: readonly (readonly [PlotKind, string])[] = [["heatmap", "Heatmap"], ["rate", "Rate"], ["percentiles", "Percentiles"], ["table", "Table"]];
+const KINDS: readonly (readonly [PlotKind, string])[] = [
+  ["heatmap", "Heatmap"],
+  ["rate", "Rate"],
+  ["percentiles", "Percentiles"],
+  ["table", "Table"],
+];
 const NO_DEPLOYS: readonly [] = [];
 
 interface PlotSectionProps {
@@ -32,25 +37,74 @@ export function PlotSection({ view, result, change, select, children }: PlotSect
         {heat && <Figures heat={heat} rootsOnly={view.rootsOnly} />}
         <span className="grow" />
         <div className={controls.segments} role="group" aria-label="In the plot">
-          <button type="button" aria-pressed={view.rootsOnly} onClick={() => change({ rootsOnly: true })} title="One a trace: its root span">Traces</button>
-          <button type="button" aria-pressed={!view.rootsOnly} onClick={() => change({ rootsOnly: false })} title="Every span that matches">All spans</button>
+          <button
+            type="button"
+            aria-pressed={view.rootsOnly}
+            onClick={() => change({ rootsOnly: true })}
+            title="One a trace: its root span"
+          >
+            Traces
+          </button>
+          <button
+            type="button"
+            aria-pressed={!view.rootsOnly}
+            onClick={() => change({ rootsOnly: false })}
+            title="Every span that matches"
+          >
+            All spans
+          </button>
         </div>
         <div className={controls.segments} role="group" aria-label="Plot">
-          {KINDS.map(([kind, name]) => <button key={kind} type="button" aria-pressed={view.plot === kind} onClick={() => change({ plot: kind })}>{name}</button>)}
+          {KINDS.map(([kind, name]) => (
+            <button
+              key={kind}
+              type="button"
+              aria-pressed={view.plot === kind}
+              onClick={() => change({ plot: kind })}
+            >
+              {name}
+            </button>
+          ))}
         </div>
         {(view.plot === "heatmap" || view.plot === "percentiles") && (
           <div className={controls.segments} role="group" aria-label="Scale">
-            <button type="button" aria-pressed={view.axis === "linear"} onClick={() => change({ axis: "linear" })}>Linear</button>
-            <button type="button" aria-pressed={view.axis === "log"} onClick={() => change({ axis: "log" })}>Log</button>
+            <button
+              type="button"
+              aria-pressed={view.axis === "linear"}
+              onClick={() => change({ axis: "linear" })}
+            >
+              Linear
+            </button>
+            <button
+              type="button"
+              aria-pressed={view.axis === "log"}
+              onClick={() => change({ axis: "log" })}
+            >
+              Log
+            </button>
           </div>
         )}
       </div>
       {result.error && !heat ? (
-        <Strip>The plot could not be made: {result.error.message} <Button look="ghost" onClick={() => void result.refetch()}>Retry</Button></Strip>
+        <Strip>
+          The plot could not be made: {result.error.message}{" "}
+          <Button look="ghost" onClick={() => void result.refetch()}>
+            Retry
+          </Button>
+        </Strip>
       ) : heat && view.plot === "table" ? (
         <PlotTable heat={heat} />
       ) : heat && view.plot !== "table" ? (
-        <SpanPlot heat={heat} kind={view.plot} axis={view.axis} deploys={deploys.data ?? NO_DEPLOYS} box={view.box} select={select}>{children}</SpanPlot>
+        <SpanPlot
+          heat={heat}
+          kind={view.plot}
+          axis={view.axis}
+          deploys={deploys.data ?? NO_DEPLOYS}
+          box={view.box}
+          select={select}
+        >
+          {children}
+        </SpanPlot>
       ) : null}
     </section>
   );
@@ -61,9 +115,26 @@ function Figures({ heat, rootsOnly }: { readonly heat: Heat; readonly rootsOnly:
   const quantile = (share: number) => formatRough(heat.quantile(share) ?? 0);
   return (
     <p className={css.figures}>
-      <b>{formatCount(count)} {rootsOnly ? "trace" : "span"}{count === 1 ? "" : "s"}</b>
-      {count > 0 && <><span>p50 <b>{quantile(0.5)}</b></span><span>p99 <b>{quantile(0.99)}</b></span></>}
-      {errors > 0 && <span>{rootsOnly ? "with errors" : "errors"} <b className="errorText">{formatPercent(errors, count)}</b></span>}
+      <b>
+        {formatCount(count)} {rootsOnly ? "trace" : "span"}
+        {count === 1 ? "" : "s"}
+      </b>
+      {count > 0 && (
+        <>
+          <span>
+            p50 <b>{quantile(0.5)}</b>
+          </span>
+          <span>
+            p99 <b>{quantile(0.99)}</b>
+          </span>
+        </>
+      )}
+      {errors > 0 && (
+        <span>
+          {rootsOnly ? "with errors" : "errors"}{" "}
+          <b className="errorText">{formatPercent(errors, count)}</b>
+        </span>
+      )}
     </p>
   );
 }

@@ -8,7 +8,10 @@ const ROWS = 15;
 /** What the plot shows, in numbers: for a screen reader, and for whoever wants to know exactly. */
 export function PlotTable({ heat }: { readonly heat: Heat }) {
   const width = Math.ceil(heat.columns / ROWS);
-  const rows = Array.from({ length: Math.ceil(heat.columns / width) }, (_, row) => ({ from: row * width, to: Math.min(heat.columns, (row + 1) * width) }));
+  const rows = Array.from({ length: Math.ceil(heat.columns / width) }, (_, row) => ({
+    from: row * width,
+    to: Math.min(heat.columns, (row + 1) * width),
+  }));
   const duration = (share: number, from: number, to: number) => {
     const nanos = heat.quantile(share, from, to);
     return nanos === undefined ? "" : formatRough(nanos);
@@ -16,16 +19,31 @@ export function PlotTable({ heat }: { readonly heat: Heat }) {
   return (
     <div className={css.plotTable} tabIndex={0} role="region" aria-label="Spans by time">
       <table>
-        <thead><tr><th scope="col">From, {zoneName()}</th><th scope="col">{heat.items === "traces" ? "Traces" : "Spans"}</th><th scope="col">Errors</th><th scope="col">p50</th><th scope="col">p90</th><th scope="col">p99</th></tr></thead>
+        <thead>
+          <tr>
+            <th scope="col">From, {zoneName()}</th>
+            <th scope="col">{heat.items === "traces" ? "Traces" : "Spans"}</th>
+            <th scope="col">Errors</th>
+            <th scope="col">p50</th>
+            <th scope="col">p90</th>
+            <th scope="col">p99</th>
+          </tr>
+        </thead>
         <tbody>
           {rows.map(({ from, to }) => {
             const { count, errors } = heat.tally(from, to);
             const start = timeParts(heat.columnStart(from));
             return (
               <tr key={from}>
-                <th scope="row">{start.hourMinute}{start.secondMillis.slice(0, 2)}</th>
-                <td>{formatCount(count)}</td><td className={errors > 0 ? "errorText" : "text3"}>{formatCount(errors)}</td>
-                <td>{duration(0.5, from, to)}</td><td>{duration(0.9, from, to)}</td><td>{duration(0.99, from, to)}</td>
+                <th scope="row">
+                  {start.hourMinute}
+                  {start.secondMillis.slice(0, 2)}
+                </th>
+                <td>{formatCount(count)}</td>
+                <td className={errors > 0 ? "errorText" : "text3"}>{formatCount(errors)}</td>
+                <td>{duration(0.5, from, to)}</td>
+                <td>{duration(0.9, from, to)}</td>
+                <td>{duration(0.99, from, to)}</td>
               </tr>
             );
           })}

@@ -24,7 +24,11 @@ import css from "./traces.module.css";
 const GroupList = lazy(() => import("./GroupList"));
 const PatternList = lazy(() => import("./PatternList"));
 
-const LISTS: readonly (readonly [ListKind, string])[] = [["traces", "Traces"], ["groups", "Group by"], ["patterns", "Patterns"]];
+const LISTS: readonly (readonly [ListKind, string])[] = [
+  ["traces", "Traces"],
+  ["groups", "Group by"],
+  ["patterns", "Patterns"],
+];
 
 interface ResultsProps {
   readonly range: ResolvedRange;
@@ -47,42 +51,115 @@ interface ResultsProps {
 }
 
 /** The plot above one of three lists, or why there is none. */
-export function Results({ view, range, result, data, heat, traces, shared, actions, children }: ResultsProps) {
+export function Results({
+  view,
+  range,
+  result,
+  data,
+  heat,
+  traces,
+  shared,
+  actions,
+  children,
+}: ResultsProps) {
   const { go, ask, narrow, select, explainErrors } = actions;
   const hasErrors = asksForErrors(view.query) || (heat.data?.heat.tally().errors ?? 0) > 0;
   const queries = useQueryClient();
-  const cancel = () => ["traces", "heat"].forEach((key) => void queries.cancelQueries({ queryKey: [key] }));
+  const cancel = () =>
+    ["traces", "heat"].forEach((key) => void queries.cancelQueries({ queryKey: [key] }));
   const instead = insteadOf();
   if (instead) {
-    return <section className={css.surface} aria-label="Results">{instead}</section>;
+    return (
+      <section className={css.surface} aria-label="Results">
+        {instead}
+      </section>
+    );
   }
-  const changePlot = (change: Partial<Pick<TraceView, "plot" | "axis" | "rootsOnly">>) => go({
-    ...("plot" in change && { plot: change.plot === "heatmap" ? undefined : change.plot }),
-    ...("axis" in change && { axis: change.axis === "log" ? undefined : change.axis }),
-    ...("rootsOnly" in change && { spans: change.rootsOnly ? "roots" : "all", box: undefined, explain: undefined }),
-  });
+  const changePlot = (change: Partial<Pick<TraceView, "plot" | "axis" | "rootsOnly">>) =>
+    go({
+      ...("plot" in change && { plot: change.plot === "heatmap" ? undefined : change.plot }),
+      ...("axis" in change && { axis: change.axis === "log" ? undefined : change.axis }),
+      ...("rootsOnly" in change && {
+        spans: change.rootsOnly ? "roots" : "all",
+        box: undefined,
+        explain: undefined,
+      }),
+    });
   return (
     <section className={css.surface} aria-label="Results">
       <PartialStrip statistics={data?.pages.at(-1)?.statistics} />
       {result.error && <StaleStrip error={result.error} retry={() => void result.refetch()} />}
-      <PlotSection view={view} result={heat} change={changePlot} select={select}>{children}</PlotSection>
+      <PlotSection view={view} result={heat} change={changePlot} select={select}>
+        {children}
+      </PlotSection>
       <div className={css.toolbar}>
         <div className={css.tabs} role="tablist" aria-label="List">
           {LISTS.map(([kind, name]) => (
-            <button key={kind} type="button" role="tab" aria-selected={view.list === kind} onClick={() => go({ view: kind === "traces" ? undefined : kind, group: undefined, explain: view.explaining === "errors" ? "errors" : view.box && view.explaining ? "on" : undefined })}>
+            <button
+              key={kind}
+              type="button"
+              role="tab"
+              aria-selected={view.list === kind}
+              onClick={() =>
+                go({
+                  view: kind === "traces" ? undefined : kind,
+                  group: undefined,
+                  explain:
+                    view.explaining === "errors"
+                      ? "errors"
+                      : view.box && view.explaining
+                        ? "on"
+                        : undefined,
+                })
+              }
+            >
               {name}
-              {kind === "traces" && data && <small>{formatCount(traces.length)}{result.hasNextPage ? "+" : ""}{view.box ? " in the box" : ""}</small>}
+              {kind === "traces" && data && (
+                <small>
+                  {formatCount(traces.length)}
+                  {result.hasNextPage ? "+" : ""}
+                  {view.box ? " in the box" : ""}
+                </small>
+              )}
             </button>
           ))}
         </div>
-        {view.list === "groups" && <KeyPicker chosen={view.by} choose={(by) => go({ by: by === "service" ? undefined : by, group: undefined, explain: undefined })} label="by" />}
+        {view.list === "groups" && (
+          <KeyPicker
+            chosen={view.by}
+            choose={(by) =>
+              go({ by: by === "service" ? undefined : by, group: undefined, explain: undefined })
+            }
+            label="by"
+          />
+        )}
         <span className="grow" />
         <Waiting on={result.isFetching} cancel={cancel} />
-        {hasErrors && view.explaining !== "errors" && <Button onClick={explainErrors} title="By which attributes what failed differs from all others"><ChartNoAxesCombined size={13} aria-hidden="true" />Explain failures</Button>}
+        {hasErrors && view.explaining !== "errors" && (
+          <Button
+            onClick={explainErrors}
+            title="By which attributes what failed differs from all others"
+          >
+            <ChartNoAxesCombined size={13} aria-hidden="true" />
+            Explain failures
+          </Button>
+        )}
         {view.list !== "groups" && (
           <div className={controls.segments} role="group" aria-label="Order">
-            <button type="button" aria-pressed={view.order === "newest"} onClick={() => go({ sort: undefined })}>Newest first</button>
-            <button type="button" aria-pressed={view.order === "duration"} onClick={() => go({ sort: "-duration" })}>Longest first</button>
+            <button
+              type="button"
+              aria-pressed={view.order === "newest"}
+              onClick={() => go({ sort: undefined })}
+            >
+              Newest first
+            </button>
+            <button
+              type="button"
+              aria-pressed={view.order === "duration"}
+              onClick={() => go({ sort: "-duration" })}
+            >
+              Longest first
+            </button>
           </div>
         )}
       </div>
@@ -96,25 +173,67 @@ export function Results({ view, range, result, data, heat, traces, shared, actio
       return traces.length === 0 && !view.box && <EmptyResult query={view.query} change={ask} />;
     }
     if (problemOf(view.query, result.error)) {
-      return <Message title="This query cannot be read"><p>The place is marked above.</p></Message>;
+      return (
+        <Message title="This query cannot be read">
+          <p>The place is marked above.</p>
+        </Message>
+      );
     }
     if (result.error) {
-      return <Failure what="The search failed" error={result.error} retry={() => void result.refetch()} />;
+      return (
+        <Failure
+          what="The search failed"
+          error={result.error}
+          retry={() => void result.refetch()}
+        />
+      );
     }
-    return result.fetchStatus === "idle" && <Message title="Cancelled" actions={<Button look="primary" onClick={() => void result.refetch()}>Search again</Button>} />;
+    return (
+      result.fetchStatus === "idle" && (
+        <Message
+          title="Cancelled"
+          actions={
+            <Button look="primary" onClick={() => void result.refetch()}>
+              Search again
+            </Button>
+          }
+        />
+      )
+    );
   }
 
   function list(): React.ReactNode {
     switch (view.list) {
       case "groups":
-        return <GroupList spans={listed(view, range)} by={view.by} marked={view.group} narrow={narrow} mark={(group) => go({ group: group || undefined, explain: group ? "on" : undefined }, view.group !== "")} />;
+        return (
+          <GroupList
+            spans={listed(view, range)}
+            by={view.by}
+            marked={view.group}
+            narrow={narrow}
+            mark={(group) =>
+              go(
+                { group: group || undefined, explain: group ? "on" : undefined },
+                view.group !== "",
+              )
+            }
+          />
+        );
       case "patterns":
         return <PatternList asked={asked(view, range)} order={view.order} shared={shared} />;
       case "traces":
         return data ? (
-          <TraceList traces={traces} shared={shared} stale={result.isPlaceholderData} narrow={narrow}
-            loadOlder={result.hasNextPage ? () => void result.fetchNextPage() : undefined} loadingOlder={result.isFetchingNextPage} />
-        ) : <SkeletonRows />;
+          <TraceList
+            traces={traces}
+            shared={shared}
+            stale={result.isPlaceholderData}
+            narrow={narrow}
+            loadOlder={result.hasNextPage ? () => void result.fetchNextPage() : undefined}
+            loadingOlder={result.isFetchingNextPage}
+          />
+        ) : (
+          <SkeletonRows />
+        );
     }
   }
 }

@@ -15,16 +15,33 @@ import css from "./traces.module.css";
 
 const SHOWN_MAX = 100;
 /** Functions of a duration answer in seconds. */
-const MAKES_SECONDS = /(?:quantile|min|max|avg|sum)_over_time\(\s*(?:span:|trace:)?(?:duration|traceDuration|timeSinceStart)\b/;
+const MAKES_SECONDS =
+  /(?:quantile|min|max|avg|sum)_over_time\(\s*(?:span:|trace:)?(?:duration|traceDuration|timeSinceStart)\b/;
 
 /** What a TraceQL query for series answers: lines, and the series by their labels. */
-export default function SeriesResult({ query, result }: { readonly query: string; readonly result: ReturnType<typeof useSpanSeries> }) {
+export default function SeriesResult({
+  query,
+  result,
+}: {
+  readonly query: string;
+  readonly result: ReturnType<typeof useSpanSeries>;
+}) {
   const series = useMemo(() => result.data?.series.slice(0, SHOWN_MAX) ?? [], [result.data]);
-  const format = MAKES_SECONDS.test(query) ? (value: number) => formatDuration(value * 1e9) : (value: number) => (value < 1e4 ? String(Number(value.toPrecision(3))) : formatShort(value));
+  const format = MAKES_SECONDS.test(query)
+    ? (value: number) => formatDuration(value * 1e9)
+    : (value: number) => (value < 1e4 ? String(Number(value.toPrecision(3))) : formatShort(value));
   return (
     <section className={css.surface} aria-label="Results">
-      {result.error ? <Failure what="The series could not be made" error={result.error} retry={() => void result.refetch()} /> : result.data && series.length === 0 ? (
-        <Message title="No series"><p>No span in this range counts for this query.</p></Message>
+      {result.error ? (
+        <Failure
+          what="The series could not be made"
+          error={result.error}
+          retry={() => void result.refetch()}
+        />
+      ) : result.data && series.length === 0 ? (
+        <Message title="No series">
+          <p>No span in this range counts for this query.</p>
+        </Message>
       ) : (
         <>
           <PartialStrip statistics={result.data?.statistics} />
@@ -36,7 +53,13 @@ export default function SeriesResult({ query, result }: { readonly query: string
   );
 }
 
-function Lines({ series, isDuration }: { readonly series: readonly SpanSeries[]; readonly isDuration: boolean }) {
+function Lines({
+  series,
+  isDuration,
+}: {
+  readonly series: readonly SpanSeries[];
+  readonly isDuration: boolean;
+}) {
   const frame = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const { width, height } = useSize(frame);
@@ -46,13 +69,35 @@ function Lines({ series, isDuration }: { readonly series: readonly SpanSeries[];
     const context = canvas.current && width > 0 && contextFor(canvas.current, width, height);
     if (context) {
       const factor = isDuration ? 1e9 : 1;
-      const most = series.reduce((max, one) => one.values.reduce((top, value) => Math.max(top, value * factor), max), 0);
-      const scale = new PlotScale(range, { low: 0, high: (most || 1) * 1.08, axis: "linear", unit: isDuration ? "duration" : "number" }, width, height);
+      const most = series.reduce(
+        (max, one) => one.values.reduce((top, value) => Math.max(top, value * factor), max),
+        0,
+      );
+      const scale = new PlotScale(
+        range,
+        {
+          low: 0,
+          high: (most || 1) * 1.08,
+          axis: "linear",
+          unit: isDuration ? "duration" : "number",
+        },
+        width,
+        height,
+      );
       drawAxes(context, scale, palette);
       drawSeries(context, series, factor, scale, palette);
     }
   }, [series, isDuration, range, palette, width, height]);
-  return <div ref={frame} className={css.lines} role="img" aria-label={`${series.length} series over time; their numbers are in the table below`}><canvas ref={canvas} /></div>;
+  return (
+    <div
+      ref={frame}
+      className={css.lines}
+      role="img"
+      aria-label={`${series.length} series over time; their numbers are in the table below`}
+    >
+      <canvas ref={canvas} />
+    </div>
+  );
 }
 
 interface LegendProps {
@@ -63,17 +108,50 @@ interface LegendProps {
 
 function Legend({ series, format, total }: LegendProps) {
   const [order, setOrder] = useState<"last" | "mean" | "max">("max");
-  const rows = series.map((one, index) => ({
-    index, place: seriesPlace(one.labels, index) % SERVICE_COLOURS, name: one.labels.map((label) => `${label.key.replace(/^resource\./, "")}=${label.type === "empty" ? "" : label.text}`).join("  ") || "all spans",
-    last: one.values.at(-1) ?? 0, mean: one.values.reduce((sum, value) => sum + value, 0) / Math.max(1, one.values.length), max: one.values.reduce((most, value) => Math.max(most, value), 0),
-  })).sort((a, b) => b[order] - a[order]);
+  const rows = series
+    .map((one, index) => ({
+      index,
+      place: seriesPlace(one.labels, index) % SERVICE_COLOURS,
+      name:
+        one.labels
+          .map(
+            (label) =>
+              `${label.key.replace(/^resource\./, "")}=${label.type === "empty" ? "" : label.text}`,
+          )
+          .join("  ") || "all spans",
+      last: one.values.at(-1) ?? 0,
+      mean: one.values.reduce((sum, value) => sum + value, 0) / Math.max(1, one.values.length),
+      max: one.values.reduce((most, value) => Math.max(most, value), 0),
+    }))
+    .sort((a, b) => b[order] - a[order]);
   return (
     <div className={css.legend} tabIndex={0} role="region" aria-label="Series">
       <table>
-        <thead><tr><th scope="col">Series <small>{formatCount(total)}</small></th>{(["last", "mean", "max"] as const).map((name) => <th key={name} scope="col" aria-sort={order === name ? "descending" : undefined}><button type="button" onClick={() => setOrder(name)}>{name}</button></th>)}</tr></thead>
+        <thead>
+          <tr>
+            <th scope="col">
+              Series <small>{formatCount(total)}</small>
+            </th>
+            {(["last", "mean", "max"] as const).map((name) => (
+              <th key={name} scope="col" aria-sort={order === name ? "descending" : undefined}>
+                <button type="button" onClick={() => setOrder(name)}>
+                  {name}
+                </button>
+              </th>
+            ))}
+          </tr>
+        </thead>
         <tbody>
           {rows.map((row) => (
-            <tr key={row.index}><th scope="row"><i style={{ background: `var(--svc-${row.place + 1})` }} /><span className="mono">{plainText(row.name)}</span></th><td>{format(row.last)}</td><td>{format(row.mean)}</td><td>{format(row.max)}</td></tr>
+            <tr key={row.index}>
+              <th scope="row">
+                <i style={{ background: `var(--svc-${row.place + 1})` }} />
+                <span className="mono">{plainText(row.name)}</span>
+              </th>
+              <td>{format(row.last)}</td>
+              <td>{format(row.mean)}</td>
+              <td>{format(row.max)}</td>
+            </tr>
           ))}
         </tbody>
       </table>

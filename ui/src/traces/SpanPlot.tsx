@@ -20,7 +20,8 @@ type DrawnKind = Exclude<PlotKind, "table"> | "errors";
 export interface Behind {
   /** The same of an earlier time, to compare with. */
   readonly before?: Heat | undefined;
-  readonly draw?: ((context: CanvasRenderingContext2D, scale: PlotScale, palette: Palette) => void) | undefined;
+  readonly draw?:
+    ((context: CanvasRenderingContext2D, scale: PlotScale, palette: Palette) => void) | undefined;
 }
 
 const NOTHING: Behind = {};
@@ -37,9 +38,25 @@ interface SpanPlotProps {
   readonly children?: React.ReactNode;
 }
 
-type Draw = (context: CanvasRenderingContext2D, heat: Heat, scale: PlotScale, palette: Palette, before?: Heat) => void;
-const DRAW: Readonly<Record<DrawnKind, Draw>> = { heatmap: drawHeat, rate: drawRate, errors: drawErrors, percentiles: drawQuantiles };
-const LABELS: Readonly<Record<DrawnKind, string>> = { heatmap: "Spans by time and duration", rate: "Spans a second", errors: "Share of failed spans", percentiles: "Percentiles of durations" };
+type Draw = (
+  context: CanvasRenderingContext2D,
+  heat: Heat,
+  scale: PlotScale,
+  palette: Palette,
+  before?: Heat,
+) => void;
+const DRAW: Readonly<Record<DrawnKind, Draw>> = {
+  heatmap: drawHeat,
+  rate: drawRate,
+  errors: drawErrors,
+  percentiles: drawQuantiles,
+};
+const LABELS: Readonly<Record<DrawnKind, string>> = {
+  heatmap: "Spans by time and duration",
+  rate: "Spans a second",
+  errors: "Share of failed spans",
+  percentiles: "Percentiles of durations",
+};
 
 /** A column of a line or bar chart, which needs some spans to say something. */
 const COLUMN_PIXELS_MIN = 14;
@@ -47,34 +64,73 @@ const LABELS_PIXELS_MIN = 600;
 const SHORTEST_SHARE = 0.01;
 
 /** Spans over time in one of three ways; a part of it can be marked. */
-export function SpanPlot({ heat, behind = NOTHING, kind, axis, deploys, box, select, children }: SpanPlotProps) {
+export function SpanPlot({
+  heat,
+  behind = NOTHING,
+  kind,
+  axis,
+  deploys,
+  box,
+  select,
+  children,
+}: SpanPlotProps) {
   const { before, draw } = behind;
   const frame = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
   const { width, height } = useSize(frame);
   const { range } = useSession();
   const palette = usePalette();
-  const factor = kind === "heatmap" || width === 0 ? 1 : Math.ceil((heat.columns * COLUMN_PIXELS_MIN) / width);
-  const [drawn, drawnBefore] = useMemo(() => [heat.coarser(factor), before?.coarser(factor)], [heat, before, factor]);
-  const scale = useMemo(() => new PlotScale(range, valuesOf(drawn, drawnBefore, kind, axis), width, height), [range, drawn, drawnBefore, kind, axis, width, height]);
+  const factor =
+    kind === "heatmap" || width === 0 ? 1 : Math.ceil((heat.columns * COLUMN_PIXELS_MIN) / width);
+  const [drawn, drawnBefore] = useMemo(
+    () => [heat.coarser(factor), before?.coarser(factor)],
+    [heat, before, factor],
+  );
+  const scale = useMemo(
+    () => new PlotScale(range, valuesOf(drawn, drawnBefore, kind, axis), width, height),
+    [range, drawn, drawnBefore, kind, axis, width, height],
+  );
   useLayoutEffect(() => {
     const context = canvas.current && width > 0 && contextFor(canvas.current, width, height);
     if (context) {
       drawAxes(context, scale, palette);
       draw?.(context, scale, palette);
       DRAW[kind](context, drawn, scale, palette, drawnBefore);
-      drawMarkers(context, deploys.map((one) => one.time), scale, palette);
+      drawMarkers(
+        context,
+        deploys.map((one) => one.time),
+        scale,
+        palette,
+      );
     }
   }, [drawn, drawnBefore, draw, kind, deploys, scale, palette, width, height]);
   return (
     <div ref={frame} className={css.plotBox}>
       <canvas ref={canvas} aria-hidden="true" />
-      {width >= LABELS_PIXELS_MIN && deploys.map((one) => {
-        const x = scale.x(one.time);
-        const side = x > width / 2 ? { right: width - x + 6 } : { left: x + 6 };
-        return <span key={`${one.service} ${one.version} ${one.time}`} className={css.deploy} style={side}>{one.service} {one.version}</span>;
-      })}
-      <BoxLayer heat={heat} scale={scale} hasDurations={kind === "heatmap"} box={box} select={select} label={LABELS[kind]}>{children}</BoxLayer>
+      {width >= LABELS_PIXELS_MIN &&
+        deploys.map((one) => {
+          const x = scale.x(one.time);
+          const side = x > width / 2 ? { right: width - x + 6 } : { left: x + 6 };
+          return (
+            <span
+              key={`${one.service} ${one.version} ${one.time}`}
+              className={css.deploy}
+              style={side}
+            >
+              {one.service} {one.version}
+            </span>
+          );
+        })}
+      <BoxLayer
+        heat={heat}
+        scale={scale}
+        hasDurations={kind === "heatmap"}
+        box={box}
+        select={select}
+        label={LABELS[kind]}
+      >
+        {children}
+      </BoxLayer>
       <ChartNotes range={range} left={scale.left} right={width - scale.right} marked={box} />
     </div>
   );
@@ -82,19 +138,42 @@ export function SpanPlot({ heat, behind = NOTHING, kind, axis, deploys, box, sel
 
 function valuesOf(heat: Heat, before: Heat | undefined, kind: DrawnKind, axis: ValueAxis): Values {
   const heats = before ? [heat, before] : [heat];
-  const columns = heats.flatMap((one) => Array.from({ length: one.columns }, (_, column) => one.tally(column, column + 1)));
+  const columns = heats.flatMap((one) =>
+    Array.from({ length: one.columns }, (_, column) => one.tally(column, column + 1)),
+  );
   if (kind === "rate") {
-    return { low: 0, high: (1.08 * columns.reduce((most, one) => Math.max(most, one.count), 1) * 1e9) / heat.stepNanos, axis: "linear", unit: "rate" };
+    return {
+      low: 0,
+      high:
+        (1.08 * columns.reduce((most, one) => Math.max(most, one.count), 1) * 1e9) / heat.stepNanos,
+      axis: "linear",
+      unit: "rate",
+    };
   }
   if (kind === "errors") {
-    return { low: 0, high: 1.08 * columns.reduce((most, one) => Math.max(most, one.count > 0 ? one.errors / one.count : 0), 0.01), axis: "linear", unit: "share" };
+    return {
+      low: 0,
+      high:
+        1.08 *
+        columns.reduce(
+          (most, one) => Math.max(most, one.count > 0 ? one.errors / one.count : 0),
+          0.01,
+        ),
+      axis: "linear",
+      unit: "share",
+    };
   }
   const filled = heats.filter((one) => !one.isEmpty);
   // The few that are much shorter than the others lie on the edge, so that the others have room.
-  const low = filled.reduce((least, one) => Math.min(least, one.quantile(SHORTEST_SHARE) ?? least), Infinity);
+  const low = filled.reduce(
+    (least, one) => Math.min(least, one.quantile(SHORTEST_SHARE) ?? least),
+    Infinity,
+  );
   const high = filled.reduce((most, one) => Math.max(most, bucketStart(one.highest)), 0);
   if (filled.length === 0) {
     return { low: 1e5, high: 1e8, axis, unit: "duration" };
   }
-  return axis === "linear" ? { low: 0, high: high * 1.05, axis, unit: "duration" } : { low: Math.max(1, low / 1.1), high: high * 1.1, axis, unit: "duration" };
+  return axis === "linear"
+    ? { low: 0, high: high * 1.05, axis, unit: "duration" }
+    : { low: Math.max(1, low / 1.1), high: high * 1.1, axis, unit: "duration" };
 }

@@ -28,14 +28,26 @@ interface TraceListProps {
 }
 
 /** The results, of which only the visible lines exist. j and k move, Enter opens, f and F filter for and out, x selects and c compares. */
-export function TraceList({ traces, shared, stale, loadOlder, loadingOlder, narrow }: TraceListProps) {
+export function TraceList({
+  traces,
+  shared,
+  stale,
+  loadOlder,
+  loadingOlder,
+  narrow,
+}: TraceListProps) {
   const scroller = useRef<HTMLDivElement>(null);
   const [active, setActive] = useRemembered("active trace", -1);
   const [marked, setMarked] = useRemembered<readonly string[]>("marked traces", []);
   const navigate = useNavigate();
   const { history } = useRouter();
   const longest = traces.reduce((most, one) => Math.max(most, one.durationNanos), 0);
-  const virtual = useVirtualizer({ count: traces.length, getScrollElement: () => scroller.current, estimateSize: () => ROW_PIXELS, overscan: 12 });
+  const virtual = useVirtualizer({
+    count: traces.length,
+    getScrollElement: () => scroller.current,
+    estimateSize: () => ROW_PIXELS,
+    overscan: 12,
+  });
   // Behind the virtual list, which begins at its top.
   useRememberedScroll(scroller, "traces", traces.length > 0);
   const move = (by: number) => {
@@ -46,38 +58,91 @@ export function TraceList({ traces, shared, stale, loadOlder, loadingOlder, narr
   const open = () => {
     const trace = traces[active];
     if (trace) {
-      void navigate({ to: "/trace/$traceId", params: { traceId: trace.traceId }, search: { ...shared, span: trace.matchedSpanIds[0] } });
+      void navigate({
+        to: "/trace/$traceId",
+        params: { traceId: trace.traceId },
+        search: { ...shared, span: trace.matchedSpanIds[0] },
+      });
     }
   };
-  const filter = (negated: boolean) => traces[active] && narrow(conditionText("name", traces[active].rootOperation, negated));
+  const filter = (negated: boolean) =>
+    traces[active] && narrow(conditionText("name", traces[active].rootOperation, negated));
   // The last two count.
-  const toggle = (traceId: string) => setMarked(marked.includes(traceId) ? marked.filter((one) => one !== traceId) : [...marked, traceId].slice(-2));
-  const compare = () => marked.length === 2 && history.push(`${BASE_PATH}/compare/${marked[0]}?${new URLSearchParams({ with: marked[1], ...(shared.tenant && { tenant: shared.tenant }) })}`);
+  const toggle = (traceId: string) =>
+    setMarked(
+      marked.includes(traceId)
+        ? marked.filter((one) => one !== traceId)
+        : [...marked, traceId].slice(-2),
+    );
+  const compare = () =>
+    marked.length === 2 &&
+    history.push(
+      `${BASE_PATH}/compare/${marked[0]}?${new URLSearchParams({ with: marked[1], ...(shared.tenant && { tenant: shared.tenant }) })}`,
+    );
   useKeys({
-    x: () => traces[active] && toggle(traces[active].traceId), c: compare,
-    j: () => move(1), ArrowDown: () => move(1), k: () => move(-1), ArrowUp: () => move(-1), Enter: open,
-    f: () => filter(false), "Shift+F": () => filter(true),
+    x: () => traces[active] && toggle(traces[active].traceId),
+    c: compare,
+    j: () => move(1),
+    ArrowDown: () => move(1),
+    k: () => move(-1),
+    ArrowUp: () => move(-1),
+    Enter: open,
+    f: () => filter(false),
+    "Shift+F": () => filter(true),
   });
   return (
     <>
       {marked.length > 0 && (
         <div className={css.marked}>
-          {marked.length === 2 ? "Two traces selected" : "One trace selected; select another to compare them"}
-          <Button look="primary" disabled={marked.length < 2} onClick={compare}>Compare</Button>
-          <Button look="ghost" onClick={() => setMarked([])}>Clear</Button>
+          {marked.length === 2
+            ? "Two traces selected"
+            : "One trace selected; select another to compare them"}
+          <Button look="primary" disabled={marked.length < 2} onClick={compare}>
+            Compare
+          </Button>
+          <Button look="ghost" onClick={() => setMarked([])}>
+            Clear
+          </Button>
         </div>
       )}
       <div className={css.head}>
-        <span>Start, {zoneName()}</span><span>Root</span><span>Services by time</span><span>Duration, share by service</span><span className="number">Spans</span><span className="number">Errors</span>
+        <span>Start, {zoneName()}</span>
+        <span>Root</span>
+        <span>Services by time</span>
+        <span>Duration, share by service</span>
+        <span className="number">Spans</span>
+        <span className="number">Errors</span>
       </div>
-      <div ref={scroller} className={`${css.list} ${stale ? css.stale : ""}`} role="region" aria-label="Traces" tabIndex={0}>
+      <div
+        ref={scroller}
+        className={`${css.list} ${stale ? css.stale : ""}`}
+        role="region"
+        aria-label="Traces"
+        tabIndex={0}
+      >
         <div style={{ height: virtual.getTotalSize() + FOOT_PIXELS, position: "relative" }}>
           {virtual.getVirtualItems().map((item) => (
-            <TraceRow key={traces[item.index].traceId} trace={traces[item.index]} longest={longest} top={item.start} active={item.index === active} shared={shared}
-              mark={{ isMarked: marked.includes(traces[item.index].traceId), toggle }} />
+            <TraceRow
+              key={traces[item.index].traceId}
+              trace={traces[item.index]}
+              longest={longest}
+              top={item.start}
+              active={item.index === active}
+              shared={shared}
+              mark={{ isMarked: marked.includes(traces[item.index].traceId), toggle }}
+            />
           ))}
-          <div className={css.older} style={{ transform: `translateY(${virtual.getTotalSize()}px)` }}>
-            {loadOlder ? <Button onClick={loadOlder} disabled={loadingOlder}>{loadingOlder ? "Loading" : "Load more"}</Button> : `${formatCount(traces.length)} ${traces.length === 1 ? "trace" : "traces"}, no more in this range`}
+          <div
+            className={css.older}
+            style={{ transform: `translateY(${virtual.getTotalSize()}px)` }}
+          >
+            {loadOlder ? (
+              <Button onClick={loadOlder} disabled={loadingOlder}>
+                {loadingOlder ? "Loading" : "Load more"}
+              </Button>
+            ) : (
+              `${formatCount(traces.length)} ${traces.length === 1 ? "trace" : "traces"}, no more in this range`
+            )}
           </div>
         </div>
       </div>

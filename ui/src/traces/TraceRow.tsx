@@ -21,12 +21,34 @@ interface TraceRowProps {
   readonly mark?: { readonly isMarked: boolean; readonly toggle: (traceId: string) => void };
 }
 
-export const TraceRow = memo(function TraceRow({ trace, longest, top, active, shared, mark }: TraceRowProps) {
+export const TraceRow = memo(function TraceRow({
+  trace,
+  longest,
+  top,
+  active,
+  shared,
+  mark,
+}: TraceRowProps) {
   // Where there is a list of traces, one of them is about to be opened.
   useEffect(warmUp, []);
   return (
-    <div className={css.place} style={{ transform: `translateY(${top}px)` }} data-active={active || undefined} data-marked={mark?.isMarked || undefined}>
-      {mark && <label className={css.mark} title="Select (x)"><input type="checkbox" tabIndex={-1} checked={mark.isMarked} onChange={() => mark.toggle(trace.traceId)} aria-label={`Select the trace of ${trace.rootOperation}`} /></label>}
+    <div
+      className={css.place}
+      style={{ transform: `translateY(${top}px)` }}
+      data-active={active || undefined}
+      data-marked={mark?.isMarked || undefined}
+    >
+      {mark && (
+        <label className={css.mark} title="Select (x)">
+          <input
+            type="checkbox"
+            tabIndex={-1}
+            checked={mark.isMarked}
+            onChange={() => mark.toggle(trace.traceId)}
+            aria-label={`Select the trace of ${trace.rootOperation}`}
+          />
+        </label>
+      )}
       <Link
         to="/trace/$traceId"
         params={{ traceId: trace.traceId }}
@@ -46,17 +68,24 @@ export const TraceRow = memo(function TraceRow({ trace, longest, top, active, sh
         <span className={css.services}>
           <span>
             {trace.services.slice(0, SERVICES_NAMED).map((one) => (
-              <span key={one.service}><ServiceSquare service={one.service} /><span className="cut">{one.service}</span></span>
+              <span key={one.service}>
+                <ServiceSquare service={one.service} />
+                <span className="cut">{one.service}</span>
+              </span>
             ))}
           </span>
-          {trace.services.length > SERVICES_NAMED && <small>+{trace.services.length - SERVICES_NAMED}</small>}
+          {trace.services.length > SERVICES_NAMED && (
+            <small>+{trace.services.length - SERVICES_NAMED}</small>
+          )}
         </span>
         <span className={css.duration}>
           <DurationBar trace={trace} longest={longest} />
           <b>{formatDuration(trace.durationNanos)}</b>
         </span>
         <span className="number text2">{formatCount(trace.spanCount)}</span>
-        <span className="number"><ErrorCount count={trace.errorCount} /></span>
+        <span className="number">
+          <ErrorCount count={trace.errorCount} />
+        </span>
       </Link>
     </div>
   );
@@ -64,11 +93,23 @@ export const TraceRow = memo(function TraceRow({ trace, longest, top, active, sh
 
 /** As long as the trace on the list's common scale, cut by the services' shares of the spans' time. */
 function DurationBar({ trace, longest }: Pick<TraceRowProps, "trace" | "longest">) {
-  const total = Math.max(1, trace.services.reduce((sum, one) => sum + one.durationNanos, 0));
+  const total = Math.max(
+    1,
+    trace.services.reduce((sum, one) => sum + one.durationNanos, 0),
+  );
   return (
-    <span className={css.bar} style={{ width: `${(100 * trace.durationNanos) / Math.max(1, longest)}%` }}>
+    <span
+      className={css.bar}
+      style={{ width: `${(100 * trace.durationNanos) / Math.max(1, longest)}%` }}
+    >
       {trace.services.slice(0, 6).map((one) => (
-        <i key={one.service} style={{ flex: `${one.durationNanos / total} 1 0`, background: serviceColour(one.service) }} />
+        <i
+          key={one.service}
+          style={{
+            flex: `${one.durationNanos / total} 1 0`,
+            background: serviceColour(one.service),
+          }}
+        />
       ))}
     </span>
   );

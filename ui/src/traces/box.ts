@@ -23,7 +23,8 @@ export function readBox(text: string | undefined): Box | undefined {
   return {
     start: unixNanos(BigInt(match[1])),
     end: unixNanos(BigInt(match[2])),
-    durations: match[3] === undefined ? undefined : { from: Number(match[3]), to: Number(match[4]) },
+    durations:
+      match[3] === undefined ? undefined : { from: Number(match[3]), to: Number(match[4]) },
   };
 }
 
@@ -60,7 +61,8 @@ export interface Shift {
 export function shifted(box: Box, by: Shift, heat: Heat): Box {
   const step = BigInt(heat.stepNanos);
   const last = heat.columnStart(heat.columns);
-  const clamp = (time: bigint): UnixNanos => unixNanos(time < heat.start ? heat.start : time > last ? last : time);
+  const clamp = (time: bigint): UnixNanos =>
+    unixNanos(time < heat.start ? heat.start : time > last ? last : time);
   const start = clamp(box.start + BigInt(by.start) * step);
   const end = clamp(box.end + BigInt(by.end) * step);
   const durations = box.durations && {
@@ -73,7 +75,9 @@ export function shifted(box: Box, by: Shift, heat: Heat): Box {
 
 /** As a condition of TraceQL on a single span; empty where any duration will do. */
 export function boxCondition({ durations }: Box, measure: Measure): string {
-  return durations === undefined ? "" : `${measure} >= ${durations.from}ns && ${measure} < ${durations.to}ns`;
+  return durations === undefined
+    ? ""
+    : `${measure} >= ${durations.from}ns && ${measure} < ${durations.to}ns`;
 }
 
 /** The slowest tenth of the spans over the middle of the range: where a box begins that is made by key. */
@@ -84,6 +88,8 @@ export function firstBox(heat: Heat, withDurations: boolean): Box {
   return {
     start: heat.columnStart(from),
     end: heat.columnStart(to),
-    durations: withDurations ? { from: bucketStart(low), to: bucketStart(Math.max(low + 1, heat.highest)) } : undefined,
+    durations: withDurations
+      ? { from: bucketStart(low), to: bucketStart(Math.max(low + 1, heat.highest)) }
+      : undefined,
   };
 }

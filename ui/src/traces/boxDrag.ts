@@ -28,9 +28,18 @@ export function rectangleOf(box: Box, scale: PlotScale): Rectangle {
 }
 
 /** What a pointer takes hold of: a side, a corner, the whole from within; undefined: nothing. */
-export function gripAt(box: Rectangle, x: number, y: number, hasDurations: boolean): Grip | undefined {
+export function gripAt(
+  box: Rectangle,
+  x: number,
+  y: number,
+  hasDurations: boolean,
+): Grip | undefined {
   const near = (side: number, at: number) => Math.abs(side - at) <= REACH_PIXELS;
-  const isBeside = x < box.x0 - REACH_PIXELS || x > box.x1 + REACH_PIXELS || y < box.y0 - REACH_PIXELS || y > box.y1 + REACH_PIXELS;
+  const isBeside =
+    x < box.x0 - REACH_PIXELS ||
+    x > box.x1 + REACH_PIXELS ||
+    y < box.y0 - REACH_PIXELS ||
+    y > box.y1 + REACH_PIXELS;
   if (isBeside) {
     return undefined;
   }
@@ -38,7 +47,9 @@ export function gripAt(box: Rectangle, x: number, y: number, hasDurations: boole
   const x1 = !x0 && near(box.x1, x);
   const y0 = hasDurations && near(box.y0, y);
   const y1 = hasDurations && !y0 && near(box.y1, y);
-  return x0 || x1 || y0 || y1 ? { x0, x1, y0, y1 } : { x0: true, x1: true, y0: hasDurations, y1: hasDurations };
+  return x0 || x1 || y0 || y1
+    ? { x0, x1, y0, y1 }
+    : { x0: true, x1: true, y0: hasDurations, y1: hasDurations };
 }
 
 export function dragged(box: Rectangle, grip: Grip, dx: number, dy: number): Rectangle {
@@ -51,13 +62,20 @@ export function dragged(box: Rectangle, grip: Grip, dx: number, dy: number): Rec
 }
 
 /** The box that a drawn rectangle marks, in whole cells; undefined where the pointer hardly moved. */
-export function boxOf(drawn: Rectangle, scale: PlotScale, heat: Heat, hasDurations: boolean): Box | undefined {
+export function boxOf(
+  drawn: Rectangle,
+  scale: PlotScale,
+  heat: Heat,
+  hasDurations: boolean,
+): Box | undefined {
   const [left, right] = drawn.x0 < drawn.x1 ? [drawn.x0, drawn.x1] : [drawn.x1, drawn.x0];
   const [top, bottom] = drawn.y0 < drawn.y1 ? [drawn.y0, drawn.y1] : [drawn.y1, drawn.y0];
   if (right - left < DRAG_PIXELS_MIN && (!hasDurations || bottom - top < DRAG_PIXELS_MIN)) {
     return undefined;
   }
-  const durations = hasDurations ? { from: scale.valueAt(bottom), to: scale.valueAt(top) } : undefined;
+  const durations = hasDurations
+    ? { from: scale.valueAt(bottom), to: scale.valueAt(top) }
+    : undefined;
   return snapped({ start: scale.timeAt(left), end: scale.timeAt(right), durations }, heat);
 }
 
@@ -70,5 +88,11 @@ export function cursorOf(grip: Grip | undefined): string {
   if (x0 && x1) {
     return "move";
   }
-  return (x0 && y0) || (x1 && y1) ? "nwse-resize" : (x1 && y0) || (x0 && y1) ? "nesw-resize" : x0 || x1 ? "ew-resize" : "ns-resize";
+  return (x0 && y0) || (x1 && y1)
+    ? "nwse-resize"
+    : (x1 && y0) || (x0 && y1)
+      ? "nesw-resize"
+      : x0 || x1
+        ? "ew-resize"
+        : "ns-resize";
 }

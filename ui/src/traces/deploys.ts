@@ -10,7 +10,8 @@ export interface Deploy {
 }
 
 /** Spans of each version of each service, as few series as can say it. */
-export const VERSIONS_QUERY = "{ resource.service.version != nil } | count_over_time() by (resource.service.name, resource.service.version) > 0";
+export const VERSIONS_QUERY =
+  "{ resource.service.version != nil } | count_over_time() by (resource.service.name, resource.service.version) > 0";
 
 /**
  * Where versions change. A version that comes back after another one had the service alone counts again; one that is only
@@ -22,23 +23,38 @@ export function deploysOf(series: readonly SpanSeries[], stepNanos: number): Dep
     const [service, version] = [one.labels[0]?.text ?? "", one.labels[1]?.text ?? ""];
     services.set(service, [...(services.get(service) ?? []), { version, times: one.times }]);
   }
-  const deploys = [...services].flatMap(([service, versions]) => changesOf(service, versions, BigInt(stepNanos)));
+  const deploys = [...services].flatMap(([service, versions]) =>
+    changesOf(service, versions, BigInt(stepNanos)),
+  );
   return deploys.sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0));
 }
 
 /** Steps that another version had alone before one counts as rolled back to. */
 const ALONE_STEPS = 3;
 
-function changesOf(service: string, versions: readonly { version: string; times: readonly UnixNanos[] }[], step: bigint): Deploy[] {
-  const steps = versions.flatMap(({ version, times }) => times.map((time) => ({ version, time }))).sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0));
+function changesOf(
+  service: string,
+  versions: readonly { version: string; times: readonly UnixNanos[] }[],
+  step: bigint,
+): Deploy[] {
+  const steps = versions
+    .flatMap(({ version, times }) => times.map((time) => ({ version, time })))
+    .sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0));
   const lastSeen = new Map<string, number>();
   const deploys: Deploy[] = [];
   steps.forEach(({ version, time }, index) => {
     const seen = lastSeen.get(version);
-    const others = steps.slice(seen === undefined ? 0 : seen + 1, index).filter((one) => one.version !== version && one.time < time);
+    const others = steps
+      .slice(seen === undefined ? 0 : seen + 1, index)
+      .filter((one) => one.version !== version && one.time < time);
     if (others.length >= (seen === undefined ? 1 : ALONE_STEPS)) {
       // A value stands at the end of its step.
-      deploys.push({ service, version, before: others[others.length - 1].version, time: (time - step) as UnixNanos });
+      deploys.push({
+        service,
+        version,
+        before: others[others.length - 1].version,
+        time: (time - step) as UnixNanos,
+      });
     }
     lastSeen.set(version, index);
   });

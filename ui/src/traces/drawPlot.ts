@@ -9,7 +9,11 @@ const CELL_PIXELS_MIN = 4;
 const ERROR_DOT_PIXELS = 2;
 const LEVELS = 7;
 
-export function drawAxes(context: CanvasRenderingContext2D, scale: PlotScale, palette: Palette): void {
+export function drawAxes(
+  context: CanvasRenderingContext2D,
+  scale: PlotScale,
+  palette: Palette,
+): void {
   context.clearRect(0, 0, scale.width, scale.height);
   context.font = `11px ${palette.fontUi}`;
   context.textBaseline = "middle";
@@ -58,22 +62,42 @@ function rowsOf(heat: Heat, scale: PlotScale): Row[] {
 }
 
 /** Counts on a logarithmic scale of colours; a dot where spans failed. */
-export function drawHeat(context: CanvasRenderingContext2D, heat: Heat, scale: PlotScale, palette: Palette): void {
+export function drawHeat(
+  context: CanvasRenderingContext2D,
+  heat: Heat,
+  scale: PlotScale,
+  palette: Palette,
+): void {
   const cells = rowsOf(heat, scale).flatMap((row) =>
-    Array.from({ length: heat.columns }, (_, column) => ({ row, column, ...heat.tally(column, column + 1, row.low, row.high) })).filter((cell) => cell.count > 0),
+    Array.from({ length: heat.columns }, (_, column) => ({
+      row,
+      column,
+      ...heat.tally(column, column + 1, row.low, row.high),
+    })).filter((cell) => cell.count > 0),
   );
   const most = cells.reduce((max, cell) => Math.max(max, cell.count), 2);
   for (const { row, column, count } of cells) {
     const left = scale.x(heat.columnStart(column));
     const width = scale.x(heat.columnStart(column + 1)) - left;
     context.fillStyle = palette.heat[levelOf(count, most)];
-    context.fillRect(left, row.top, Math.max(1, width - 0.6), Math.max(1, row.bottom - row.top - 0.6));
+    context.fillRect(
+      left,
+      row.top,
+      Math.max(1, width - 0.6),
+      Math.max(1, row.bottom - row.top - 0.6),
+    );
   }
   context.fillStyle = palette.error;
   for (const { row, column, errors } of cells) {
     if (errors > 0) {
       context.beginPath();
-      context.arc((scale.x(heat.columnStart(column)) + scale.x(heat.columnStart(column + 1))) / 2, (row.top + row.bottom) / 2, ERROR_DOT_PIXELS, 0, 2 * Math.PI);
+      context.arc(
+        (scale.x(heat.columnStart(column)) + scale.x(heat.columnStart(column + 1))) / 2,
+        (row.top + row.bottom) / 2,
+        ERROR_DOT_PIXELS,
+        0,
+        2 * Math.PI,
+      );
       context.fill();
     }
   }
@@ -82,11 +106,19 @@ export function drawHeat(context: CanvasRenderingContext2D, heat: Heat, scale: P
 /** Few spans are drawn as bright as they must be to be seen one by one. */
 function levelOf(count: number, most: number): number {
   const lowest = most < 8 ? 3 : most < 60 ? 2 : 1;
-  return lowest + Math.floor((LEVELS - 0.01 - lowest) * (Math.log(count) / Math.log(Math.max(4, most))));
+  return (
+    lowest + Math.floor((LEVELS - 0.01 - lowest) * (Math.log(count) / Math.log(Math.max(4, most))))
+  );
 }
 
 /** Spans a second as bars, failed ones at the foot; those of the time before as a dashed line. */
-export function drawRate(context: CanvasRenderingContext2D, heat: Heat, scale: PlotScale, palette: Palette, before?: Heat): void {
+export function drawRate(
+  context: CanvasRenderingContext2D,
+  heat: Heat,
+  scale: PlotScale,
+  palette: Palette,
+  before?: Heat,
+): void {
   const seconds = heat.stepNanos / 1e9;
   for (let column = 0; column < heat.columns; column++) {
     const { count, errors } = heat.tally(column, column + 1);
@@ -103,12 +135,24 @@ export function drawRate(context: CanvasRenderingContext2D, heat: Heat, scale: P
     }
   }
   if (before) {
-    dashed(context, before, scale, palette, (column) => before.tally(column, column + 1).count / seconds);
+    dashed(
+      context,
+      before,
+      scale,
+      palette,
+      (column) => before.tally(column, column + 1).count / seconds,
+    );
   }
 }
 
 /** The share of failed spans. */
-export function drawErrors(context: CanvasRenderingContext2D, heat: Heat, scale: PlotScale, palette: Palette, before?: Heat): void {
+export function drawErrors(
+  context: CanvasRenderingContext2D,
+  heat: Heat,
+  scale: PlotScale,
+  palette: Palette,
+  before?: Heat,
+): void {
   const share = (of: Heat) => (column: number) => {
     const { count, errors } = of.tally(column, column + 1);
     return count > 0 ? errors / count : undefined;
@@ -124,7 +168,12 @@ export function drawErrors(context: CanvasRenderingContext2D, heat: Heat, scale:
 type ValueAt = (column: number) => number | undefined;
 
 /** A line through the middles of the columns, broken where there is no value. */
-function line(context: CanvasRenderingContext2D, heat: Heat, scale: PlotScale, valueAt: ValueAt): void {
+function line(
+  context: CanvasRenderingContext2D,
+  heat: Heat,
+  scale: PlotScale,
+  valueAt: ValueAt,
+): void {
   const width = (scale.right - scale.left) / Math.max(1, heat.columns);
   let isBroken = true;
   context.beginPath();
@@ -142,7 +191,13 @@ function line(context: CanvasRenderingContext2D, heat: Heat, scale: PlotScale, v
   context.stroke();
 }
 
-function dashed(context: CanvasRenderingContext2D, before: Heat, scale: PlotScale, palette: Palette, valueAt: ValueAt): void {
+function dashed(
+  context: CanvasRenderingContext2D,
+  before: Heat,
+  scale: PlotScale,
+  palette: Palette,
+  valueAt: ValueAt,
+): void {
   context.strokeStyle = palette.text3;
   context.lineWidth = 1;
   context.setLineDash([3, 3]);
@@ -150,17 +205,30 @@ function dashed(context: CanvasRenderingContext2D, before: Heat, scale: PlotScal
   context.setLineDash([]);
 }
 
-const QUANTILES = [{ share: 0.99, name: "p99", level: 5 }, { share: 0.9, name: "p90", level: 4 }, { share: 0.5, name: "p50", level: 3 }] as const;
+const QUANTILES = [
+  { share: 0.99, name: "p99", level: 5 },
+  { share: 0.9, name: "p90", level: 4 },
+  { share: 0.5, name: "p50", level: 3 },
+] as const;
 const LABEL_PIXELS = 12;
 const LABEL_WIDTH = 22;
 
 /** p50, p90 and p99, the higher the brighter; p99 of the time before as a dashed line. */
-export function drawQuantiles(context: CanvasRenderingContext2D, heat: Heat, scale: PlotScale, palette: Palette, before?: Heat): void {
+export function drawQuantiles(
+  context: CanvasRenderingContext2D,
+  heat: Heat,
+  scale: PlotScale,
+  palette: Palette,
+  before?: Heat,
+): void {
   context.lineJoin = "round";
   if (before) {
     dashed(context, before, scale, palette, (column) => before.quantile(0.99, column, column + 1));
   }
-  const last = Array.from({ length: heat.columns }, (_, column) => column).findLast((column) => heat.tally(column, column + 1).count > 0) ?? 0;
+  const last =
+    Array.from({ length: heat.columns }, (_, column) => column).findLast(
+      (column) => heat.tally(column, column + 1).count > 0,
+    ) ?? 0;
   const labels: { readonly name: string; readonly y: number }[] = [];
   let labelTop = 0;
   context.textAlign = "left";
@@ -168,7 +236,10 @@ export function drawQuantiles(context: CanvasRenderingContext2D, heat: Heat, sca
     context.strokeStyle = palette.heat[level];
     context.lineWidth = 1.5;
     line(context, heat, scale, (column) => heat.quantile(share, column, column + 1));
-    labelTop = Math.max(labelTop + LABEL_PIXELS, scale.y(heat.quantile(share, last, last + 1) ?? 0));
+    labelTop = Math.max(
+      labelTop + LABEL_PIXELS,
+      scale.y(heat.quantile(share, last, last + 1) ?? 0),
+    );
     labels.push({ name, y: labelTop });
   }
   // Above all lines, on a ground of their own: where the range has just ended, there is no room beside them.
@@ -182,7 +253,12 @@ export function drawQuantiles(context: CanvasRenderingContext2D, heat: Heat, sca
 }
 
 /** A dashed line where a release began. */
-export function drawMarkers(context: CanvasRenderingContext2D, times: readonly UnixNanos[], scale: PlotScale, palette: Palette): void {
+export function drawMarkers(
+  context: CanvasRenderingContext2D,
+  times: readonly UnixNanos[],
+  scale: PlotScale,
+  palette: Palette,
+): void {
   context.strokeStyle = palette.text3;
   context.fillStyle = palette.text3;
   context.lineWidth = 1;
@@ -203,7 +279,13 @@ export function drawMarkers(context: CanvasRenderingContext2D, times: readonly U
 }
 
 /** Series in the colours of services. A value stands at the end of its step. */
-export function drawSeries(context: CanvasRenderingContext2D, series: readonly SpanSeries[], factor: number, scale: PlotScale, palette: Palette): void {
+export function drawSeries(
+  context: CanvasRenderingContext2D,
+  series: readonly SpanSeries[],
+  factor: number,
+  scale: PlotScale,
+  palette: Palette,
+): void {
   context.lineWidth = 1.5;
   context.lineJoin = "round";
   series.forEach(({ labels, times, values }, index) => {

@@ -31,7 +31,11 @@ export function durationQuery(spans: string, by: string): string {
 }
 
 /** The answers to both queries as one list, the largest group first. */
-export function groupsOf(counts: readonly SpanSeries[], durations: readonly SpanSeries[], range: ResolvedRange): Group[] {
+export function groupsOf(
+  counts: readonly SpanSeries[],
+  durations: readonly SpanSeries[],
+  range: ResolvedRange,
+): Group[] {
   const stepNanos = BigInt(groupStep(range));
   const first = range.start / stepNanos;
   const length = Number((range.end + stepNanos - 1n) / stepNanos - first);
@@ -39,24 +43,43 @@ export function groupsOf(counts: readonly SpanSeries[], durations: readonly Span
   const keyOf = (value: Attribute) => `${value.type} ${value.text}`;
   for (const { labels, times, values } of counts) {
     const key = keyOf(labels[0]);
-    const group = groups.get(key) ?? { value: labels[0], count: 0, errors: 0, spark: Array.from({ length }, () => 0), p50: 0, p99: 0 };
+    const group = groups.get(key) ?? {
+      value: labels[0],
+      count: 0,
+      errors: 0,
+      spark: Array.from({ length }, () => 0),
+      p50: 0,
+      p99: 0,
+    };
     const sum = values.reduce((total, value) => total + value, 0);
     times.forEach((time, index) => {
-      group.spark[Math.min(length - 1, Math.max(0, Number(time / stepNanos - first) - 1))] += values[index];
+      group.spark[Math.min(length - 1, Math.max(0, Number(time / stepNanos - first) - 1))] +=
+        values[index];
     });
-    groups.set(key, { ...group, count: group.count + sum, errors: group.errors + (labels[1]?.text === "true" ? sum : 0) });
+    groups.set(key, {
+      ...group,
+      count: group.count + sum,
+      errors: group.errors + (labels[1]?.text === "true" ? sum : 0),
+    });
   }
   for (const { labels, values } of durations) {
     const key = keyOf(labels[0]);
     const group = groups.get(key);
     if (group) {
-      groups.set(key, { ...group, [labels.at(-1)?.text === "0.5" ? "p50" : "p99"]: (values.at(-1) ?? 0) * 1e9 });
+      groups.set(key, {
+        ...group,
+        [labels.at(-1)?.text === "0.5" ? "p50" : "p99"]: (values.at(-1) ?? 0) * 1e9,
+      });
     }
   }
-  return [...groups.values()].sort((a, b) => b.count - a.count || (a.value.text < b.value.text ? -1 : 1));
+  return [...groups.values()].sort(
+    (a, b) => b.count - a.count || (a.value.text < b.value.text ? -1 : 1),
+  );
 }
 
 /** The condition of the filter bar that a group meets. */
 export function groupCondition(by: string, { type, text }: Attribute, negated = false): string {
-  return type === "empty" ? `${negated ? "" : "-"}${by}:*` : `${by}${negated ? "!=" : "="}${written(text, type)}`;
+  return type === "empty"
+    ? `${negated ? "" : "-"}${by}:*`
+    : `${by}${negated ? "!=" : "="}${written(text, type)}`;
 }

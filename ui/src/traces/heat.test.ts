@@ -40,13 +40,23 @@ describe("buckets", () => {
     expect(bucketOf(2_000_000) - bucketOf(1_000_000)).toBeGreaterThanOrEqual(7);
     expect(bucketOf(2_000_000) - bucketOf(1_000_000)).toBeLessThanOrEqual(9);
   });
-  test("the query computes them as this page does", () => expect(heatQuery("{}")).toBe("{} | count_over_time() by (duration ^ 0.001 * 11542 - duration ^ 0.001 * 11542 % 1, status = error) > 0"));
-  test("a range is extended to whole columns", () => expect(wholeSteps({ start: at(1), end: at(899) })).toEqual({ start: at(0), end: at(900) }));
-  test("columns are round and about 180", () => expect(heatStep({ start: at(0), end: at(900) })).toBe(5e9));
+  test("the query computes them as this page does", () =>
+    expect(heatQuery("{}")).toBe(
+      "{} | count_over_time() by (duration ^ 0.001 * 11542 - duration ^ 0.001 * 11542 % 1, status = error) > 0",
+    ));
+  test("a range is extended to whole columns", () =>
+    expect(wholeSteps({ start: at(1), end: at(899) })).toEqual({ start: at(0), end: at(900) }));
+  test("columns are round and about 180", () =>
+    expect(heatStep({ start: at(0), end: at(900) })).toBe(5e9));
 });
 
 describe("a heatmap", () => {
-  const heat = heatOf([[5, 1000, false], [15, 1000, false], [15, 5e6, true], [95, 5e6, false]]);
+  const heat = heatOf([
+    [5, 1000, false],
+    [15, 1000, false],
+    [15, 5e6, true],
+    [95, 5e6, false],
+  ]);
   test("counts spans and errors", () => {
     expect(heat.tally()).toEqual({ count: 4, errors: 1 });
     expect(heat.tally(1, 2)).toEqual({ count: 2, errors: 1 });
@@ -57,23 +67,40 @@ describe("a heatmap", () => {
     expect((heat.quantile(1) ?? 0) / 5e6).toBeCloseTo(1, 0);
     expect(heat.quantile(0.5, 4, 5)).toBeUndefined();
   });
-  test("may have nothing in it", () => expect(heatOf([])).toMatchObject({ isEmpty: true, columns: 10 }));
+  test("may have nothing in it", () =>
+    expect(heatOf([])).toMatchObject({ isEmpty: true, columns: 10 }));
 });
 
 describe("a box", () => {
-  const heat = heatOf([[5, 1000, false], [15, 1000, false], [15, 5e6, true], [95, 5e6, false]]);
+  const heat = heatOf([
+    [5, 1000, false],
+    [15, 1000, false],
+    [15, 5e6, true],
+    [95, 5e6, false],
+  ]);
   const box = snapped({ start: at(12), end: at(13), durations: { from: 4e6, to: 6e6 } }, heat);
   test("grows to whole cells, and then counts what the server would find", () => {
     expect([box.start, box.end]).toEqual([at(10), at(20)]);
     expect(tallyIn(box, heat)).toEqual({ count: 1, errors: 1 });
     expect(snapped(box, heat)).toEqual(box);
-    expect(boxCondition(box, "traceDuration")).toMatch(/^traceDuration >= \d+ns && traceDuration < \d+ns$/);
-    expect(boxCondition(box, "duration")).toBe(`duration >= ${box.durations?.from}ns && duration < ${box.durations?.to}ns`);
+    expect(boxCondition(box, "traceDuration")).toMatch(
+      /^traceDuration >= \d+ns && traceDuration < \d+ns$/,
+    );
+    expect(boxCondition(box, "duration")).toBe(
+      `duration >= ${box.durations?.from}ns && duration < ${box.durations?.to}ns`,
+    );
   });
   test("stands in the URL and comes back", () => {
     expect(readBox(boxText(box))).toEqual(box);
-    expect(readBox(boxText({ ...box, durations: undefined }))).toEqual({ ...box, durations: undefined });
-    expect([readBox("5-4"), readBox("a-b"), readBox(undefined)]).toEqual([undefined, undefined, undefined]);
+    expect(readBox(boxText({ ...box, durations: undefined }))).toEqual({
+      ...box,
+      durations: undefined,
+    });
+    expect([readBox("5-4"), readBox("a-b"), readBox(undefined)]).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ]);
   });
   test("moves by cells and never gets empty or leaves the range", () => {
     const still = { start: 0, end: 0, from: 0, to: 0 };
@@ -82,5 +109,9 @@ describe("a box", () => {
     expect(shifted(box, { ...still, end: -5 }, heat)).toEqual(box);
     expect(tallyIn(shifted(box, { ...still, from: -200 }, heat), heat).count).toBe(2);
   });
-  test("made by key is around the slow ones", () => expect(tallyIn(shifted(firstBox(heat, true), { start: -10, end: 10, from: 0, to: 0 }, heat), heat).count).toBe(2));
+  test("made by key is around the slow ones", () =>
+    expect(
+      tallyIn(shifted(firstBox(heat, true), { start: -10, end: 10, from: 0, to: 0 }, heat), heat)
+        .count,
+    ).toBe(2));
 });

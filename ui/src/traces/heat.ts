@@ -21,7 +21,10 @@ export function heatStep(range: ResolvedRange): number {
 /** The same range in whole steps, so that plot, lists and explanations are about the same spans. */
 export function wholeSteps(range: ResolvedRange): ResolvedRange {
   const step = BigInt(heatStep(range));
-  return { start: unixNanos((range.start / step) * step), end: unixNanos(((range.end + step - 1n) / step) * step) };
+  return {
+    start: unixNanos((range.start / step) * step),
+    end: unixNanos(((range.end + step - 1n) / step) * step),
+  };
 }
 
 /** What is measured: each span by itself, or the whole trace that a root stands for. */
@@ -82,7 +85,12 @@ export class Heat {
    *
    * @param failures counts what failed, where the status of the spans themselves does not say it
    */
-  static read({ series }: SpanSeriesAnswer, range: ResolvedRange, stepNanos: number, failures?: SpanSeriesAnswer): Heat {
+  static read(
+    { series }: SpanSeriesAnswer,
+    range: ResolvedRange,
+    stepNanos: number,
+    failures?: SpanSeriesAnswer,
+  ): Heat {
     const step = BigInt(stepNanos);
     const start = (range.start / step) * step;
     const columns = Number((range.end - start + step - 1n) / step);
@@ -102,8 +110,19 @@ export class Heat {
       });
     };
     series.forEach((one) => add(one, counts));
-    (failures?.series ?? series.filter((one) => one.labels[1]?.text === "true")).forEach((one) => add(one, errors));
-    return new Heat(unixNanos(start), stepNanos, columns, rows > 0 ? lowest : 0, rows > 0 ? highest : 0, counts, errors, failures ? "traces" : "spans");
+    (failures?.series ?? series.filter((one) => one.labels[1]?.text === "true")).forEach((one) =>
+      add(one, errors),
+    );
+    return new Heat(
+      unixNanos(start),
+      stepNanos,
+      columns,
+      rows > 0 ? lowest : 0,
+      rows > 0 ? highest : 0,
+      counts,
+      errors,
+      failures ? "traces" : "spans",
+    );
   }
 
   /** The same with several columns in one, for what says little of a few spans. */
@@ -112,10 +131,23 @@ export class Heat {
     const rows = this.highest - this.lowest;
     const join = (cells: Float64Array) => {
       const joined = new Float64Array(rows * columns);
-      cells.forEach((count, index) => { joined[Math.floor(Math.floor(index / rows) / factor) * rows + (index % rows)] += count; });
+      cells.forEach((count, index) => {
+        joined[Math.floor(Math.floor(index / rows) / factor) * rows + (index % rows)] += count;
+      });
       return joined;
     };
-    return factor <= 1 ? this : new Heat(this.start, this.stepNanos * factor, columns, this.lowest, this.highest, join(this.counts), join(this.errors), this.items);
+    return factor <= 1
+      ? this
+      : new Heat(
+          this.start,
+          this.stepNanos * factor,
+          columns,
+          this.lowest,
+          this.highest,
+          join(this.counts),
+          join(this.errors),
+          this.items,
+        );
   }
 
   get isEmpty(): boolean {
@@ -132,7 +164,11 @@ export class Heat {
     let errors = 0;
     const rows = this.highest - this.lowest;
     for (let column = Math.max(0, from); column < Math.min(this.columns, to); column++) {
-      for (let row = Math.max(0, low - this.lowest); row < Math.min(rows, high - this.lowest); row++) {
+      for (
+        let row = Math.max(0, low - this.lowest);
+        row < Math.min(rows, high - this.lowest);
+        row++
+      ) {
         count += this.counts[column * rows + row];
         errors += this.errors[column * rows + row];
       }

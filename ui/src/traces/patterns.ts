@@ -17,7 +17,9 @@ export interface Pattern {
 export function patternsOf(traces: readonly TraceSummary[]): Pattern[] {
   const groups = new Map<string, TraceSummary[]>();
   for (const trace of traces) {
-    const way = trace.services.map((one) => `${one.service}${one.errorCount > 0 ? "!" : ""}`).sort();
+    const way = trace.services
+      .map((one) => `${one.service}${one.errorCount > 0 ? "!" : ""}`)
+      .sort();
     const key = JSON.stringify([trace.rootService, trace.rootOperation, ...way]);
     const group = groups.get(key);
     if (group) {
@@ -26,15 +28,22 @@ export function patternsOf(traces: readonly TraceSummary[]): Pattern[] {
       groups.set(key, [trace]);
     }
   }
-  return [...groups].map(([key, list]) => patternOf(key, list)).sort((a, b) => b.traces.length - a.traces.length || (a.key < b.key ? -1 : 1));
+  return [...groups]
+    .map(([key, list]) => patternOf(key, list))
+    .sort((a, b) => b.traces.length - a.traces.length || (a.key < b.key ? -1 : 1));
 }
 
 function patternOf(key: string, list: readonly TraceSummary[]): Pattern {
   const traces = [...list].sort((a, b) => b.durationNanos - a.durationNanos);
   const [{ rootService, rootOperation, services }] = traces;
   return {
-    key, rootService, rootOperation, traces,
-    services: services.map((one) => ({ name: one.service, failed: one.errorCount > 0 })).sort((a, b) => (a.name < b.name ? -1 : 1)),
+    key,
+    rootService,
+    rootOperation,
+    traces,
+    services: services
+      .map((one) => ({ name: one.service, failed: one.errorCount > 0 }))
+      .sort((a, b) => (a.name < b.name ? -1 : 1)),
     errorCount: traces.filter((one) => one.errorCount > 0).length,
     medianNanos: traces[Math.floor(traces.length / 2)].durationNanos,
   };

@@ -32,7 +32,12 @@ export class PlotScale {
   private readonly low: number;
   private readonly high: number;
 
-  constructor(readonly range: ResolvedRange, readonly values: Values, readonly width: number, readonly height: number) {
+  constructor(
+    readonly range: ResolvedRange,
+    readonly values: Values,
+    readonly width: number,
+    readonly height: number,
+  ) {
     this.right = Math.max(LEFT + 1, width - RIGHT);
     this.bottom = Math.max(TOP + 1, height - BOTTOM);
     this.low = this.project(values.low);
@@ -55,7 +60,9 @@ export class PlotScale {
 
   timeAt(x: number): UnixNanos {
     const share = Math.min(1, Math.max(0, (x - LEFT) / (this.right - LEFT)));
-    return unixNanos(this.range.start + BigInt(Math.round(share * Number(this.range.end - this.range.start))));
+    return unixNanos(
+      this.range.start + BigInt(Math.round(share * Number(this.range.end - this.range.start))),
+    );
   }
 
   valueAt(y: number): number {
@@ -66,7 +73,9 @@ export class PlotScale {
 
   get valueMarks(): Mark<number>[] {
     const label = LABELS[this.values.unit];
-    return (this.values.axis === "log" ? logMarks(this.values) : linearMarks(this.values)).map((at) => ({ at, label: label(at) }));
+    return (this.values.axis === "log" ? logMarks(this.values) : linearMarks(this.values)).map(
+      (at) => ({ at, label: label(at) }),
+    );
   }
 
   get timeMarks(): Mark<UnixNanos>[] {
@@ -96,10 +105,13 @@ function linearMarks({ low, high }: Values): number[] {
   const rough = (high - low) / 4;
   const power = 10 ** Math.floor(Math.log10(rough || 1));
   const step = power * ([1, 2, 5, 10].find((one) => one * power >= rough) ?? 10);
-  return Array.from({ length: 8 }, (_, k) => (Math.ceil(low / step) + k) * step).filter((one) => one <= high);
+  return Array.from({ length: 8 }, (_, k) => (Math.ceil(low / step) + k) * step).filter(
+    (one) => one <= high,
+  );
 }
 
-const numberLabel = (value: number) => (value > 0 && value < 10 ? String(Number(value.toPrecision(2))) : formatShort(value));
+const numberLabel = (value: number) =>
+  value > 0 && value < 10 ? String(Number(value.toPrecision(2))) : formatShort(value);
 const LABELS: Readonly<Record<Values["unit"], (value: number) => string>> = {
   duration: (value) => formatDuration(value).replace(/\.0+(?= )/, ""),
   rate: (value) => `${numberLabel(value)}/s`,

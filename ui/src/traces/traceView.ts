@@ -3,7 +3,13 @@ import type { TraceOrder, TraceSummary } from "../api/traces";
 import type { FilterJson } from "../api/generated/heliograph/v1/common_pb";
 import { servicesOf, type Selection } from "../explain/selection";
 import { narrowed, spanCondition } from "../query/traceql";
-import { chosenValues, serverQuery, spansOf, withToggledValue, type TraceQuery } from "../query/traceQuery";
+import {
+  chosenValues,
+  serverQuery,
+  spansOf,
+  withToggledValue,
+  type TraceQuery,
+} from "../query/traceQuery";
 import type { ResolvedRange } from "../time/range";
 import { boxCondition, readBox, type Box } from "./box";
 import type { ValueAxis } from "./plotScale";
@@ -56,14 +62,21 @@ export interface Spans {
 /** The spans that the plot shows. */
 export function plotted(view: TraceView, range: ResolvedRange): Spans {
   const spans = spansOf(view.query);
-  return view.rootsOnly ? { range, query: narrowed(spans, ROOTS), areRoots: true } : { range, query: spans };
+  return view.rootsOnly
+    ? { range, query: narrowed(spans, ROOTS), areRoots: true }
+    : { range, query: spans };
 }
 
 /** The spans that the lists are about: those in the box, or all of the plot. */
 export function listed(view: TraceView, range: ResolvedRange): Spans {
   const { query } = plotted(view, range);
-  const condition = view.box ? boxCondition(view.box, view.rootsOnly ? "traceDuration" : "duration") : "";
-  return { range: view.box ? { start: view.box.start, end: view.box.end } : range, query: condition === "" ? query : narrowed(query, condition) };
+  const condition = view.box
+    ? boxCondition(view.box, view.rootsOnly ? "traceDuration" : "duration")
+    : "";
+  return {
+    range: view.box ? { start: view.box.start, end: view.box.end } : range,
+    query: condition === "" ? query : narrowed(query, condition),
+  };
 }
 
 /** What the server is asked for the list of traces. */
@@ -74,7 +87,9 @@ export interface Asked {
 }
 
 export function asked(view: TraceView, range: ResolvedRange): Asked {
-  return view.box ? { ...listed(view, range), filter: undefined } : { range, ...serverQuery(view.query) };
+  return view.box
+    ? { ...listed(view, range), filter: undefined }
+    : { range, ...serverQuery(view.query) };
 }
 
 /**
@@ -82,21 +97,43 @@ export function asked(view: TraceView, range: ResolvedRange): Asked {
  *
  * @param traces those in the box, as far as they are known
  */
-export function selectionsOf(view: TraceView, range: ResolvedRange, traces: readonly TraceSummary[]): Selection[] {
+export function selectionsOf(
+  view: TraceView,
+  range: ResolvedRange,
+  traces: readonly TraceSummary[],
+): Selection[] {
   if (view.explaining === "errors") {
     return failuresOf(view.query, range, traces);
   }
   if (view.list === "groups" && view.group !== "") {
     const whole = listed(view, range);
-    const part = { range: whole.range, query: narrowed(whole.query, spanCondition(view.group, "short")) };
-    return [{ items: "spans", part, whole, apart: view.by === "service" ? ["service", "service.name"] : [view.by.replace(/^(?:resource|scope|span|event|link)\./, "")] }];
+    const part = {
+      range: whole.range,
+      query: narrowed(whole.query, spanCondition(view.group, "short")),
+    };
+    return [
+      {
+        items: "spans",
+        part,
+        whole,
+        apart:
+          view.by === "service"
+            ? ["service", "service.name"]
+            : [view.by.replace(/^(?:resource|scope|span|event|link)\./, "")],
+      },
+    ];
   }
   if (view.box === undefined) {
     return [];
   }
   const { query } = plotted(view, range);
   const apart = view.box.durations ? ["duration", "trace_duration"] : [];
-  const marked: Selection = { items: "spans", part: listed(view, range), whole: { range, query }, apart };
+  const marked: Selection = {
+    items: "spans",
+    part: listed(view, range),
+    whole: { range, query },
+    apart,
+  };
   return view.rootsOnly ? [marked, ...servicesOf(traces, range, apart)] : [marked];
 }
 
@@ -112,13 +149,37 @@ export function withErrors(query: TraceQuery): TraceQuery {
 
 /** What failures have by their nature: they would explain themselves. */
 const OF_FAILURES = [
-  "status", "status_message", "event_name", "error", "error.type", "error.message", "exception.type", "exception.message", "exception.stacktrace", "exception.escaped",
-  "otel.status_code", "otel.status_description", "http.status_code", "http.response.status_code", "rpc.grpc.status_code", "rpc.response.status_code", "db.response.status_code",
+  "status",
+  "status_message",
+  "event_name",
+  "error",
+  "error.type",
+  "error.message",
+  "exception.type",
+  "exception.message",
+  "exception.stacktrace",
+  "exception.escaped",
+  "otel.status_code",
+  "otel.status_description",
+  "http.status_code",
+  "http.response.status_code",
+  "rpc.grpc.status_code",
+  "rpc.response.status_code",
+  "db.response.status_code",
 ];
 
 /** What failed beside all others of the same kind: those that the query finds without its condition on the status. */
-function failuresOf(query: TraceQuery, range: ResolvedRange, traces: readonly TraceSummary[]): Selection[] {
+function failuresOf(
+  query: TraceQuery,
+  range: ResolvedRange,
+  traces: readonly TraceSummary[],
+): Selection[] {
   const whole = spansOf(asksForErrors(query) ? withToggledValue(query, "status", "error") : query);
-  const failed: Selection = { items: "spans", part: { range, query: narrowed(whole, "status = error") }, whole: { range, query: whole }, apart: OF_FAILURES };
+  const failed: Selection = {
+    items: "spans",
+    part: { range, query: narrowed(whole, "status = error") },
+    whole: { range, query: whole },
+    apart: OF_FAILURES,
+  };
   return [failed, ...servicesOf(traces, range, OF_FAILURES)];
 }

@@ -27,7 +27,15 @@ export function useTraceSearch(asked: Asked, order: TraceOrder, enabled = true) 
   const { http, nowMillis } = useSession();
   const search = { ...asked, order, limit: PAGE_SIZE };
   return useInfiniteQuery({
-    queryKey: ["traces", http.tenant, rangeKey(asked.range), nowMillis, asked.filter, asked.query, order],
+    queryKey: [
+      "traces",
+      http.tenant,
+      rangeKey(asked.range),
+      nowMillis,
+      asked.filter,
+      asked.query,
+      order,
+    ],
     queryFn: ({ pageParam, signal }) => searchTraces(http, search, pageParam, signal),
     initialPageParam: "",
     getNextPageParam: (page) => page.nextCursor || undefined,
@@ -44,9 +52,16 @@ export function useHeat(spans: Spans, enabled: boolean) {
   return useQuery({
     queryKey: ["heat", http.tenant, rangeKey(spans.range), nowMillis, spans.query],
     queryFn: async ({ signal }) => {
-      const ask = (query: string) => querySpanSeries(http, { range: spans.range, query, stepNanos }, signal);
-      const [answer, failures] = await Promise.all([ask(heatQuery(spans.query, spans.areRoots ? "traceDuration" : "duration")), spans.areRoots ? ask(failureQuery(spans.query)) : undefined]);
-      return { heat: Heat.read(answer, spans.range, stepNanos, failures), statistics: answer.statistics };
+      const ask = (query: string) =>
+        querySpanSeries(http, { range: spans.range, query, stepNanos }, signal);
+      const [answer, failures] = await Promise.all([
+        ask(heatQuery(spans.query, spans.areRoots ? "traceDuration" : "duration")),
+        spans.areRoots ? ask(failureQuery(spans.query)) : undefined,
+      ]);
+      return {
+        heat: Heat.read(answer, spans.range, stepNanos, failures),
+        statistics: answer.statistics,
+      };
     },
     enabled,
     // A heatmap is no plain object: comparing it with the last one would take it apart.
@@ -60,7 +75,8 @@ export function useSpanSeries(query: string, enabled: boolean) {
   const { http, range, key } = useSession();
   return useQuery({
     queryKey: ["span series", query, ...key],
-    queryFn: ({ signal }) => querySpanSeries(http, { query, range, stepNanos: heatStep(range) }, signal),
+    queryFn: ({ signal }) =>
+      querySpanSeries(http, { query, range, stepNanos: heatStep(range) }, signal),
     enabled,
     placeholderData: keepPreviousData,
   });
@@ -73,7 +89,11 @@ export function useDeploys() {
     queryKey: ["deploys", ...key],
     queryFn: async ({ signal }) => {
       const stepNanos = heatStep(range);
-      const { series } = await querySpanSeries(http, { range, query: VERSIONS_QUERY, stepNanos }, signal);
+      const { series } = await querySpanSeries(
+        http,
+        { range, query: VERSIONS_QUERY, stepNanos },
+        signal,
+      );
       return deploysOf(series, stepNanos);
     },
     placeholderData: keepPreviousData,
@@ -88,12 +108,19 @@ export function useDeploysAround(time: UnixNanos) {
   const { http } = useSession();
   // A time that is found anew with each refresh moves a little.
   const middle = (time / AROUND_AFTER) * AROUND_AFTER;
-  const range = { start: unixNanos(middle - AROUND_BEFORE), end: unixNanos(middle + 2n * AROUND_AFTER) };
+  const range = {
+    start: unixNanos(middle - AROUND_BEFORE),
+    end: unixNanos(middle + 2n * AROUND_AFTER),
+  };
   return useQuery({
     queryKey: ["deploys around", http.tenant, rangeKey(range)],
     queryFn: async ({ signal }) => {
       const stepNanos = heatStep(range);
-      const { series } = await querySpanSeries(http, { range, query: VERSIONS_QUERY, stepNanos }, signal);
+      const { series } = await querySpanSeries(
+        http,
+        { range, query: VERSIONS_QUERY, stepNanos },
+        signal,
+      );
       return deploysOf(series, stepNanos);
     },
     placeholderData: keepPreviousData,
@@ -102,7 +129,10 @@ export function useDeploysAround(time: UnixNanos) {
 
 export function useStatus() {
   const { http } = useSession();
-  return useQuery({ queryKey: ["status", http.tenant], queryFn: ({ signal }) => getStatus(http, signal) });
+  return useQuery({
+    queryKey: ["status", http.tenant],
+    queryFn: ({ signal }) => getStatus(http, signal),
+  });
 }
 
 export interface Hint {
@@ -122,8 +152,16 @@ export function useHints(query: string) {
       const found = await Promise.all(
         parts.map(async (part): Promise<Hint> => {
           const remaining = withoutPart(query, part);
-          const { series } = await querySpanSeries(http, { range, query: `${spanset(remaining, "exact")} | count_over_time()`, stepNanos: 0 }, signal);
-          return { condition: query.slice(part.start, part.end), remaining, count: series[0]?.values[0] ?? 0 };
+          const { series } = await querySpanSeries(
+            http,
+            { range, query: `${spanset(remaining, "exact")} | count_over_time()`, stepNanos: 0 },
+            signal,
+          );
+          return {
+            condition: query.slice(part.start, part.end),
+            remaining,
+            count: series[0]?.values[0] ?? 0,
+          };
         }),
       );
       return found.filter((one) => one.count > 0);
@@ -135,4 +173,3 @@ export function useHints(query: string) {
 export function isFilter(text: string): boolean {
   return parseQuery(text).error === undefined;
 }
-

@@ -29,23 +29,51 @@ export function UsagePage() {
   const tenant = http.tenant || DEFAULT_TENANT;
   const retry = () => void result.refetch();
   if (!usage) {
-    return result.error ? <Failure what="The usage is unknown" error={result.error} retry={retry} /> : <LoadingBar on />;
+    return result.error ? (
+      <Failure what="The usage is unknown" error={result.error} retry={retry} />
+    ) : (
+      <LoadingBar on />
+    );
   }
   return (
     <>
-      <header className={css.head}><h1>Usage</h1><span className="text3">of tenant {tenant}</span></header>
+      <header className={css.head}>
+        <h1>Usage</h1>
+        <span className="text3">of tenant {tenant}</span>
+      </header>
       <LoadingBar on={result.isPlaceholderData} />
       {result.error && <StaleStrip error={result.error} retry={retry} />}
-      {tenants.error && <Strip>The list of tenants could not be read: {tenants.error.message}</Strip>}
+      {tenants.error && (
+        <Strip>The list of tenants could not be read: {tenants.error.message}</Strip>
+      )}
       <PartialStrip statistics={usage.statistics} />
       <div className={css.page} tabIndex={0} role="region" aria-label="Usage">
-        <div className={css.pair}><Limits usage={usage} /><Activity usage={usage} /></div>
+        <div className={css.pair}>
+          <Limits usage={usage} />
+          <Activity usage={usage} />
+        </div>
         <Services usage={usage} />
-        <div className={css.pair}><UnreadMetrics usage={usage} /><LargestAttributes usage={usage} /></div>
-        {tenants.data && tenants.data.length > 0 && <Tenants tenants={tenants.data} chosen={tenant} />}
-        {usage.estimates.length > 0 && <section><h2>What is estimated</h2><ul>{usage.estimates.map((one) => <li key={one}>{one}</li>)}</ul></section>}
+        <div className={css.pair}>
+          <UnreadMetrics usage={usage} />
+          <LargestAttributes usage={usage} />
+        </div>
+        {tenants.data && tenants.data.length > 0 && (
+          <Tenants tenants={tenants.data} chosen={tenant} />
+        )}
+        {usage.estimates.length > 0 && (
+          <section>
+            <h2>What is estimated</h2>
+            <ul>
+              {usage.estimates.map((one) => (
+                <li key={one}>{one}</li>
+              ))}
+            </ul>
+          </section>
+        )}
       </div>
-      <StatusBar><Cost statistics={usage.statistics} /></StatusBar>
+      <StatusBar>
+        <Cost statistics={usage.statistics} />
+      </StatusBar>
     </>
   );
 }

@@ -12,7 +12,9 @@ const NEAR = 0.8;
 const bytes = (value: number) => formatBytes(Math.round(value));
 const rate = (value: number) => `${value < 10 ? Number(value.toFixed(2)) : formatCount(value)}/s`;
 
-const LIMITS: Readonly<Record<LimitKind, readonly [name: string, format: (value: number) => string]>> = {
+const LIMITS: Readonly<
+  Record<LimitKind, readonly [name: string, format: (value: number) => string]>
+> = {
   UNSPECIFIED: ["Another limit", formatCount],
   BYTES_PER_SECOND: ["Bytes sent", (value) => `${bytes(value)}/s`],
   ITEMS_PER_SECOND: ["Items sent", rate],
@@ -27,11 +29,34 @@ export function Limits({ usage }: { readonly usage: Usage }) {
   return (
     <section>
       <h2>Limits</h2>
-      <p>As they are now; rates are those of the last minute. What is not listed has no limit for this tenant.</p>
-      <Table name="Limits" head={<><th>Of</th><th>Used</th><th>Limit</th><th>Share</th></>} rows={usage.limits}>
+      <p>
+        As they are now; rates are those of the last minute. What is not listed has no limit for
+        this tenant.
+      </p>
+      <Table
+        name="Limits"
+        head={
+          <>
+            <th>Of</th>
+            <th>Used</th>
+            <th>Limit</th>
+            <th>Share</th>
+          </>
+        }
+        rows={usage.limits}
+      >
         {({ kind, used, limit }) => {
           const [name, format] = LIMITS[kind];
-          return <tr key={kind}><th scope="row">{name}</th><td>{format(used)}</td><td className="text2">{format(limit)}</td><td><Share part={used} whole={limit} isNear={used >= NEAR * limit} /></td></tr>;
+          return (
+            <tr key={kind}>
+              <th scope="row">{name}</th>
+              <td>{format(used)}</td>
+              <td className="text2">{format(limit)}</td>
+              <td>
+                <Share part={used} whole={limit} isNear={used >= NEAR * limit} />
+              </td>
+            </tr>
+          );
         }}
       </Table>
     </section>
@@ -44,14 +69,42 @@ export function Activity({ usage: { started, activity, redactions } }: { readonl
       <h2>Since the server started</h2>
       <p>{formatWall(started)}</p>
       <dl className={settings.facts}>
-        <Fact name="Received" value={formatBytes(activity.receivedBytes)} note={`${formatCount(activity.receivedItems)} items`} />
-        <Fact name="Requests limited" value={formatCount(activity.limitedRequests)} tone={activity.limitedRequests > 0 ? "warn" : "ok"} />
+        <Fact
+          name="Received"
+          value={formatBytes(activity.receivedBytes)}
+          note={`${formatCount(activity.receivedItems)} items`}
+        />
+        <Fact
+          name="Requests limited"
+          value={formatCount(activity.limitedRequests)}
+          tone={activity.limitedRequests > 0 ? "warn" : "ok"}
+        />
         <Fact name="Queries" value={formatCount(activity.queries)} />
-        <Fact name="Queries refused" value={formatCount(activity.refusedQueries)} tone={activity.refusedQueries > 0 ? "warn" : "ok"} />
+        <Fact
+          name="Queries refused"
+          value={formatCount(activity.refusedQueries)}
+          tone={activity.refusedQueries > 0 ? "warn" : "ok"}
+        />
       </dl>
       {redactions.length > 0 && (
-        <Table name="Redactions" head={<><th>Redacted by rule</th><th className={css.words}>Action</th><th>Times</th></>} rows={redactions}>
-          {({ rule, action, count }) => <tr key={`${action} ${rule}`}><th scope="row">{plainText(rule)}</th><td className={`${css.words} text2`}>{action}</td><td>{formatCount(count)}</td></tr>}
+        <Table
+          name="Redactions"
+          head={
+            <>
+              <th>Redacted by rule</th>
+              <th className={css.words}>Action</th>
+              <th>Times</th>
+            </>
+          }
+          rows={redactions}
+        >
+          {({ rule, action, count }) => (
+            <tr key={`${action} ${rule}`}>
+              <th scope="row">{plainText(rule)}</th>
+              <td className={`${css.words} text2`}>{action}</td>
+              <td>{formatCount(count)}</td>
+            </tr>
+          )}
         </Table>
       )}
     </section>

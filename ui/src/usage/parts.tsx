@@ -23,19 +23,43 @@ export function Table<T>({ name, head, rows, count = rows.length, children }: Ta
   return (
     <>
       <div className={css.wide} tabIndex={0} role="group" aria-label={name}>
-        <table className={settings.table}><thead><tr>{head}</tr></thead><tbody>{shown.map(children)}</tbody></table>
+        <table className={settings.table}>
+          <thead>
+            <tr>{head}</tr>
+          </thead>
+          <tbody>{shown.map(children)}</tbody>
+        </table>
       </div>
       {count > FIRST_ROWS && (
         <div className={css.more}>
-          <span>{formatCount(shown.length)} of {formatCount(count)}</span>
-          <Button look="ghost" aria-expanded={isWhole} onClick={() => setWhole(!isWhole)}>{isWhole ? "Show fewer" : "Show more"}</Button>
+          <span>
+            {formatCount(shown.length)} of {formatCount(count)}
+          </span>
+          <Button look="ghost" aria-expanded={isWhole} onClick={() => setWhole(!isWhole)}>
+            {isWhole ? "Show fewer" : "Show more"}
+          </Button>
         </div>
       )}
     </>
   );
 }
 
-export function Share({ part, whole, isNear = false }: { readonly part: number; readonly whole: number; readonly isNear?: boolean }) {
-  const style = { "--share": `${whole === 0 ? 0 : Math.min(100, (100 * part) / whole)}%` } as React.CSSProperties;
-  return <span className={`${css.share} ${isNear ? `${css.near} warnText` : ""}`}>{formatPercent(part, whole)}<i style={style} /></span>;
+export function Share({
+  part,
+  whole,
+  isNear = false,
+}: {
+  readonly part: number;
+  readonly whole: number;
+  readonly isNear?: boolean;
+}) {
+  const style = {
+    "--share": `${whole === 0 ? 0 : Math.min(100, (100 * part) / whole)}%`,
+  } as React.CSSProperties;
+  return (
+    <span className={`${css.share} ${isNear ? `${css.near} warnText` : ""}`}>
+      {formatPercent(part, whole)}
+      <i style={style} />
+    </span>
+  );
 }

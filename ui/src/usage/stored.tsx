@@ -7,14 +7,29 @@ import settings from "../controls/sections.module.css";
 import { formatBytes, formatCount, formatShort } from "../time/format";
 import { Share, Table } from "./parts";
 
-const STORED_HEAD = <><th>Spans</th><th>Traces, disk</th><th>Log records</th><th>Logs, disk</th><th>Data points</th><th>Metrics, disk</th><th>Series</th><th>All, disk</th></>;
+const STORED_HEAD = (
+  <>
+    <th>Spans</th>
+    <th>Traces, disk</th>
+    <th>Log records</th>
+    <th>Logs, disk</th>
+    <th>Data points</th>
+    <th>Metrics, disk</th>
+    <th>Series</th>
+    <th>All, disk</th>
+  </>
+);
 
 function StoredCells({ stored: { signals, bytes } }: { readonly stored: Stored }) {
   return (
     <>
       {SIGNALS.flatMap((signal) => [
-        <td key={signal} className="text2">{signals[signal].items > 0 && formatShort(signals[signal].items)}</td>,
-        <td key={`${signal} bytes`}>{signals[signal].items > 0 && formatBytes(signals[signal].bytes)}</td>,
+        <td key={signal} className="text2">
+          {signals[signal].items > 0 && formatShort(signals[signal].items)}
+        </td>,
+        <td key={`${signal} bytes`}>
+          {signals[signal].items > 0 && formatBytes(signals[signal].bytes)}
+        </td>,
       ])}
       <td className="text2">{signals.metrics.series > 0 && formatShort(signals.metrics.series)}</td>
       <td className="medium">{formatBytes(bytes)}</td>
@@ -27,21 +42,60 @@ export function Services({ usage: { all, services, serviceCount } }: { readonly 
   return (
     <section>
       <h2>Stored in this time range</h2>
-      {services.length === 0 ? <p>Nothing. A longer range may have more.</p> : (
+      {services.length === 0 ? (
+        <p>Nothing. A longer range may have more.</p>
+      ) : (
         <>
           <dl className={settings.facts}>
             <Fact name="All" value={formatBytes(all.bytes)} />
-            <Fact name="Traces" value={formatBytes(traces.bytes)} note={`${formatCount(traces.items)} spans`} />
-            <Fact name="Logs" value={formatBytes(logs.bytes)} note={`${formatCount(logs.items)} records`} />
-            <Fact name="Metrics" value={formatBytes(metrics.bytes)} note={`${formatCount(metrics.items)} points of ${formatCount(metrics.series)} series`} />
+            <Fact
+              name="Traces"
+              value={formatBytes(traces.bytes)}
+              note={`${formatCount(traces.items)} spans`}
+            />
+            <Fact
+              name="Logs"
+              value={formatBytes(logs.bytes)}
+              note={`${formatCount(logs.items)} records`}
+            />
+            <Fact
+              name="Metrics"
+              value={formatBytes(metrics.bytes)}
+              note={`${formatCount(metrics.items)} points of ${formatCount(metrics.series)} series`}
+            />
           </dl>
-          <p>Bytes are those on the disk, with indexes. The newest items are in memory and take none yet.{services.some((one) => one.name === "unknown_service") && <> <code>unknown_service</code> has what names no service, such as the metrics that are made of spans.</>}</p>
-          <Table name="Services" head={<><th>Service</th>{STORED_HEAD}<th>Share</th></>} rows={services} count={serviceCount}>
+          <p>
+            Bytes are those on the disk, with indexes. The newest items are in memory and take none
+            yet.
+            {services.some((one) => one.name === "unknown_service") && (
+              <>
+                {" "}
+                <code>unknown_service</code> has what names no service, such as the metrics that are
+                made of spans.
+              </>
+            )}
+          </p>
+          <Table
+            name="Services"
+            head={
+              <>
+                <th>Service</th>
+                {STORED_HEAD}
+                <th>Share</th>
+              </>
+            }
+            rows={services}
+            count={serviceCount}
+          >
             {(service) => (
               <tr key={service.name}>
-                <th scope="row" title={plainText(service.name)}><ServiceSquare service={service.name} /> {plainText(service.name)}</th>
+                <th scope="row" title={plainText(service.name)}>
+                  <ServiceSquare service={service.name} /> {plainText(service.name)}
+                </th>
                 <StoredCells stored={service} />
-                <td><Share part={service.bytes} whole={all.bytes} /></td>
+                <td>
+                  <Share part={service.bytes} whole={all.bytes} />
+                </td>
               </tr>
             )}
           </Table>
@@ -51,19 +105,47 @@ export function Services({ usage: { all, services, serviceCount } }: { readonly 
   );
 }
 
-export function Tenants({ tenants, chosen }: { readonly tenants: readonly TenantUsage[]; readonly chosen: string }) {
+export function Tenants({
+  tenants,
+  chosen,
+}: {
+  readonly tenants: readonly TenantUsage[];
+  readonly chosen: string;
+}) {
   return (
     <section>
       <h2>All tenants</h2>
-      <p>All that each keeps, whatever the time range, and what it has sent to this server since it started.</p>
-      <Table name="Tenants" head={<><th>Tenant</th>{STORED_HEAD}<th>Received</th><th>Requests limited</th><th>Queries refused</th></>} rows={tenants.toSorted((a, b) => b.bytes - a.bytes)}>
+      <p>
+        All that each keeps, whatever the time range, and what it has sent to this server since it
+        started.
+      </p>
+      <Table
+        name="Tenants"
+        head={
+          <>
+            <th>Tenant</th>
+            {STORED_HEAD}
+            <th>Received</th>
+            <th>Requests limited</th>
+            <th>Queries refused</th>
+          </>
+        }
+        rows={tenants.toSorted((a, b) => b.bytes - a.bytes)}
+      >
         {(tenant) => (
           <tr key={tenant.name}>
-            <th scope="row">{tenant.name} {tenant.name === chosen && <span className={controls.chip}>this one</span>}</th>
+            <th scope="row">
+              {tenant.name}{" "}
+              {tenant.name === chosen && <span className={controls.chip}>this one</span>}
+            </th>
             <StoredCells stored={tenant} />
             <td>{formatBytes(tenant.receivedBytes)}</td>
-            <td className={tenant.limitedRequests > 0 ? "warnText" : "text3"}>{formatCount(tenant.limitedRequests)}</td>
-            <td className={tenant.refusedQueries > 0 ? "warnText" : "text3"}>{formatCount(tenant.refusedQueries)}</td>
+            <td className={tenant.limitedRequests > 0 ? "warnText" : "text3"}>
+              {formatCount(tenant.limitedRequests)}
+            </td>
+            <td className={tenant.refusedQueries > 0 ? "warnText" : "text3"}>
+              {formatCount(tenant.refusedQueries)}
+            </td>
           </tr>
         )}
       </Table>

@@ -5,7 +5,15 @@ import { chromium, type BrowserContext, type Page } from "playwright-core";
 
 /** The browser comes from the system: $CHROMIUM, else Debian's. */
 const EXECUTABLE = process.env.CHROMIUM ?? "/usr/bin/chromium";
-const FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync"];
+const FLAGS = [
+  "--no-sandbox",
+  "--disable-gpu",
+  "--disable-quic",
+  "--no-first-run",
+  "--disable-background-networking",
+  "--disable-component-update",
+  "--disable-sync",
+];
 /** Of every wait for a page; no test is about how long one takes. */
 const PATIENCE_MILLIS = 60_000;
 
@@ -28,7 +36,12 @@ export interface OpenBrowser {
 export async function openBrowser(viewport = { width: 1600, height: 1000 }): Promise<OpenBrowser> {
   const profile = mkdtempSync(join(tmpdir(), "heliograph-ui-"));
   const context = await chromium.launchPersistentContext(profile, {
-    executablePath: EXECUTABLE, headless: true, args: FLAGS, viewport, colorScheme: "dark", reducedMotion: "reduce",
+    executablePath: EXECUTABLE,
+    headless: true,
+    args: FLAGS,
+    viewport,
+    colorScheme: "dark",
+    reducedMotion: "reduce",
     permissions: ["clipboard-read", "clipboard-write"],
   });
   context.setDefaultTimeout(PATIENCE_MILLIS);

@@ -7,14 +7,20 @@ export interface FrameTimes {
 }
 
 /** Acts once a frame and measures what the page computes until the next one. */
-export async function frameTimes(page: Page, frames: number, act: (frame: number) => Promise<unknown>): Promise<FrameTimes> {
+export async function frameTimes(
+  page: Page,
+  frames: number,
+  act: (frame: number) => Promise<unknown>,
+): Promise<FrameTimes> {
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
   const times: number[] = [];
   for (let frame = 0; frame < frames; frame++) {
     const before = await busyMillis(session);
     await act(frame);
-    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+    await page.evaluate(
+      () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
+    );
     times.push((await busyMillis(session)) - before);
   }
   await session.detach();

@@ -33,9 +33,13 @@ export function testLooks(browser: () => OpenBrowser, { name, url, ready, prepar
 
   test(`${name} in light`, async () => {
     await page.getByRole("button", { name: "Theme: dark" }).dispatchEvent("click");
-    await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+    await page.evaluate(
+      () => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))),
+    );
     await screenshot(page, `${name}-light`);
-    expect(await violations(page, { runOnly: ["color-contrast", "link-in-text-block"] })).toEqual([]);
+    expect(await violations(page, { runOnly: ["color-contrast", "link-in-text-block"] })).toEqual(
+      [],
+    );
     await page.close();
   });
 }
@@ -45,6 +49,8 @@ export async function violations(page: Page, options: RunOptions): Promise<strin
   return page.evaluate(async (wanted) => {
     const run = (window as unknown as { axe: typeof axe }).axe;
     const result = await run.run(document, { ...wanted, resultTypes: ["violations"] });
-    return result.violations.flatMap((one) => one.nodes.map((node) => `${one.id}: ${node.target.join(" ")} ${node.failureSummary ?? ""}`));
+    return result.violations.flatMap((one) =>
+      one.nodes.map((node) => `${one.id}: ${node.target.join(" ")} ${node.failureSummary ?? ""}`),
+    );
   }, options);
 }

@@ -28,13 +28,18 @@ export async function measureWaterfall(page: Page, traceId: string): Promise<Wat
   const opened = await page.evaluate(openTrace, traceId);
   const session = await page.context().newCDPSession(page);
   await session.send("HeapProfiler.collectGarbage");
-  const heap = (await session.send("Runtime.getHeapUsage")) as { usedSize: number; backingStorageSize?: number };
+  const heap = (await session.send("Runtime.getHeapUsage")) as {
+    usedSize: number;
+    backingStorageSize?: number;
+  };
   await session.detach();
   const used = await page.evaluate(useTrace);
   return { ...opened, ...used, heap: (heap.usedSize + (heap.backingStorageSize ?? 0)) / 1e6 };
 }
 
-async function openTrace(id: string): Promise<Pick<PageTimes, "rows" | "firstRows" | "interactive">> {
+async function openTrace(
+  id: string,
+): Promise<Pick<PageTimes, "rows" | "firstRows" | "interactive">> {
   const until = async (done: () => boolean) => {
     while (!done()) {
       await new Promise(requestAnimationFrame);
@@ -44,33 +49,50 @@ async function openTrace(id: string): Promise<Pick<PageTimes, "rows" | "firstRow
   const before = performance.now();
   history.pushState({}, "", `/trace/${id}`);
   dispatchEvent(new PopStateEvent("popstate"));
-  await until(() => (document.querySelector("dd .mono")?.textContent ?? "") === id && rowsOf() > 10);
+  await until(
+    () => (document.querySelector("dd .mono")?.textContent ?? "") === id && rowsOf() > 10,
+  );
   const firstRows = performance.now() - before;
   const rows = rowsOf();
-  document.querySelector("[role=treegrid]")?.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowDown", bubbles: true }));
-  await until(() => document.querySelector("[role=row][aria-selected=true]")?.getAttribute("aria-rowindex") === "2");
+  document
+    .querySelector("[role=treegrid]")
+    ?.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowDown", bubbles: true }));
+  await until(
+    () =>
+      document.querySelector("[role=row][aria-selected=true]")?.getAttribute("aria-rowindex") ===
+      "2",
+  );
   return { rows, firstRows, interactive: performance.now() - before };
 }
 
 async function useTrace(): Promise<Omit<PageTimes, "rows" | "firstRows" | "interactive">> {
   const frame = () => new Promise<number>((resolve) => requestAnimationFrame(resolve));
-  const timed = (act: () => void, done: () => boolean) => new Promise<number>((resolve) => {
-    const before = performance.now();
-    const changes = new MutationObserver(() => {
-      if (done()) {
-        changes.disconnect();
-        resolve(performance.now() - before);
-      }
+  const timed = (act: () => void, done: () => boolean) =>
+    new Promise<number>((resolve) => {
+      const before = performance.now();
+      const changes = new MutationObserver(() => {
+        if (done()) {
+          changes.disconnect();
+          resolve(performance.now() - before);
+        }
+      });
+      changes.observe(document.body, {
+        subtree: true,
+        attributes: true,
+        childList: true,
+        characterData: true,
+      });
+      act();
     });
-    changes.observe(document.body, { subtree: true, attributes: true, childList: true, characterData: true });
-    act();
-  });
   const grid = document.querySelector("[role=treegrid]") as HTMLElement;
   const changes = () => {
     const shown = grid.getAttribute("aria-rowcount");
     return () => grid.getAttribute("aria-rowcount") !== shown;
   };
-  const unfoldAll = await timed(() => (document.querySelector("button[aria-label='Unfold all']") as HTMLButtonElement).click(), changes());
+  const unfoldAll = await timed(
+    () => (document.querySelector("button[aria-label='Unfold all']") as HTMLButtonElement).click(),
+    changes(),
+  );
 
   const scroll = async (deltaY: number) => {
     const frames: number[] = [];
@@ -81,20 +103,27 @@ async function useTrace(): Promise<Omit<PageTimes, "rows" | "firstRows" | "inter
       frames.push(now - last);
       last = now;
     }
-    return { rate: (1000 * frames.length) / frames.reduce((sum, one) => sum + one, 0), longest: Math.max(...frames) };
+    return {
+      rate: (1000 * frames.length) / frames.reduce((sum, one) => sum + one, 0),
+      longest: Math.max(...frames),
+    };
   };
   const { rate: scrollRate, longest: longestFrame } = await scroll(300);
   const { rate: scrollUpRate } = await scroll(-300);
   const { rate: flingRate } = await scroll(100);
 
-  const press = (key: string) => grid.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+  const press = (key: string) =>
+    grid.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
   press("Home");
   await frame();
   const fold = await timed(() => press("ArrowLeft"), changes());
   const input = document.querySelector<HTMLInputElement>("[data-find]") as HTMLInputElement;
   const find = await timed(
     () => {
-      Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, "value")?.set?.call(input, "INSERT");
+      Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, "value")?.set?.call(
+        input,
+        "INSERT",
+      );
       input.dispatchEvent(new Event("input", { bubbles: true }));
     },
     () => /\d/.test(document.querySelector("[role=search] [role=status]")?.textContent ?? ""),

@@ -12,14 +12,23 @@ const JARS = join(ROOT, "target/launcher/lib");
 const SERVER_JARS = join(JARS, "server.classpath");
 const PROVIDER_CLASS_PATH = join(ROOT, "server/access/target/provider-classpath.txt");
 const JAVA = join(process.env.JAVA_HOME ?? "", "bin/java");
-const JAVA_OPTIONS = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx512m", "--enable-native-access=ALL-UNNAMED"];
+const JAVA_OPTIONS = [
+  "-XX:+UseSerialGC",
+  "-XX:TieredStopAtLevel=1",
+  "-Xmx512m",
+  "--enable-native-access=ALL-UNNAMED",
+];
 
 export const START_MILLIS = 150_000;
 
 /** `./heliograph test` has made all of it before it comes to the UI. */
-export const hasPrograms = [JAVA, SERVER_JARS, PROVIDER_CLASS_PATH].every((path) => existsSync(path));
+export const hasPrograms = [JAVA, SERVER_JARS, PROVIDER_CLASS_PATH].every((path) =>
+  existsSync(path),
+);
 if (!hasPrograms) {
-  console.log("skipped: no JAVA_HOME, or no Java build of ./heliograph test (logins with a provider)");
+  console.log(
+    "skipped: no JAVA_HOME, or no Java build of ./heliograph test (logins with a provider)",
+  );
 }
 
 /** A Java program on a free port of loopback, in an empty directory. */
@@ -34,24 +43,50 @@ export interface Program {
 /** mock-oauth2-server, whose form takes any name and any claims. Its URL is the issuer. */
 export async function startProvider(): Promise<Program> {
   const port = await freePort();
-  const command = ["-cp", readFileSync(PROVIDER_CLASS_PATH, "utf8").trim(), "no.nav.security.mock.oauth2.StandaloneMockOAuth2ServerKt"];
-  return start(`http://127.0.0.1:${port}/default`, "/jwks", command, { SERVER_HOSTNAME: "127.0.0.1", SERVER_PORT: String(port) });
+  const command = [
+    "-cp",
+    readFileSync(PROVIDER_CLASS_PATH, "utf8").trim(),
+    "no.nav.security.mock.oauth2.StandaloneMockOAuth2ServerKt",
+  ];
+  return start(`http://127.0.0.1:${port}/default`, "/jwks", command, {
+    SERVER_HOSTNAME: "127.0.0.1",
+    SERVER_PORT: String(port),
+  });
 }
 
 /** A server at localhost, which to a browser is another site than the provider's. */
 export async function startServer(settings: Record<string, string>): Promise<Program> {
   const port = await freePort();
   const url = `http://localhost:${port}`;
-  const classPath = readFileSync(SERVER_JARS, "utf8").trim().split("\n").map((jar) => resolve(JARS, jar)).join(":");
+  const classPath = readFileSync(SERVER_JARS, "utf8")
+    .trim()
+    .split("\n")
+    .map((jar) => resolve(JARS, jar))
+    .join(":");
   const all = {
-    "data-dir": ".", "otlp-grpc-address": "127.0.0.1:0", "otlp-http-address": "127.0.0.1:0", "query-address": `127.0.0.1:${port}`,
-    "external-url": url, "self-telemetry": "false", ...settings,
+    "data-dir": ".",
+    "otlp-grpc-address": "127.0.0.1:0",
+    "otlp-http-address": "127.0.0.1:0",
+    "query-address": `127.0.0.1:${port}`,
+    "external-url": url,
+    "self-telemetry": "false",
+    ...settings,
   };
   const options = Object.entries(all).flatMap(([key, value]) => ["--set", `${key}=${value}`]);
-  return start(url, "/readyz/queries", [`-Dheliograph.ui=${DIST}`, "-cp", classPath, "io.heliograph.server.Heliograph", ...options], {});
+  return start(
+    url,
+    "/readyz/queries",
+    [`-Dheliograph.ui=${DIST}`, "-cp", classPath, "io.heliograph.server.Heliograph", ...options],
+    {},
+  );
 }
 
-function start(url: string, readyPath: string, command: string[], env: Record<string, string>): Program {
+function start(
+  url: string,
+  readyPath: string,
+  command: string[],
+  env: Record<string, string>,
+): Program {
   const directory = mkdtempSync(join(tmpdir(), "heliograph-login-"));
   const child = spawn(JAVA, [...JAVA_OPTIONS, ...command], { cwd: directory, env });
   const ended = once(child, "close");
@@ -59,13 +94,20 @@ function start(url: string, readyPath: string, command: string[], env: Record<st
   for (const stream of [child.stdout, child.stderr]) {
     stream.on("data", (bytes: Buffer) => (output += bytes.toString()));
   }
-  const isReady = () => fetch(url + readyPath).then((answer) => answer.ok, () => false);
+  const isReady = () =>
+    fetch(url + readyPath).then(
+      (answer) => answer.ok,
+      () => false,
+    );
   return {
     url,
     directory,
     output: () => output,
     ready: async () => {
-      await vi.waitUntil(async () => child.exitCode !== null || (await isReady()), { timeout: START_MILLIS, interval: 200 });
+      await vi.waitUntil(async () => child.exitCode !== null || (await isReady()), {
+        timeout: START_MILLIS,
+        interval: 200,
+      });
       if (child.exitCode !== null) {
         throw new Error(`${url} has ended: ${output}`);
       }

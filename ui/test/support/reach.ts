@@ -4,8 +4,13 @@ import type { Page } from "playwright-core";
 export function outOfReach(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const SEEN_MIN = 0.75;
-    const found = document.documentElement.scrollWidth > innerWidth ? ["the whole page is wider than the window"] : [];
-    for (const element of document.querySelectorAll<HTMLElement>("button, a[href], input, select, textarea, h1, h2")) {
+    const found =
+      document.documentElement.scrollWidth > innerWidth
+        ? ["the whole page is wider than the window"]
+        : [];
+    for (const element of document.querySelectorAll<HTMLElement>(
+      "button, a[href], input, select, textarea, h1, h2",
+    )) {
       const box = element.getBoundingClientRect();
       let [left, right] = [box.left, box.right];
       let parent = element.parentElement;
@@ -18,7 +23,9 @@ export function outOfReach(page: Page): Promise<string[]> {
       }
       // Elements of a pixel are for assistive technology.
       if (box.width > 2 && box.height > 2 && (right - left) / box.width < SEEN_MIN) {
-        found.push(`${element.tagName.toLowerCase()} ${element.getAttribute("aria-label") ?? element.textContent}`);
+        found.push(
+          `${element.tagName.toLowerCase()} ${element.getAttribute("aria-label") ?? element.textContent}`,
+        );
       }
     }
     return found;

@@ -3,13 +3,42 @@ import { defined, type AlertChoice } from "../model";
 import css from "./edit.module.css";
 
 /** Which alerts a list shows. */
-export function AlertFields({ choice, change }: { readonly choice: AlertChoice; readonly change: (choice: AlertChoice, what?: string) => void }) {
+export function AlertFields({
+  choice,
+  change,
+}: {
+  readonly choice: AlertChoice;
+  readonly change: (choice: AlertChoice, what?: string) => void;
+}) {
   const set = (part: AlertChoice, what?: string) => change(defined({ ...choice, ...part }), what);
   return (
     <>
-      <label><span>Rules with this in their name</span><input className={controls.input} value={choice.name ?? ""} placeholder="all" onChange={(event) => set({ name: event.target.value || undefined }, "alert name")} /></label>
-      <label><span>Alerts with these labels</span><input className={`${controls.input} mono`} value={choice.labels ?? ""} placeholder='severity="page", job=~"$job"' onChange={(event) => set({ labels: event.target.value || undefined }, "alert labels")} /></label>
-      <label className={css.check}><input type="checkbox" checked={choice.quiet ?? false} onChange={(event) => set({ quiet: event.target.checked || undefined })} /> Quiet rules as well</label>
+      <label>
+        <span>Rules with this in their name</span>
+        <input
+          className={controls.input}
+          value={choice.name ?? ""}
+          placeholder="all"
+          onChange={(event) => set({ name: event.target.value || undefined }, "alert name")}
+        />
+      </label>
+      <label>
+        <span>Alerts with these labels</span>
+        <input
+          className={`${controls.input} mono`}
+          value={choice.labels ?? ""}
+          placeholder='severity="page", job=~"$job"'
+          onChange={(event) => set({ labels: event.target.value || undefined }, "alert labels")}
+        />
+      </label>
+      <label className={css.check}>
+        <input
+          type="checkbox"
+          checked={choice.quiet ?? false}
+          onChange={(event) => set({ quiet: event.target.checked || undefined })}
+        />{" "}
+        Quiet rules as well
+      </label>
     </>
   );
 }

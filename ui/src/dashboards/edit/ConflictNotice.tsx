@@ -21,13 +21,31 @@ export function ConflictNotice({ copy, mine, newer }: ConflictNoticeProps) {
   return (
     <>
       <div className={dashboards.notice} data-warn role="alert">
-        <span><b className="medium">{whoMade(newer)}</b> {newer.isDeleted ? "deleted" : "saved"} this dashboard <Age of={newer} />, after you began to change it.</span>
-        {theirs && <Button aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>Show the difference</Button>}
+        <span>
+          <b className="medium">{whoMade(newer)}</b> {newer.isDeleted ? "deleted" : "saved"} this
+          dashboard <Age of={newer} />, after you began to change it.
+        </span>
+        {theirs && (
+          <Button aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            Show the difference
+          </Button>
+        )}
         {theirs && <Button onClick={copy.discard}>Take theirs</Button>}
         <Button onClick={() => void copy.save("copy")}>Save mine as a copy</Button>
-        <Button look="ghost" onClick={() => void copy.save("over")} title="The other version stays in the history">{theirs ? "Replace theirs" : "Put mine back"}</Button>
+        <Button
+          look="ghost"
+          onClick={() => void copy.save("over")}
+          title="The other version stays in the history"
+        >
+          {theirs ? "Replace theirs" : "Put mine back"}
+        </Button>
       </div>
-      {isOpen && theirs && <section className={css.difference} aria-label="From theirs to yours"><h2>From theirs to yours</h2><DifferenceList before={theirs} after={mine} /></section>}
+      {isOpen && theirs && (
+        <section className={css.difference} aria-label="From theirs to yours">
+          <h2>From theirs to yours</h2>
+          <DifferenceList before={theirs} after={mine} />
+        </section>
+      )}
     </>
   );
 }

@@ -10,13 +10,19 @@ interface DocumentPaneProps {
   readonly change: (dashboard: Dashboard, what: string) => void;
 }
 
-const JSON_LANGUAGE: EditorLanguage = { load: async () => (await import("@codemirror/lang-json")).json() };
+const JSON_LANGUAGE: EditorLanguage = {
+  load: async () => (await import("@codemirror/lang-json")).json(),
+};
 
 /** The dashboard as the document that it is. What makes sense is taken as it is typed. */
 export default function DocumentPane({ dashboard, change }: DocumentPaneProps) {
   const current = JSON.stringify(dashboard);
   // As it was typed, as long as it stands for the dashboard: spaces and what is half finished stay.
-  const [typed, setTyped] = useState<{ readonly text: string; readonly of: string; readonly error?: string }>();
+  const [typed, setTyped] = useState<{
+    readonly text: string;
+    readonly of: string;
+    readonly error?: string;
+  }>();
   const own = typed?.of === current ? typed : undefined;
   const text = own?.text ?? documentText(dashboard);
   const take = (next: string) => {
@@ -33,14 +39,25 @@ export default function DocumentPane({ dashboard, change }: DocumentPaneProps) {
   };
   return (
     <aside className={css.document} aria-label="Document">
-      <div className={css.documentText}><QueryEditor text={text} language={JSON_LANGUAGE} label="Dashboard as JSON" change={take} /></div>
-      {own?.error !== undefined && <p className={css.problem} role="alert">{own.error}</p>}
-      <p className={css.documentFoot}>Each panel: <code>at</code> is [left, top, width, height] on 24 columns</p>
+      <div className={css.documentText}>
+        <QueryEditor text={text} language={JSON_LANGUAGE} label="Dashboard as JSON" change={take} />
+      </div>
+      {own?.error !== undefined && (
+        <p className={css.problem} role="alert">
+          {own.error}
+        </p>
+      )}
+      <p className={css.documentFoot}>
+        Each panel: <code>at</code> is [left, top, width, height] on 24 columns
+      </p>
     </aside>
   );
 }
 
 /** With a line for each short object, so that a panel is a few lines. */
 function documentText(dashboard: Dashboard): string {
-  return JSON.stringify(dashboard, null, 2).replace(/\[\s+(\d+),\s+(\d+),\s+(\d+),\s+(\d+)\s+\]/g, "[$1, $2, $3, $4]");
+  return JSON.stringify(dashboard, null, 2).replace(
+    /\[\s+(\d+),\s+(\d+),\s+(\d+),\s+(\d+)\s+\]/g,
+    "[$1, $2, $3, $4]",
+  );
 }

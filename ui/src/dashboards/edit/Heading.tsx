@@ -15,13 +15,34 @@ interface HeadingProps {
 export function Heading({ dashboard, change }: HeadingProps) {
   const { http } = useSession();
   const listId = useId();
-  const known = useQuery({ queryKey: ["dashboards", http.tenant], queryFn: ({ signal }) => listDashboards(http, signal) });
-  const folders = [...new Set(known.data?.documents.map((one) => one.folder).filter((one) => one !== ""))];
+  const known = useQuery({
+    queryKey: ["dashboards", http.tenant],
+    queryFn: ({ signal }) => listDashboards(http, signal),
+  });
+  const folders = [
+    ...new Set(known.data?.documents.map((one) => one.folder).filter((one) => one !== "")),
+  ];
   return (
     <h1 className={css.heading}>
-      <input className={controls.input} aria-label="Title" value={dashboard.title} onChange={(event) => change({ ...dashboard, title: event.target.value }, "title")} />
-      <input className={controls.input} aria-label="Folder" placeholder="Folder" list={listId} value={dashboard.folder ?? ""} onChange={(event) => change({ ...dashboard, folder: event.target.value }, "folder")} />
-      <datalist id={listId}>{folders.map((one) => <option key={one}>{one}</option>)}</datalist>
+      <input
+        className={controls.input}
+        aria-label="Title"
+        value={dashboard.title}
+        onChange={(event) => change({ ...dashboard, title: event.target.value }, "title")}
+      />
+      <input
+        className={controls.input}
+        aria-label="Folder"
+        placeholder="Folder"
+        list={listId}
+        value={dashboard.folder ?? ""}
+        onChange={(event) => change({ ...dashboard, folder: event.target.value }, "folder")}
+      />
+      <datalist id={listId}>
+        {folders.map((one) => (
+          <option key={one}>{one}</option>
+        ))}
+      </datalist>
     </h1>
   );
 }

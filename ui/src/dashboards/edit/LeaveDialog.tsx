@@ -17,7 +17,8 @@ export function LeaveDialog({ copy, leavingRef }: LeaveDialogProps) {
   const { http } = useSession();
   const isUnsaved = () => copy.isTouched && draftOf(http.tenant, copy.name) !== undefined;
   const { status, proceed, reset } = useBlocker({
-    shouldBlockFn: ({ current, next }) => !leavingRef.current && next.pathname !== current.pathname && isUnsaved(),
+    shouldBlockFn: ({ current, next }) =>
+      !leavingRef.current && next.pathname !== current.pathname && isUnsaved(),
     enableBeforeUnload: () => isUnsaved() && !areDraftsKept(),
     withResolver: true,
   });
@@ -38,10 +39,21 @@ export function LeaveDialog({ copy, leavingRef }: LeaveDialogProps) {
       <div className={css.leave}>
         <h2>{copy.dashboard?.title} has unsaved changes</h2>
         <div>
-          <Button look="primary" onClick={() => void save()} autoFocus>Save</Button>
+          <Button look="primary" onClick={() => void save()} autoFocus>
+            Save
+          </Button>
           <Button onClick={proceed}>Keep them for later</Button>
-          <Button onClick={() => { copy.discard(); proceed(); }}>Discard</Button>
-          <Button look="ghost" onClick={reset}>Stay here</Button>
+          <Button
+            onClick={() => {
+              copy.discard();
+              proceed();
+            }}
+          >
+            Discard
+          </Button>
+          <Button look="ghost" onClick={reset}>
+            Stay here
+          </Button>
         </div>
       </div>
     </Dialog>

@@ -12,10 +12,27 @@ interface MappingFieldsProps {
 
 /** Words in the place of numbers, such as "down" for 0. */
 export function MappingFields({ list, change }: MappingFieldsProps) {
-  const set = (index: number, part: Partial<Mapping>) => change(list.map((one, at) => (at === index ? defined({ ...one, ...part }) : one)), `mapping ${index}`);
+  const set = (index: number, part: Partial<Mapping>) =>
+    change(
+      list.map((one, at) => (at === index ? defined({ ...one, ...part }) : one)),
+      `mapping ${index}`,
+    );
   const bound = (index: number, end: "from" | "to") => (
-    <input className={controls.input} type="number" step="any" aria-label={`Values ${end}`} placeholder={`${end} any`} defaultValue={list[index][end]}
-      onChange={(event) => set(index, { [end]: Number.isFinite(event.target.valueAsNumber) ? event.target.valueAsNumber : undefined })} />
+    <input
+      className={controls.input}
+      type="number"
+      step="any"
+      aria-label={`Values ${end}`}
+      placeholder={`${end} any`}
+      defaultValue={list[index][end]}
+      onChange={(event) =>
+        set(index, {
+          [end]: Number.isFinite(event.target.valueAsNumber)
+            ? event.target.valueAsNumber
+            : undefined,
+        })
+      }
+    />
   );
   return (
     <fieldset className={css.thresholds}>
@@ -23,19 +40,51 @@ export function MappingFields({ list, change }: MappingFieldsProps) {
       {list.flatMap((one, index) => [
         // Its fields keep what is typed, so they begin anew when one before them goes.
         <div key={`${index} of ${list.length}`}>
-          <span>Range</span>{bound(index, "from")}{bound(index, "to")}
-          <Button look="ghost" icon onClick={() => change(list.filter((_, at) => at !== index))} aria-label="Remove the name"><X size={13} aria-hidden="true" /></Button>
+          <span>Range</span>
+          {bound(index, "from")}
+          {bound(index, "to")}
+          <Button
+            look="ghost"
+            icon
+            onClick={() => change(list.filter((_, at) => at !== index))}
+            aria-label="Remove the name"
+          >
+            <X size={13} aria-hidden="true" />
+          </Button>
         </div>,
         <div key={index}>
           <span>Name</span>
-          <input className={controls.input} aria-label="Name of the values" placeholder="their name" value={one.text} onChange={(event) => set(index, { text: event.target.value })} />
-          <select className={controls.input} aria-label="They are" value={one.level ?? ""} onChange={(event) => set(index, { level: (event.target.value || undefined) as Level | undefined })}>
+          <input
+            className={controls.input}
+            aria-label="Name of the values"
+            placeholder="their name"
+            value={one.text}
+            onChange={(event) => set(index, { text: event.target.value })}
+          />
+          <select
+            className={controls.input}
+            aria-label="They are"
+            value={one.level ?? ""}
+            onChange={(event) =>
+              set(index, { level: (event.target.value || undefined) as Level | undefined })
+            }
+          >
             <option value="">neutral</option>
-            {Object.entries(LEVEL_NAMES).map(([level, name]) => <option key={level} value={level}>{name}</option>)}
+            {Object.entries(LEVEL_NAMES).map(([level, name]) => (
+              <option key={level} value={level}>
+                {name}
+              </option>
+            ))}
           </select>
         </div>,
       ])}
-      <Button look="ghost" onClick={() => change([...list, { from: list.length, to: list.length, text: "" }])}><Plus size={13} aria-hidden="true" />Name</Button>
+      <Button
+        look="ghost"
+        onClick={() => change([...list, { from: list.length, to: list.length, text: "" }])}
+      >
+        <Plus size={13} aria-hidden="true" />
+        Name
+      </Button>
     </fieldset>
   );
 }

@@ -12,13 +12,25 @@ export function MetricStart({ ask }: { readonly ask: (text: string) => void }) {
   return (
     <label className={css.legend}>
       <span>Or choose a metric</span>
-      <input className={controls.input} list={listId} aria-label="Metric" placeholder={`one of ${metrics.length}`} onChange={(event) => {
-        const metric = metrics.find((one) => one.name === event.target.value);
-        if (metric) {
-          ask(startQuery(metric, names));
-        }
-      }} />
-      <datalist id={listId}>{metrics.map((one) => <option key={one.name} value={one.name}>{one.description}</option>)}</datalist>
+      <input
+        className={controls.input}
+        list={listId}
+        aria-label="Metric"
+        placeholder={`one of ${metrics.length}`}
+        onChange={(event) => {
+          const metric = metrics.find((one) => one.name === event.target.value);
+          if (metric) {
+            ask(startQuery(metric, names));
+          }
+        }}
+      />
+      <datalist id={listId}>
+        {metrics.map((one) => (
+          <option key={one.name} value={one.name}>
+            {one.description}
+          </option>
+        ))}
+      </datalist>
     </label>
   );
 }

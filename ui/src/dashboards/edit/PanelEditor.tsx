@@ -30,15 +30,36 @@ interface PanelEditorProps {
 const QUERIES_MAX = 8;
 
 /** One panel in a form, and what it shows with that. */
-export default function PanelEditor({ copy, dashboard, index, close, actions, notices }: PanelEditorProps) {
+export default function PanelEditor({
+  copy,
+  dashboard,
+  index,
+  close,
+  actions,
+  notices,
+}: PanelEditorProps) {
   const search = useSearch({ from: "/dashboards/$id" });
   const { from, to, tenant } = search;
   const shared = useMemo(() => keepShared({ from, to, tenant }), [from, to, tenant]);
   const { chosen } = useVariables(dashboard.variables, search);
   const panel = dashboard.panels[index];
   const seen = useSettled(panel);
-  const change = (next: Panel, what?: string) => copy.change({ ...dashboard, panels: dashboard.panels.map((one, at) => (at === index ? defined(next) : one)) }, what);
-  const setQuery = (at: number, query: PanelQuery, what?: string) => change({ ...panel, queries: panel.queries.map((one, place) => (place === at ? defined(query) : one)) }, what);
+  const change = (next: Panel, what?: string) =>
+    copy.change(
+      {
+        ...dashboard,
+        panels: dashboard.panels.map((one, at) => (at === index ? defined(next) : one)),
+      },
+      what,
+    );
+  const setQuery = (at: number, query: PanelQuery, what?: string) =>
+    change(
+      {
+        ...panel,
+        queries: panel.queries.map((one, place) => (place === at ? defined(query) : one)),
+      },
+      what,
+    );
   const remove = () => {
     close();
     copy.change({ ...dashboard, panels: dashboard.panels.filter((_, at) => at !== index) });
@@ -49,28 +70,82 @@ export default function PanelEditor({ copy, dashboard, index, close, actions, no
   return (
     <>
       <div className={dashboards.toolbar}>
-        <Button look="ghost" onClick={close}><ArrowLeft size={13} aria-hidden="true" />All panels</Button>
+        <Button look="ghost" onClick={close}>
+          <ArrowLeft size={13} aria-hidden="true" />
+          All panels
+        </Button>
         <h1 className="cut">{dashboard.title}</h1>
         <span className="grow" />
         {actions}
       </div>
       {notices}
       <div className={css.editor}>
-        <div className={css.preview} aria-label="Preview"><PanelView panel={seen} chosen={chosen} shared={shared} isWhole toggleWhole={close} /></div>
+        <div className={css.preview} aria-label="Preview">
+          <PanelView panel={seen} chosen={chosen} shared={shared} isWhole toggleWhole={close} />
+        </div>
         <section className={css.queries} aria-label="What it shows">
-          {panel.show === "text" && <textarea aria-label="Text" placeholder="Markdown: ## title, - list, **bold**, [link](https://…)" value={panel.text ?? ""} onChange={(event) => change({ ...panel, text: event.target.value }, "text")} />}
+          {panel.show === "text" && (
+            <textarea
+              aria-label="Text"
+              placeholder="Markdown: ## title, - list, **bold**, [link](https://…)"
+              value={panel.text ?? ""}
+              onChange={(event) => change({ ...panel, text: event.target.value }, "text")}
+            />
+          )}
           {panel.queries.map((query, at) => (
-            <QueryField key={at} label={`Query ${String.fromCharCode(65 + at)}`} query={query} asked={seen.queries[at] ? askedQuery(seen.queries[at], seen, chosen).text : ""} languages={languages} hasSeries={hasSeries}
-              change={(next, what) => setQuery(at, next, what)} remove={panel.queries.length > 1 ? () => change({ ...panel, queries: panel.queries.filter((_, place) => place !== at) }) : undefined} />
+            <QueryField
+              key={at}
+              label={`Query ${String.fromCharCode(65 + at)}`}
+              query={query}
+              asked={seen.queries[at] ? askedQuery(seen.queries[at], seen, chosen).text : ""}
+              languages={languages}
+              hasSeries={hasSeries}
+              change={(next, what) => setQuery(at, next, what)}
+              remove={
+                panel.queries.length > 1
+                  ? () =>
+                      change({
+                        ...panel,
+                        queries: panel.queries.filter((_, place) => place !== at),
+                      })
+                  : undefined
+              }
+            />
           ))}
-          {hasSeries && panel.queries.length < QUERIES_MAX && <Button look="ghost" onClick={() => change({ ...panel, queries: [...panel.queries, { language: panel.queries[0]?.language ?? "promql", text: "" }] })}><Plus size={13} aria-hidden="true" />Query</Button>}
+          {hasSeries && panel.queries.length < QUERIES_MAX && (
+            <Button
+              look="ghost"
+              onClick={() =>
+                change({
+                  ...panel,
+                  queries: [
+                    ...panel.queries,
+                    { language: panel.queries[0]?.language ?? "promql", text: "" },
+                  ],
+                })
+              }
+            >
+              <Plus size={13} aria-hidden="true" />
+              Query
+            </Button>
+          )}
         </section>
         <aside className={css.form} aria-label="How it shows it">
           <PanelForm panel={panel} change={change} />
-          <Button look="ghost" onClick={remove}><Trash2 size={13} aria-hidden="true" />Remove the panel</Button>
+          <Button look="ghost" onClick={remove}>
+            <Trash2 size={13} aria-hidden="true" />
+            Remove the panel
+          </Button>
         </aside>
       </div>
-      <StatusBar keys={[{ keys: ["Esc"], does: "all panels" }, { keys: ["Ctrl", "S"], does: "save" }]}><span>The preview follows what you type</span></StatusBar>
+      <StatusBar
+        keys={[
+          { keys: ["Esc"], does: "all panels" },
+          { keys: ["Ctrl", "S"], does: "save" },
+        ]}
+      >
+        <span>The preview follows what you type</span>
+      </StatusBar>
     </>
   );
 }

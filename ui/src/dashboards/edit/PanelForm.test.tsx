@@ -10,7 +10,9 @@ afterEach(cleanup);
 const QUERIES = [{ language: "promql", text: "up" }];
 const FIRST = { title: "Jobs", at: [0, 0, 12, 8], show: "lines", queries: QUERIES };
 
-const readPanel = (json: object) => readDashboard(JSON.parse(JSON.stringify({ version: 1, title: "Estate", panels: [json] }))).panels[0];
+const readPanel = (json: object) =>
+  readDashboard(JSON.parse(JSON.stringify({ version: 1, title: "Estate", panels: [json] })))
+    .panels[0];
 
 /** @returns what gives the form's panel as it is read from a saved document */
 function showForm(): () => Panel {
@@ -23,8 +25,10 @@ function showForm(): () => Panel {
   return () => readPanel(latest);
 }
 
-const press = (name: string, place = 0) => fireEvent.click(screen.getAllByRole("button", { name })[place]);
-const write = (label: string, value: string, place = 0) => fireEvent.change(screen.getAllByLabelText(label)[place], { target: { value } });
+const press = (name: string, place = 0) =>
+  fireEvent.click(screen.getAllByRole("button", { name })[place]);
+const write = (label: string, value: string, place = 0) =>
+  fireEvent.change(screen.getAllByLabelText(label)[place], { target: { value } });
 
 test("a state timeline keeps the names of its values", () => {
   const saved = showForm();
@@ -38,7 +42,14 @@ test("a state timeline keeps the names of its values", () => {
   write("Values from", "2", 1);
   write("Values to", "", 1);
   write("Name of the values", "up", 1);
-  expect(saved()).toEqual({ ...FIRST, show: "states", mappings: [{ to: 0.5, text: "down", level: "error" }, { from: 2, text: "up" }] });
+  expect(saved()).toEqual({
+    ...FIRST,
+    show: "states",
+    mappings: [
+      { to: 0.5, text: "down", level: "error" },
+      { from: 2, text: "up" },
+    ],
+  });
   press("Remove the name");
   expect(saved().mappings).toEqual([{ from: 2, text: "up" }]);
   expect(screen.getByLabelText<HTMLInputElement>("Values from").value).toBe("2");
@@ -50,7 +61,12 @@ test("an alert list keeps which alerts it shows, and no query", () => {
   write("Rules with this in their name", "Slow");
   write("Alerts with these labels", 'job=~"$job"');
   fireEvent.click(screen.getByLabelText("Quiet rules as well"));
-  expect(saved()).toEqual({ ...FIRST, show: "alerts", queries: [], alerts: { name: "Slow", labels: 'job=~"$job"', quiet: true } });
+  expect(saved()).toEqual({
+    ...FIRST,
+    show: "alerts",
+    queries: [],
+    alerts: { name: "Slow", labels: 'job=~"$job"', quiet: true },
+  });
   write("Rules with this in their name", "");
   expect(saved().alerts).toEqual({ labels: 'job=~"$job"', quiet: true });
 });
@@ -58,7 +74,9 @@ test("an alert list keeps which alerts it shows, and no query", () => {
 test("a node graph keeps its query and its unit, and has no thresholds", () => {
   const saved = showForm();
   press("Node graph");
-  fireEvent.change(screen.getByPlaceholderText("as the metric's name says"), { target: { value: "1/s" } });
+  fireEvent.change(screen.getByPlaceholderText("as the metric's name says"), {
+    target: { value: "1/s" },
+  });
   expect(saved()).toEqual({ ...FIRST, show: "graph", unit: "1/s" });
   expect(screen.queryByText("Thresholds")).toBeNull();
 });

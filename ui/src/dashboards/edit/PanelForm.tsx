@@ -1,8 +1,33 @@
-import { Bell, ChartArea, ChartColumn, ChartLine, ChartNoAxesGantt, Grid3x3, Hash, Layers, Plus, Rows3, Table2, TextAlignStart, Type, Waypoints, X, type LucideIcon } from "lucide-react";
+import {
+  Bell,
+  ChartArea,
+  ChartColumn,
+  ChartLine,
+  ChartNoAxesGantt,
+  Grid3x3,
+  Hash,
+  Layers,
+  Plus,
+  Rows3,
+  Table2,
+  TextAlignStart,
+  Type,
+  Waypoints,
+  X,
+  type LucideIcon,
+} from "lucide-react";
 import { useId } from "react";
 import { Button } from "../../controls/Button";
 import controls from "../../controls/controls.module.css";
-import { canBeMapped, canBeUsual, SHOWN_AS, type Level, type Panel, type ShownAs, type Threshold } from "../model";
+import {
+  canBeMapped,
+  canBeUsual,
+  SHOWN_AS,
+  type Level,
+  type Panel,
+  type ShownAs,
+  type Threshold,
+} from "../model";
 import { LEVEL_NAMES, SHOWN_NAMES } from "../names";
 import { AlertFields } from "./AlertFields";
 import { isSeries, shownAs } from "./kinds";
@@ -10,12 +35,29 @@ import { MappingFields } from "./MappingFields";
 import css from "./edit.module.css";
 
 const ICONS: Readonly<Record<ShownAs, LucideIcon>> = {
-  lines: ChartLine, area: ChartArea, stacked: Layers, bars: ChartColumn, heatmap: Grid3x3, stat: Hash, table: Table2, states: Rows3, graph: Waypoints,
-  logs: TextAlignStart, traces: ChartNoAxesGantt, alerts: Bell, text: Type,
+  lines: ChartLine,
+  area: ChartArea,
+  stacked: Layers,
+  bars: ChartColumn,
+  heatmap: Grid3x3,
+  stat: Hash,
+  table: Table2,
+  states: Rows3,
+  graph: Waypoints,
+  logs: TextAlignStart,
+  traces: ChartNoAxesGantt,
+  alerts: Bell,
+  text: Type,
 };
 
 const UNITS: readonly (readonly [string, string])[] = [
-  ["s", "seconds"], ["ms", "milliseconds"], ["By", "bytes"], ["By/s", "bytes a second"], ["1/s", "times a second"], ["%", "percent"], ["ratio", "a share of 1, as percent"],
+  ["s", "seconds"],
+  ["ms", "milliseconds"],
+  ["By", "bytes"],
+  ["By/s", "bytes a second"],
+  ["1/s", "times a second"],
+  ["%", "percent"],
+  ["ratio", "a share of 1, as percent"],
 ];
 
 interface PanelFormProps {
@@ -30,26 +72,87 @@ export function PanelForm({ panel, change }: PanelFormProps) {
     <>
       <label>
         <span>Title</span>
-        <input className={controls.input} value={panel.title} onChange={(event) => change({ ...panel, title: event.target.value }, "panel title")} />
+        <input
+          className={controls.input}
+          value={panel.title}
+          onChange={(event) => change({ ...panel, title: event.target.value }, "panel title")}
+        />
       </label>
       <div className={css.kinds} role="group" aria-label="Shown as">
         {SHOWN_AS.map((show) => {
           const Icon = ICONS[show];
-          return <button key={show} type="button" aria-pressed={panel.show === show} onClick={() => change(shownAs(panel, show))}><Icon size={14} aria-hidden="true" />{SHOWN_NAMES[show]}</button>;
+          return (
+            <button
+              key={show}
+              type="button"
+              aria-pressed={panel.show === show}
+              onClick={() => change(shownAs(panel, show))}
+            >
+              <Icon size={14} aria-hidden="true" />
+              {SHOWN_NAMES[show]}
+            </button>
+          );
         })}
       </div>
       {isSeries(panel.show) && (
         <label>
           <span>Unit</span>
-          <input className={controls.input} list={unitsId} value={panel.unit ?? ""} placeholder="as the metric's name says" onChange={(event) => change({ ...panel, unit: event.target.value || undefined }, "unit")} />
-          <datalist id={unitsId}>{UNITS.map(([unit, name]) => <option key={unit} value={unit}>{name}</option>)}</datalist>
+          <input
+            className={controls.input}
+            list={unitsId}
+            value={panel.unit ?? ""}
+            placeholder="as the metric's name says"
+            onChange={(event) =>
+              change({ ...panel, unit: event.target.value || undefined }, "unit")
+            }
+          />
+          <datalist id={unitsId}>
+            {UNITS.map(([unit, name]) => (
+              <option key={unit} value={unit}>
+                {name}
+              </option>
+            ))}
+          </datalist>
         </label>
       )}
-      {canBeUsual(panel) && <label className={css.check}><input type="checkbox" checked={panel.usual ?? false} onChange={(event) => change({ ...panel, usual: event.target.checked || undefined })} /> Show what is usual</label>}
-      {isSeries(panel.show) && panel.show !== "heatmap" && panel.show !== "graph" && <Thresholds list={panel.thresholds ?? []} change={(list, what) => change({ ...panel, thresholds: list.length === 0 ? undefined : list }, what)} />}
-      {canBeMapped(panel.show) && <MappingFields list={panel.mappings ?? []} change={(list, what) => change({ ...panel, mappings: list.length === 0 ? undefined : list }, what)} />}
-      {panel.show === "alerts" && <AlertFields choice={panel.alerts ?? {}} change={(alerts, what) => change({ ...panel, alerts }, what)} />}
-      {panel.show === "graph" && <p className="text3">Each series with the labels source and target, or client and server, is an edge. Without a query it is the map of services.</p>}
+      {canBeUsual(panel) && (
+        <label className={css.check}>
+          <input
+            type="checkbox"
+            checked={panel.usual ?? false}
+            onChange={(event) => change({ ...panel, usual: event.target.checked || undefined })}
+          />{" "}
+          Show what is usual
+        </label>
+      )}
+      {isSeries(panel.show) && panel.show !== "heatmap" && panel.show !== "graph" && (
+        <Thresholds
+          list={panel.thresholds ?? []}
+          change={(list, what) =>
+            change({ ...panel, thresholds: list.length === 0 ? undefined : list }, what)
+          }
+        />
+      )}
+      {canBeMapped(panel.show) && (
+        <MappingFields
+          list={panel.mappings ?? []}
+          change={(list, what) =>
+            change({ ...panel, mappings: list.length === 0 ? undefined : list }, what)
+          }
+        />
+      )}
+      {panel.show === "alerts" && (
+        <AlertFields
+          choice={panel.alerts ?? {}}
+          change={(alerts, what) => change({ ...panel, alerts }, what)}
+        />
+      )}
+      {panel.show === "graph" && (
+        <p className="text3">
+          Each series with the labels source and target, or client and server, is an edge. Without a
+          query it is the map of services.
+        </p>
+      )}
     </>
   );
 }
@@ -60,21 +163,54 @@ interface ThresholdsProps {
 }
 
 function Thresholds({ list, change }: ThresholdsProps) {
-  const set = (index: number, part: Partial<Threshold>, what?: string) => change(list.map((one, at) => (at === index ? { ...one, ...part } : one)), what);
+  const set = (index: number, part: Partial<Threshold>, what?: string) =>
+    change(
+      list.map((one, at) => (at === index ? { ...one, ...part } : one)),
+      what,
+    );
   return (
     <fieldset className={css.thresholds}>
       <legend>Thresholds</legend>
       {list.map((one, index) => (
         <div key={index}>
           <span>From</span>
-          <input className={controls.input} type="number" step="any" aria-label="From" defaultValue={one.from} onChange={(event) => Number.isFinite(event.target.valueAsNumber) && set(index, { from: event.target.valueAsNumber }, `threshold ${index}`)} />
-          <select className={controls.input} aria-label="It is" value={one.level} onChange={(event) => set(index, { level: event.target.value as Level })}>
-            {Object.entries(LEVEL_NAMES).map(([level, name]) => <option key={level} value={level}>{name}</option>)}
+          <input
+            className={controls.input}
+            type="number"
+            step="any"
+            aria-label="From"
+            defaultValue={one.from}
+            onChange={(event) =>
+              Number.isFinite(event.target.valueAsNumber) &&
+              set(index, { from: event.target.valueAsNumber }, `threshold ${index}`)
+            }
+          />
+          <select
+            className={controls.input}
+            aria-label="It is"
+            value={one.level}
+            onChange={(event) => set(index, { level: event.target.value as Level })}
+          >
+            {Object.entries(LEVEL_NAMES).map(([level, name]) => (
+              <option key={level} value={level}>
+                {name}
+              </option>
+            ))}
           </select>
-          <Button look="ghost" icon onClick={() => change(list.filter((_, at) => at !== index))} aria-label="Remove the threshold"><X size={13} aria-hidden="true" /></Button>
+          <Button
+            look="ghost"
+            icon
+            onClick={() => change(list.filter((_, at) => at !== index))}
+            aria-label="Remove the threshold"
+          >
+            <X size={13} aria-hidden="true" />
+          </Button>
         </div>
       ))}
-      <Button look="ghost" onClick={() => change([...list, { from: 0, level: "error" }])}><Plus size={13} aria-hidden="true" />Threshold</Button>
+      <Button look="ghost" onClick={() => change([...list, { from: 0, level: "error" }])}>
+        <Plus size={13} aria-hidden="true" />
+        Threshold
+      </Button>
     </fieldset>
   );
 }

@@ -21,9 +21,15 @@ export function PanelTools({ dashboard, index, change, open }: PanelToolsProps) 
   };
   return (
     <>
-      <button type="button" onClick={() => open(index)} aria-label={`Edit ${name}`} title="Edit"><Pencil size={13} aria-hidden="true" /></button>
-      <button type="button" onClick={duplicate} aria-label={`Duplicate ${name}`} title="Duplicate"><CopyPlus size={13} aria-hidden="true" /></button>
-      <button type="button" onClick={remove} aria-label={`Remove ${name}`} title="Remove"><Trash2 size={13} aria-hidden="true" /></button>
+      <button type="button" onClick={() => open(index)} aria-label={`Edit ${name}`} title="Edit">
+        <Pencil size={13} aria-hidden="true" />
+      </button>
+      <button type="button" onClick={duplicate} aria-label={`Duplicate ${name}`} title="Duplicate">
+        <CopyPlus size={13} aria-hidden="true" />
+      </button>
+      <button type="button" onClick={remove} aria-label={`Remove ${name}`} title="Remove">
+        <Trash2 size={13} aria-hidden="true" />
+      </button>
     </>
   );
 }

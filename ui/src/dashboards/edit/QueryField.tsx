@@ -28,35 +28,90 @@ interface QueryFieldProps {
 }
 
 const PLACEHOLDERS: Readonly<Record<PanelLanguage, string>> = {
-  promql: "PromQL, such as sum by (job) (rate(http_requests_total[5m]))", logql: '{service_name="ledger"} |= "failed"',
-  traceql: "{ status = error }", search: 'words, "a phrase", field:value, -not',
+  promql: "PromQL, such as sum by (job) (rate(http_requests_total[5m]))",
+  logql: '{service_name="ledger"} |= "failed"',
+  traceql: "{ status = error }",
+  search: 'words, "a phrase", field:value, -not',
 };
 
 /** One query of a panel, in the editor of its language. */
-export function QueryField({ label, query, asked, languages, hasSeries, change, remove }: QueryFieldProps) {
+export function QueryField({
+  label,
+  query,
+  asked,
+  languages,
+  hasSeries,
+  change,
+  remove,
+}: QueryFieldProps) {
   const language = useEditorLanguage(query.language);
-  const { error } = useQuery({ ...seriesOf(useSession(), useGrid(), { ...query, text: asked }), enabled: hasSeries && asked.trim() !== "" });
+  const { error } = useQuery({
+    ...seriesOf(useSession(), useGrid(), { ...query, text: asked }),
+    enabled: hasSeries && asked.trim() !== "",
+  });
   // The server tells places in what it was asked.
-  const problem = useMemo(() => (asked === query.text ? problemIn(error, asked) : undefined), [error, asked, query.text]);
+  const problem = useMemo(
+    () => (asked === query.text ? problemIn(error, asked) : undefined),
+    [error, asked, query.text],
+  );
   const ask = (text: string) => change({ ...query, text });
   return (
     <div className={css.query}>
       <div className={css.queryText}>
         {languages.length > 1 && (
-          <select className={controls.input} aria-label={`Language of ${label}`} value={query.language} onChange={(event) => change({ ...query, language: LANGUAGES.find((one) => one === event.target.value) ?? query.language, text: "" })}>
-            {languages.map((one) => <option key={one} value={one}>{LANGUAGE_NAMES[one]}</option>)}
+          <select
+            className={controls.input}
+            aria-label={`Language of ${label}`}
+            value={query.language}
+            onChange={(event) =>
+              change({
+                ...query,
+                language: LANGUAGES.find((one) => one === event.target.value) ?? query.language,
+                text: "",
+              })
+            }
+          >
+            {languages.map((one) => (
+              <option key={one} value={one}>
+                {LANGUAGE_NAMES[one]}
+              </option>
+            ))}
           </select>
         )}
         <div className={css.box} data-wrong={problem !== undefined || undefined}>
-          <QueryEditor key={query.language} text={query.text} language={language} label={label} placeholder={PLACEHOLDERS[query.language]} problem={problem} change={(text) => text !== query.text && change({ ...query, text }, label)} />
+          <QueryEditor
+            key={query.language}
+            text={query.text}
+            language={language}
+            label={label}
+            placeholder={PLACEHOLDERS[query.language]}
+            problem={problem}
+            change={(text) => text !== query.text && change({ ...query, text }, label)}
+          />
         </div>
-        {remove && <Button look="ghost" icon onClick={remove} aria-label={`Remove ${label}`}><X size={13} aria-hidden="true" /></Button>}
+        {remove && (
+          <Button look="ghost" icon onClick={remove} aria-label={`Remove ${label}`}>
+            <X size={13} aria-hidden="true" />
+          </Button>
+        )}
       </div>
-      {query.language === "promql" && (query.text === "" ? <MetricStart ask={ask} /> : <QueryBuilder text={query.text} ask={ask} />)}
+      {query.language === "promql" &&
+        (query.text === "" ? (
+          <MetricStart ask={ask} />
+        ) : (
+          <QueryBuilder text={query.text} ask={ask} />
+        ))}
       {hasSeries && (
         <label className={css.legend}>
           <span>Names</span>
-          <input className={`${controls.input} mono`} value={query.legend ?? ""} placeholder="their labels, or such as {{job}}" onChange={(event) => change({ ...query, legend: event.target.value || undefined }, `${label} legend`)} />
+          <input
+            className={`${controls.input} mono`}
+            value={query.legend ?? ""}
+            placeholder="their labels, or such as {{job}}"
+            onChange={(event) =>
+              change({ ...query, legend: event.target.value || undefined }, `${label} legend`)
+            }
+          />
         </label>
       )}
     </div>

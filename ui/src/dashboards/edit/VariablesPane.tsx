@@ -16,17 +16,45 @@ interface VariablesPaneProps {
 /** What readers can choose at the top of a dashboard. */
 export default function VariablesPane({ dashboard, change, close }: VariablesPaneProps) {
   const { variables } = dashboard;
-  const set = (next: readonly Variable[], what?: string) => change({ ...dashboard, variables: next }, what);
-  const name = ["job", "service", "region", "value"].find((one) => !variables.some((other) => other.name === one)) ?? `value${variables.length}`;
+  const set = (next: readonly Variable[], what?: string) =>
+    change({ ...dashboard, variables: next }, what);
+  const name =
+    ["job", "service", "region", "value"].find(
+      (one) => !variables.some((other) => other.name === one),
+    ) ?? `value${variables.length}`;
   return (
     <aside className={css.variables} aria-label="Variables">
-      <header><h2>Variables</h2><Button look="ghost" icon onClick={close} aria-label="Close the variables"><X size={14} aria-hidden="true" /></Button></header>
-      <p className="text3">Readers choose a value above the panels. Queries have it as <code>$name</code>; where several can be chosen, compare with <code>=~</code>.</p>
+      <header>
+        <h2>Variables</h2>
+        <Button look="ghost" icon onClick={close} aria-label="Close the variables">
+          <X size={14} aria-hidden="true" />
+        </Button>
+      </header>
+      <p className="text3">
+        Readers choose a value above the panels. Queries have it as <code>$name</code>; where
+        several can be chosen, compare with <code>=~</code>.
+      </p>
       {variables.map((one, index) => (
-        <VariableForm key={index} variable={one} change={(next, what) => set(variables.map((other, at) => (at === index ? defined(next) : other)), `variable ${index} ${what}`)}
-          remove={() => set(variables.filter((_, at) => at !== index))} />
+        <VariableForm
+          key={index}
+          variable={one}
+          change={(next, what) =>
+            set(
+              variables.map((other, at) => (at === index ? defined(next) : other)),
+              `variable ${index} ${what}`,
+            )
+          }
+          remove={() => set(variables.filter((_, at) => at !== index))}
+        />
       ))}
-      <Button onClick={() => set([...variables, { name, query: labelValuesQuery("", name), several: true }])}><Plus size={13} aria-hidden="true" />Variable</Button>
+      <Button
+        onClick={() =>
+          set([...variables, { name, query: labelValuesQuery("", name), several: true }])
+        }
+      >
+        <Plus size={13} aria-hidden="true" />
+        Variable
+      </Button>
     </aside>
   );
 }
@@ -41,24 +69,68 @@ interface VariableFormProps {
 type Source = "label" | "result" | "list" | "typed" | "filters";
 
 function sourceOf({ query, values, filters }: Variable): Source {
-  return filters ? "filters" : query !== undefined ? (variableQueryOf(query)?.kind === "result" ? "result" : "label") : values !== undefined ? "list" : "typed";
+  return filters
+    ? "filters"
+    : query !== undefined
+      ? variableQueryOf(query)?.kind === "result"
+        ? "result"
+        : "label"
+      : values !== undefined
+        ? "list"
+        : "typed";
 }
 
 function VariableForm({ variable, change, remove }: VariableFormProps) {
   const { name, label, query, values, several } = variable;
   const source = sourceOf(variable);
-  const choose = (next: Source) => change({
-    name, label, query: next === "label" ? labelValuesQuery("", name) : next === "result" ? "query_result()" : undefined, values: next === "list" ? [] : undefined,
-    several: next === "typed" || next === "filters" ? undefined : several, filters: next === "filters" || undefined,
-  }, "source");
+  const choose = (next: Source) =>
+    change(
+      {
+        name,
+        label,
+        query:
+          next === "label"
+            ? labelValuesQuery("", name)
+            : next === "result"
+              ? "query_result()"
+              : undefined,
+        values: next === "list" ? [] : undefined,
+        several: next === "typed" || next === "filters" ? undefined : several,
+        filters: next === "filters" || undefined,
+      },
+      "source",
+    );
   return (
     <fieldset>
       <legend className="mono">${name}</legend>
-      <label><span>Name</span><input className={`${controls.input} mono`} value={name} onChange={(event) => change({ ...variable, name: event.target.value.replace(/\W/g, "") || name }, "name")} /></label>
-      <label><span>Called</span><input className={controls.input} value={label ?? ""} placeholder={name} onChange={(event) => change({ ...variable, label: event.target.value || undefined }, "label")} /></label>
+      <label>
+        <span>Name</span>
+        <input
+          className={`${controls.input} mono`}
+          value={name}
+          onChange={(event) =>
+            change({ ...variable, name: event.target.value.replace(/\W/g, "") || name }, "name")
+          }
+        />
+      </label>
+      <label>
+        <span>Called</span>
+        <input
+          className={controls.input}
+          value={label ?? ""}
+          placeholder={name}
+          onChange={(event) =>
+            change({ ...variable, label: event.target.value || undefined }, "label")
+          }
+        />
+      </label>
       <label>
         <span>Values</span>
-        <select className={controls.input} value={source} onChange={(event) => choose(event.target.value as Source)}>
+        <select
+          className={controls.input}
+          value={source}
+          onChange={(event) => choose(event.target.value as Source)}
+        >
           <option value="label">of a label</option>
           <option value="result">from the result of a query</option>
           <option value="list">these</option>
@@ -66,35 +138,168 @@ function VariableForm({ variable, change, remove }: VariableFormProps) {
           <option value="filters">filters that the reader adds to all queries</option>
         </select>
       </label>
-      {query !== undefined && <LabelFields query={query} change={(next) => change({ ...variable, query: next }, "query")} />}
-      {query !== undefined && <label><span>Regex</span><input className={`${controls.input} mono`} value={variable.regex ?? ""} placeholder={source === "result" ? '/job="([^"]+)/' : "all values"} onChange={(event) => change({ ...variable, regex: event.target.value || undefined }, "regex")} /></label>}
-      {source === "list" && <label><span>Which</span><input className={controls.input} defaultValue={values?.join(", ")} placeholder="eu, us, asia" onChange={(event) => change({ ...variable, values: event.target.value.split(",").map((one) => one.trim()).filter((one) => one !== "") }, "values")} /></label>}
-      {source === "typed" && <label><span>At first</span><input className={controls.input} value={variable.chosen?.[0] ?? ""} onChange={(event) => change({ ...variable, chosen: event.target.value === "" ? undefined : [event.target.value] }, "chosen")} /></label>}
+      {query !== undefined && (
+        <LabelFields
+          query={query}
+          change={(next) => change({ ...variable, query: next }, "query")}
+        />
+      )}
+      {query !== undefined && (
+        <label>
+          <span>Regex</span>
+          <input
+            className={`${controls.input} mono`}
+            value={variable.regex ?? ""}
+            placeholder={source === "result" ? '/job="([^"]+)/' : "all values"}
+            onChange={(event) =>
+              change({ ...variable, regex: event.target.value || undefined }, "regex")
+            }
+          />
+        </label>
+      )}
+      {source === "list" && (
+        <label>
+          <span>Which</span>
+          <input
+            className={controls.input}
+            defaultValue={values?.join(", ")}
+            placeholder="eu, us, asia"
+            onChange={(event) =>
+              change(
+                {
+                  ...variable,
+                  values: event.target.value
+                    .split(",")
+                    .map((one) => one.trim())
+                    .filter((one) => one !== ""),
+                },
+                "values",
+              )
+            }
+          />
+        </label>
+      )}
+      {source === "typed" && (
+        <label>
+          <span>At first</span>
+          <input
+            className={controls.input}
+            value={variable.chosen?.[0] ?? ""}
+            onChange={(event) =>
+              change(
+                {
+                  ...variable,
+                  chosen: event.target.value === "" ? undefined : [event.target.value],
+                },
+                "chosen",
+              )
+            }
+          />
+        </label>
+      )}
       <div>
-        {(source === "label" || source === "filters") && <label className={css.check}><input type="checkbox" checked={variable.language === "logql"} onChange={(event) => change({ ...variable, language: event.target.checked ? "logql" : undefined }, "language")} /> Labels of logs</label>}
-        {source !== "filters" && <label className={css.check}><input type="checkbox" checked={variable.hidden ?? false} onChange={(event) => change({ ...variable, hidden: event.target.checked || undefined }, "hidden")} /> Hidden</label>}
+        {(source === "label" || source === "filters") && (
+          <label className={css.check}>
+            <input
+              type="checkbox"
+              checked={variable.language === "logql"}
+              onChange={(event) =>
+                change(
+                  { ...variable, language: event.target.checked ? "logql" : undefined },
+                  "language",
+                )
+              }
+            />{" "}
+            Labels of logs
+          </label>
+        )}
+        {source !== "filters" && (
+          <label className={css.check}>
+            <input
+              type="checkbox"
+              checked={variable.hidden ?? false}
+              onChange={(event) =>
+                change({ ...variable, hidden: event.target.checked || undefined }, "hidden")
+              }
+            />{" "}
+            Hidden
+          </label>
+        )}
       </div>
       <div>
-        {source !== "typed" && source !== "filters" && <label className={css.check}><input type="checkbox" checked={several ?? false} onChange={(event) => change({ ...variable, several: event.target.checked || undefined }, "several")} /> Several, or all</label>}
-        <Button look="ghost" onClick={remove}><Trash2 size={13} aria-hidden="true" />Remove</Button>
+        {source !== "typed" && source !== "filters" && (
+          <label className={css.check}>
+            <input
+              type="checkbox"
+              checked={several ?? false}
+              onChange={(event) =>
+                change({ ...variable, several: event.target.checked || undefined }, "several")
+              }
+            />{" "}
+            Several, or all
+          </label>
+        )}
+        <Button look="ghost" onClick={remove}>
+          <Trash2 size={13} aria-hidden="true" />
+          Remove
+        </Button>
       </div>
     </fieldset>
   );
 }
 
-function LabelFields({ query, change }: { readonly query: string; readonly change: (query: string) => void }) {
+function LabelFields({
+  query,
+  change,
+}: {
+  readonly query: string;
+  readonly change: (query: string) => void;
+}) {
   const read = variableQueryOf(query);
   const parts = read?.kind === "values" ? read : undefined;
   const known = useLabelNames(parts?.selector || '{__name__=~".+"}');
   const listId = useId();
   if (parts === undefined) {
-    return <label><span>Query</span><input className={`${controls.input} mono`} value={query} onChange={(event) => change(event.target.value)} /></label>;
+    return (
+      <label>
+        <span>Query</span>
+        <input
+          className={`${controls.input} mono`}
+          value={query}
+          onChange={(event) => change(event.target.value)}
+        />
+      </label>
+    );
   }
   return (
     <>
-      <label><span>Label</span><input className={`${controls.input} mono`} list={listId} value={parts.label} onChange={(event) => change(labelValuesQuery(parts.selector, event.target.value.replace(/[^\w.]/g, "")))} /></label>
-      <datalist id={listId}>{known.filter((one) => one !== "__name__").map((one) => <option key={one}>{one}</option>)}</datalist>
-      <label><span>Of series</span><input className={`${controls.input} mono`} value={parts.selector} placeholder="all, or such as up" onChange={(event) => change(labelValuesQuery(event.target.value, parts.label))} /></label>
+      <label>
+        <span>Label</span>
+        <input
+          className={`${controls.input} mono`}
+          list={listId}
+          value={parts.label}
+          onChange={(event) =>
+            change(labelValuesQuery(parts.selector, event.target.value.replace(/[^\w.]/g, "")))
+          }
+        />
+      </label>
+      <datalist id={listId}>
+        {known
+          .filter((one) => one !== "__name__")
+          .map((one) => (
+            <option key={one}>{one}</option>
+          ))}
+      </datalist>
+      <label>
+        <span>Of series</span>
+        <input
+          className={`${controls.input} mono`}
+          value={parts.selector}
+          placeholder="all, or such as up"
+          onChange={(event) => change(labelValuesQuery(event.target.value, parts.label))}
+        />
+      </label>
     </>
   );
 }

@@ -5,10 +5,15 @@ const SERIES: readonly PanelLanguage[] = ["promql", "logql", "traceql"];
 /** The languages that a kind of panel can be asked in, the usual one first. */
 export function languagesOf(show: ShownAs): readonly PanelLanguage[] {
   switch (show) {
-    case "logs": return ["search", "logql"];
-    case "traces": return ["traceql"];
-    case "alerts": case "text": return [];
-    default: return SERIES;
+    case "logs":
+      return ["search", "logql"];
+    case "traces":
+      return ["traceql"];
+    case "alerts":
+    case "text":
+      return [];
+    default:
+      return SERIES;
   }
 }
 
@@ -23,5 +28,9 @@ export function shownAs(panel: Panel, show: ShownAs): Panel {
   // LogQL gives records or values, and TraceQL traces or values, so that what is right for one is wrong for the other.
   const isKept = isSeries(show) === isSeries(panel.show);
   const queries = panel.queries.filter((one) => isKept && languages.includes(one.language));
-  return { ...panel, show, queries: queries.length > 0 || usual === undefined ? queries : [{ language: usual, text: "" }] };
+  return {
+    ...panel,
+    show,
+    queries: queries.length > 0 || usual === undefined ? queries : [{ language: usual, text: "" }],
+  };
 }

@@ -13,10 +13,14 @@ export function useEditorLanguage(language: PanelLanguage): EditorLanguage {
   const find = useFindFacets(range);
   return useMemo(() => {
     switch (language) {
-      case "promql": return { load: async () => (await import("../../editor/promql")).promql(http, range) };
-      case "logql": return logqlLanguage(http, range);
-      case "traceql": return traceqlLanguage(http, range);
-      case "search": return searchLanguage(find);
+      case "promql":
+        return { load: async () => (await import("../../editor/promql")).promql(http, range) };
+      case "logql":
+        return logqlLanguage(http, range);
+      case "traceql":
+        return traceqlLanguage(http, range);
+      case "search":
+        return searchLanguage(find);
     }
   }, [language, http, range, find]);
 }

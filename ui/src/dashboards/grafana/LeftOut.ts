@@ -17,7 +17,11 @@ export class LeftOut {
 
   /** A line for each kind, such as `Places, Routes: panels of type geomap`; details last, and with their first owners only. */
   lines(): string[] {
-    const line = (what: string, owners: readonly string[], most: number) => `${owners.slice(0, most).join(", ")}${owners.length > most ? ` and ${owners.length - most} more` : ""}: ${what}`;
-    return [...[...this.missing].map(([what, owners]) => line(what, [...owners], Infinity)), ...[...this.details].map(([what, owners]) => line(what, [...owners], OWNERS_NAMED))];
+    const line = (what: string, owners: readonly string[], most: number) =>
+      `${owners.slice(0, most).join(", ")}${owners.length > most ? ` and ${owners.length - most} more` : ""}: ${what}`;
+    return [
+      ...[...this.missing].map(([what, owners]) => line(what, [...owners], Infinity)),
+      ...[...this.details].map(([what, owners]) => line(what, [...owners], OWNERS_NAMED)),
+    ];
   }
 }

@@ -1,5 +1,12 @@
 import { referencesIn } from "../interpolate";
-import { DashboardError, readDashboard, ROWS_MAX, type Dashboard, type Panel, type Variable } from "../model";
+import {
+  DashboardError,
+  readDashboard,
+  ROWS_MAX,
+  type Dashboard,
+  type Panel,
+  type Variable,
+} from "../model";
 import { unwrapped } from "./isGrafana";
 import { listAt, textAt, valueAt } from "./json";
 import { placesOf, tilesOf } from "./layout";
@@ -18,15 +25,24 @@ export interface Imported {
 export function importGrafana(json: unknown): Imported {
   const grafana = unwrapped(json);
   if (valueAt(grafana, "elements") !== undefined) {
-    throw new DashboardError("Grafana's schema: V2 (expected: a dashboard that is exported as Classic)");
+    throw new DashboardError(
+      "Grafana's schema: V2 (expected: a dashboard that is exported as Classic)",
+    );
   }
   const leftOut = new LeftOut();
   const sources = sourcesOf(grafana);
   const panels = panelsOf(grafana, sources, leftOut);
   const variables = variablesOf(grafana, sources, panels, leftOut);
-  listAt(grafana, "annotations.list").filter((one) => !valueAt(one, "builtIn")).forEach((one) => leftOut.whole(textAt(one, "name") || "The dashboard", "annotations"));
-  listAt(grafana, "links").forEach((one) => leftOut.detail(textAt(one, "title") || "The dashboard", "links"));
-  return { dashboard: readDashboard({ title: textAt(grafana, "title") || "Imported", variables, panels }), leftOut: leftOut.lines() };
+  listAt(grafana, "annotations.list")
+    .filter((one) => !valueAt(one, "builtIn"))
+    .forEach((one) => leftOut.whole(textAt(one, "name") || "The dashboard", "annotations"));
+  listAt(grafana, "links").forEach((one) =>
+    leftOut.detail(textAt(one, "title") || "The dashboard", "links"),
+  );
+  return {
+    dashboard: readDashboard({ title: textAt(grafana, "title") || "Imported", variables, panels }),
+    leftOut: leftOut.lines(),
+  };
 }
 
 function panelsOf(grafana: unknown, sources: Sources, leftOut: LeftOut): Panel[] {
@@ -45,12 +61,28 @@ function panelsOf(grafana: unknown, sources: Sources, leftOut: LeftOut): Panel[]
 }
 
 /** Data sources and the constants of an export are variables only where a text names them. */
-function variablesOf(grafana: unknown, sources: Sources, panels: readonly Panel[], leftOut: LeftOut): Variable[] {
-  const inputs = listAt(grafana, "__inputs").filter((one) => textAt(one, "type") === "constant").map((one) => ({ type: "constant", name: textAt(one, "name"), query: textAt(one, "value") }));
+function variablesOf(
+  grafana: unknown,
+  sources: Sources,
+  panels: readonly Panel[],
+  leftOut: LeftOut,
+): Variable[] {
+  const inputs = listAt(grafana, "__inputs")
+    .filter((one) => textAt(one, "type") === "constant")
+    .map((one) => ({ type: "constant", name: textAt(one, "name"), query: textAt(one, "value") }));
   const all = [...inputs, ...listAt(grafana, "templating.list")].flatMap((json) => {
     const variable = variableOf(json, sources, leftOut);
-    return variable ? [{ variable, isOptional: textAt(json, "type") === "datasource" || inputs.some((one) => one === json) }] : [];
+    return variable
+      ? [
+          {
+            variable,
+            isOptional: textAt(json, "type") === "datasource" || inputs.some((one) => one === json),
+          },
+        ]
+      : [];
   });
   const named = new Set(referencesIn(JSON.stringify([panels, all])));
-  return all.filter(({ variable, isOptional }) => !isOptional || named.has(variable.name)).map((one) => one.variable);
+  return all
+    .filter(({ variable, isOptional }) => !isOptional || named.has(variable.name))
+    .map((one) => one.variable);
 }

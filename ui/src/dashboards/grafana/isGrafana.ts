@@ -5,7 +5,15 @@ export function unwrapped(json: unknown): unknown {
   return [valueAt(json, "dashboard"), valueAt(json, "spec")].find(isObject) ?? json;
 }
 
-const SIGNS = ["schemaVersion", "templating", "rows", "elements", "__inputs", "panels.0.gridPos", "panels.0.targets"];
+const SIGNS = [
+  "schemaVersion",
+  "templating",
+  "rows",
+  "elements",
+  "__inputs",
+  "panels.0.gridPos",
+  "panels.0.targets",
+];
 
 export function isGrafana(json: unknown): boolean {
   return SIGNS.some((path) => valueAt(unwrapped(json), path) !== undefined);

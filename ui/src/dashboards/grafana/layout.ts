@@ -16,10 +16,19 @@ const HEIGHT_MAX = 100;
 /** All panels from top to bottom, those of folded rows and those of the `rows` before Grafana 5 as well. */
 export function tilesOf(dashboard: unknown): Tile[] {
   const rows = listAt(dashboard, "rows").filter((row) => !valueAt(row, "repeatIteration"));
-  const hasTitles = rows.some((row) => valueAt(row, "showTitle") || valueAt(row, "collapse") || valueAt(row, "repeat"));
+  const hasTitles = rows.some(
+    (row) => valueAt(row, "showTitle") || valueAt(row, "collapse") || valueAt(row, "repeat"),
+  );
   return [
-    ...inOrder(listAt(dashboard, "panels")).flatMap((panel) => (textAt(panel, "type") === "row" ? [titleTile(panel), ...inOrder(listAt(panel, "panels")).map(gridTile)] : [gridTile(panel)])),
-    ...rows.flatMap((row) => [...(hasTitles ? [titleTile(row)] : []), ...originals(listAt(row, "panels")).map((panel, index) => spanTile(panel, row, index))]),
+    ...inOrder(listAt(dashboard, "panels")).flatMap((panel) =>
+      textAt(panel, "type") === "row"
+        ? [titleTile(panel), ...inOrder(listAt(panel, "panels")).map(gridTile)]
+        : [gridTile(panel)],
+    ),
+    ...rows.flatMap((row) => [
+      ...(hasTitles ? [titleTile(row)] : []),
+      ...originals(listAt(row, "panels")).map((panel, index) => spanTile(panel, row, index)),
+    ]),
   ];
 }
 
@@ -39,11 +48,21 @@ function inOrder(panels: readonly unknown[]): unknown[] {
 }
 
 function titleTile(row: unknown): Tile {
-  return { json: { type: "row", title: valueAt(row, "title"), repeat: valueAt(row, "repeat") }, x: 0, width: COLUMNS, height: 1 };
+  return {
+    json: { type: "row", title: valueAt(row, "title"), repeat: valueAt(row, "repeat") },
+    x: 0,
+    width: COLUMNS,
+    height: 1,
+  };
 }
 
 function gridTile(json: unknown): Tile {
-  return { json, x: numberAt(json, "gridPos.x"), width: numberAt(json, "gridPos.w") || COLUMNS / 2, height: numberAt(json, "gridPos.h") || HEIGHT };
+  return {
+    json,
+    x: numberAt(json, "gridPos.x"),
+    width: numberAt(json, "gridPos.w") || COLUMNS / 2,
+    height: numberAt(json, "gridPos.h") || HEIGHT,
+  };
 }
 
 /** Old rows are 12 spans wide and have their height in pixels. */
@@ -52,12 +71,18 @@ const SPAN = { columns: 2, usual: 4, usualPixels: 250, leastPixels: 90, rowPixel
 function spanTile(json: unknown, row: unknown, index: number): Tile {
   const pixels = numberAt(json, "height") || numberAt(row, "height") || SPAN.usualPixels;
   const width = Math.floor(numberAt(json, "span") || SPAN.usual) * SPAN.columns;
-  return { json, x: index === 0 ? 0 : undefined, width: width || SPAN.columns, height: Math.ceil(Math.max(SPAN.leastPixels, pixels) / SPAN.rowPixels) };
+  return {
+    json,
+    x: index === 0 ? 0 : undefined,
+    width: width || SPAN.columns,
+    height: Math.ceil(Math.max(SPAN.leastPixels, pixels) / SPAN.rowPixels),
+  };
 }
 
 /** Each tile as high up as those before it allow, within the grid whatever it asked for: none covers another. */
 export function placesOf(tiles: readonly Tile[]): Place[] {
-  const within = (value: number, least: number, most: number) => Math.min(most, Math.max(least, Math.round(value)));
+  const within = (value: number, least: number, most: number) =>
+    Math.min(most, Math.max(least, Math.round(value)));
   const bottoms = Array.from({ length: COLUMNS }, () => 0);
   let [right, top] = [0, 0];
   return tiles.map((tile): Place => {

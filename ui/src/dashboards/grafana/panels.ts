@@ -1,73 +1,172 @@
-import { canBeMapped, defined, type AlertChoice, type Panel, type PanelQuery, type ShownAs } from "../model";
+import {
+  canBeMapped,
+  defined,
+  type AlertChoice,
+  type Panel,
+  type PanelQuery,
+  type ShownAs,
+} from "../model";
 import { withoutHtml } from "./html";
 import { listAt, numberAt, textAt, valueAt } from "./json";
 import type { LeftOut } from "./LeftOut";
 import { languageOf, sourceOf, type Sources } from "./sources";
 import { mappingsOf, thresholdsOf, unitNameOf, UNITS } from "./values";
 
-const TYPES = new Map<string, ShownAs>(Object.entries({
-  timeseries: "lines", graph: "lines", trend: "lines", barchart: "bars", stat: "stat", singlestat: "stat", gauge: "stat", bargauge: "table", table: "table", "table-old": "table",
-  piechart: "table", "grafana-piechart-panel": "table", histogram: "bars", heatmap: "heatmap", logs: "logs", traces: "traces", text: "text", row: "text",
-  "state-timeline": "states", "status-history": "states", nodeGraph: "graph", alertlist: "alerts",
-} as const));
+const TYPES = new Map<string, ShownAs>(
+  Object.entries({
+    timeseries: "lines",
+    graph: "lines",
+    trend: "lines",
+    barchart: "bars",
+    stat: "stat",
+    singlestat: "stat",
+    gauge: "stat",
+    bargauge: "table",
+    table: "table",
+    "table-old": "table",
+    piechart: "table",
+    "grafana-piechart-panel": "table",
+    histogram: "bars",
+    heatmap: "heatmap",
+    logs: "logs",
+    traces: "traces",
+    text: "text",
+    row: "text",
+    "state-timeline": "states",
+    "status-history": "states",
+    nodeGraph: "graph",
+    alertlist: "alerts",
+  } as const),
+);
 
 /** What a panel may have that ours have not, by where it stands. */
 const DETAILS = Object.entries({
-  transformations: "transformations", "fieldConfig.overrides": "overrides", seriesOverrides: "overrides", styles: "overrides", links: "links", "fieldConfig.defaults.links": "links",
-  description: "descriptions", repeat: "repetition for each value of a variable", timeFrom: "a time range of its own", timeShift: "a time range of its own", "alert.conditions": "its alert rule",
+  transformations: "transformations",
+  "fieldConfig.overrides": "overrides",
+  seriesOverrides: "overrides",
+  styles: "overrides",
+  links: "links",
+  "fieldConfig.defaults.links": "links",
+  description: "descriptions",
+  repeat: "repetition for each value of a variable",
+  timeFrom: "a time range of its own",
+  timeShift: "a time range of its own",
+  "alert.conditions": "its alert rule",
 });
 
 /** A panel as ours, not yet in a place; undefined where we have none of its kind. */
-export function panelOf(json: unknown, sources: Sources, leftOut: LeftOut): Omit<Panel, "at"> | undefined {
+export function panelOf(
+  json: unknown,
+  sources: Sources,
+  leftOut: LeftOut,
+): Omit<Panel, "at"> | undefined {
   const title = textAt(json, "title");
   const owner = title || textAt(json, "libraryPanel.name") || "A panel";
   const type = textAt(json, "type");
   const kind = TYPES.get(type);
   if (kind === undefined) {
-    leftOut.whole(owner, valueAt(json, "libraryPanel") ? "library panels" : `panels of type ${type || "none"}`);
+    leftOut.whole(
+      owner,
+      valueAt(json, "libraryPanel") ? "library panels" : `panels of type ${type || "none"}`,
+    );
     return undefined;
   }
   const lose = (what: string) => leftOut.detail(owner, what);
-  const targets = kind === "text" || kind === "alerts" ? [] : listAt(json, "targets").filter((one) => valueAt(one, "hide") !== true && !isServiceMap(one, kind));
-  const queries = targets.flatMap((target) => queryOf(target, json, sources, (what) => leftOut.whole(owner, what)));
+  const targets =
+    kind === "text" || kind === "alerts"
+      ? []
+      : listAt(json, "targets").filter(
+          (one) => valueAt(one, "hide") !== true && !isServiceMap(one, kind),
+        );
+  const queries = targets.flatMap((target) =>
+    queryOf(target, json, sources, (what) => leftOut.whole(owner, what)),
+  );
   if (kind === "graph" && targets.length > 0 && queries.length === 0) {
     // Without queries it would be the map of services, which is another graph.
     return undefined;
   }
-  DETAILS.filter(([path]) => textAt(json, path) !== "" || listAt(json, path).length > 0).forEach(([, what]) => lose(what));
+  DETAILS.filter(([path]) => textAt(json, path) !== "" || listAt(json, path).length > 0).forEach(
+    ([, what]) => lose(what),
+  );
   const show = kind === "lines" ? lineShape(json) : kind === "table" ? tableShape(queries) : kind;
-  const own = kind === "text" ? { text: textOf(json, lose) } : kind === "alerts" ? { alerts: alertsOf(json, lose) } : valuesOf(json, show, lose);
-  return defined({ title, show, ...own, intervalSeconds: intervalOf([json, ...targets], queries), queries });
+  const own =
+    kind === "text"
+      ? { text: textOf(json, lose) }
+      : kind === "alerts"
+        ? { alerts: alertsOf(json, lose) }
+        : valuesOf(json, show, lose);
+  return defined({
+    title,
+    show,
+    ...own,
+    intervalSeconds: intervalOf([json, ...targets], queries),
+    queries,
+  });
 }
 
 function isServiceMap(target: unknown, kind: ShownAs): boolean {
-  return kind === "graph" && textAt(target, "queryType") === "serviceMap" && listAt(target, "serviceMapQuery").length === 0 && /^\{?\}?$/.test(textAt(target, "serviceMapQuery"));
+  return (
+    kind === "graph" &&
+    textAt(target, "queryType") === "serviceMap" &&
+    listAt(target, "serviceMapQuery").length === 0 &&
+    /^\{?\}?$/.test(textAt(target, "serviceMapQuery"))
+  );
 }
 
-function queryOf(target: unknown, panel: unknown, sources: Sources, lose: (what: string) => void): PanelQuery[] {
-  const source = sourceOf(target, sources) ?? sourceOf(panel, sources) ?? (textAt(panel, "type") === "logs" ? "loki" : "prometheus");
+function queryOf(
+  target: unknown,
+  panel: unknown,
+  sources: Sources,
+  lose: (what: string) => void,
+): PanelQuery[] {
+  const source =
+    sourceOf(target, sources) ??
+    sourceOf(panel, sources) ??
+    (textAt(panel, "type") === "logs" ? "loki" : "prometheus");
   const language = languageOf(source);
   const text = textAt(target, language === "traceql" ? "query" : "expr");
   if (language === undefined || text === "") {
-    lose(source === "__expr__" ? "expressions over other queries" : `a query of ${language === undefined ? source : "another kind"}`);
+    lose(
+      source === "__expr__"
+        ? "expressions over other queries"
+        : `a query of ${language === undefined ? source : "another kind"}`,
+    );
     return [];
   }
-  return [defined({ language, text, legend: textAt(target, "legendFormat").replace(/^__auto$/, "") || undefined })];
+  return [
+    defined({
+      language,
+      text,
+      legend: textAt(target, "legendFormat").replace(/^__auto$/, "") || undefined,
+    }),
+  ];
 }
 
 function lineShape(panel: unknown): ShownAs {
   const custom = valueAt(panel, "fieldConfig.defaults.custom");
-  return textAt(custom, "stacking.mode") === "normal" || valueAt(panel, "stack") === true ? "stacked"
-    : textAt(custom, "drawStyle") === "bars" || valueAt(panel, "bars") === true ? "bars"
-    : (numberAt(custom, "fillOpacity") ?? 0) >= 10 ? "area" : "lines";
+  return textAt(custom, "stacking.mode") === "normal" || valueAt(panel, "stack") === true
+    ? "stacked"
+    : textAt(custom, "drawStyle") === "bars" || valueAt(panel, "bars") === true
+      ? "bars"
+      : (numberAt(custom, "fillOpacity") ?? 0) >= 10
+        ? "area"
+        : "lines";
 }
 
 /** Grafana's tables also list records and traces. */
 function tableShape([first]: readonly PanelQuery[]): ShownAs {
-  return first?.language === "traceql" ? "traces" : first?.language === "logql" && first.text.trimStart().startsWith("{") ? "logs" : "table";
+  return first?.language === "traceql"
+    ? "traces"
+    : first?.language === "logql" && first.text.trimStart().startsWith("{")
+      ? "logs"
+      : "table";
 }
 
-function valuesOf(panel: unknown, show: ShownAs, lose: (what: string) => void): Pick<Panel, "unit" | "thresholds" | "mappings"> {
+function valuesOf(
+  panel: unknown,
+  show: ShownAs,
+  lose: (what: string) => void,
+): Pick<Panel, "unit" | "thresholds" | "mappings"> {
   const unitName = unitNameOf(panel);
   const thresholds = thresholdsOf(panel, show);
   const all = mappingsOf(panel);
@@ -77,13 +176,22 @@ function valuesOf(panel: unknown, show: ShownAs, lose: (what: string) => void): 
   const losses = [
     unitName !== "" && !UNITS.has(unitName) && `the unit ${unitName}`,
     mappings.length < all.length && "value mappings",
-    textAt(panel, "fieldConfig.defaults.thresholds.mode") === "percentage" && "thresholds in percent",
-    (show === "stat" || show === "table") && !/^(last.*|current)?$/.test(reducer) && `the ${reducer} of the range (the last value is shown)`,
+    textAt(panel, "fieldConfig.defaults.thresholds.mode") === "percentage" &&
+      "thresholds in percent",
+    (show === "stat" || show === "table") &&
+      !/^(last.*|current)?$/.test(reducer) &&
+      `the ${reducer} of the range (the last value is shown)`,
     /gauge|piechart|histogram|barchart|trend/.test(type) && `the form of a ${type}`,
-    (show === "logs" || show === "traces") && listAt(panel, "targets").length > 1 && "queries after the first",
+    (show === "logs" || show === "traces") &&
+      listAt(panel, "targets").length > 1 &&
+      "queries after the first",
   ];
   losses.forEach((what) => what && lose(what));
-  return { unit: UNITS.get(unitName), thresholds: thresholds.length > 0 ? thresholds : undefined, mappings: mappings.length > 0 ? mappings : undefined };
+  return {
+    unit: UNITS.get(unitName),
+    thresholds: thresholds.length > 0 ? thresholds : undefined,
+    mappings: mappings.length > 0 ? mappings : undefined,
+  };
 }
 
 function textOf(panel: unknown, lose: (what: string) => void): string {
@@ -103,14 +211,22 @@ function textOf(panel: unknown, lose: (what: string) => void): string {
 
 function alertsOf(panel: unknown, lose: (what: string) => void): AlertChoice | undefined {
   const options = valueAt(panel, "options");
-  if (valueAt(options, "dashboardAlerts") || valueAt(panel, "onlyAlertsOnDashboard") || valueAt(options, "folder")) {
+  if (
+    valueAt(options, "dashboardAlerts") ||
+    valueAt(panel, "onlyAlertsOnDashboard") ||
+    valueAt(options, "folder")
+  ) {
     lose("the choice of alerts by dashboard or folder");
   }
-  if (valueAt(options, "stateFilter.firing") === false || valueAt(options, "stateFilter.pending") === false) {
+  if (
+    valueAt(options, "stateFilter.firing") === false ||
+    valueAt(options, "stateFilter.pending") === false
+  ) {
     lose("the choice between firing and pending alerts");
   }
   const choice = defined({
-    name: textAt(options, "alertName") || textAt(panel, "nameFilter") || undefined, labels: textAt(options, "alertInstanceLabelFilter") || undefined,
+    name: textAt(options, "alertName") || textAt(panel, "nameFilter") || undefined,
+    labels: textAt(options, "alertInstanceLabelFilter") || undefined,
     quiet: valueAt(options, "stateFilter.normal") === true || undefined,
   });
   return Object.keys(choice).length > 0 ? choice : undefined;
@@ -119,7 +235,14 @@ function alertsOf(panel: unknown, lose: (what: string) => void): AlertChoice | u
 const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
 
 /** The longest of the least intervals, such as `>2m`, where a query depends on it. */
-function intervalOf(owners: readonly unknown[], queries: readonly PanelQuery[]): number | undefined {
-  const all = owners.map((one) => /^>?(\d{1,6})([smhd])$/.exec(textAt(one, "interval"))).map((match) => (match ? Number(match[1]) * SECONDS[match[2]] : 0));
-  return (queries.some((one) => /__(rate_)?interval/.test(one.text)) && Math.max(...all)) || undefined;
+function intervalOf(
+  owners: readonly unknown[],
+  queries: readonly PanelQuery[],
+): number | undefined {
+  const all = owners
+    .map((one) => /^>?(\d{1,6})([smhd])$/.exec(textAt(one, "interval")))
+    .map((match) => (match ? Number(match[1]) * SECONDS[match[2]] : 0));
+  return (
+    (queries.some((one) => /__(rate_)?interval/.test(one.text)) && Math.max(...all)) || undefined
+  );
 }

@@ -1,6 +1,14 @@
 import { logqlOf } from "../../logs/query/translate";
 import { ALL } from "../interpolate";
-import type { Dashboard, Level, Panel, PanelLanguage, PanelQuery, ShownAs, Variable } from "../model";
+import type {
+  Dashboard,
+  Level,
+  Panel,
+  PanelLanguage,
+  PanelQuery,
+  ShownAs,
+  Variable,
+} from "../model";
 import { matchersOf } from "../variables/matchers";
 import { UNITS } from "./values";
 
@@ -8,10 +16,24 @@ const SCHEMA_VERSION = 39;
 
 /** A dashboard as Grafana's import takes it. There it asks which data sources to use. */
 export function toGrafana(dashboard: Dashboard): object {
-  const ofVariables = dashboard.variables.flatMap((one) => (one.query || one.filters ? [SOURCES[one.language ?? "promql"]] : []));
-  const types = [...new Set([...ofVariables, ...dashboard.panels.flatMap((panel) => (isServiceMap(panel) ? ["tempo"] : panel.queries.map((one) => SOURCES[one.language])))])];
+  const ofVariables = dashboard.variables.flatMap((one) =>
+    one.query || one.filters ? [SOURCES[one.language ?? "promql"]] : [],
+  );
+  const types = [
+    ...new Set([
+      ...ofVariables,
+      ...dashboard.panels.flatMap((panel) =>
+        isServiceMap(panel) ? ["tempo"] : panel.queries.map((one) => SOURCES[one.language]),
+      ),
+    ]),
+  ];
   return {
-    __inputs: types.map((type) => ({ name: inputOf(type), label: type, type: "datasource", pluginId: type })),
+    __inputs: types.map((type) => ({
+      name: inputOf(type),
+      label: type,
+      type: "datasource",
+      pluginId: type,
+    })),
     schemaVersion: SCHEMA_VERSION,
     title: dashboard.title,
     time: { from: "now-1h", to: "now" },
@@ -20,7 +42,12 @@ export function toGrafana(dashboard: Dashboard): object {
   };
 }
 
-const SOURCES: Readonly<Record<PanelLanguage, string>> = { promql: "prometheus", logql: "loki", search: "loki", traceql: "tempo" };
+const SOURCES: Readonly<Record<PanelLanguage, string>> = {
+  promql: "prometheus",
+  logql: "loki",
+  search: "loki",
+  traceql: "tempo",
+};
 
 function inputOf(type: string): string {
   return `DS_${type.toUpperCase()}`;
@@ -31,12 +58,25 @@ function sourceOf(type: string): object {
 }
 
 const TYPES: Readonly<Record<ShownAs, string>> = {
-  lines: "timeseries", area: "timeseries", stacked: "timeseries", bars: "timeseries", heatmap: "heatmap", stat: "stat", table: "table", logs: "logs", traces: "table", text: "text",
-  states: "state-timeline", graph: "nodeGraph", alerts: "alertlist",
+  lines: "timeseries",
+  area: "timeseries",
+  stacked: "timeseries",
+  bars: "timeseries",
+  heatmap: "heatmap",
+  stat: "stat",
+  table: "table",
+  logs: "logs",
+  traces: "table",
+  text: "text",
+  states: "state-timeline",
+  graph: "nodeGraph",
+  alerts: "alertlist",
 };
 
 const SHAPES: Partial<Readonly<Record<ShownAs, object>>> = {
-  area: { fillOpacity: 16 }, stacked: { fillOpacity: 60, stacking: { mode: "normal" } }, bars: { drawStyle: "bars", fillOpacity: 60 },
+  area: { fillOpacity: 16 },
+  stacked: { fillOpacity: 60, stacking: { mode: "normal" } },
+  bars: { drawStyle: "bars", fillOpacity: 60 },
 };
 
 const COLOURS: Readonly<Record<Level, string>> = { ok: "green", warn: "orange", error: "red" };
@@ -46,7 +86,18 @@ function isServiceMap({ show, queries }: Panel): boolean {
 }
 
 function panelOf(panel: Panel, index: number): object {
-  const { title, at: [x, y, w, h], show, unit, thresholds, mappings, intervalSeconds, alerts, text, queries } = panel;
+  const {
+    title,
+    at: [x, y, w, h],
+    show,
+    unit,
+    thresholds,
+    mappings,
+    intervalSeconds,
+    alerts,
+    text,
+    queries,
+  } = panel;
   const first = isServiceMap(panel) ? "tempo" : queries[0] && SOURCES[queries[0].language];
   return {
     id: index + 1,
@@ -54,15 +105,40 @@ function panelOf(panel: Panel, index: number): object {
     title,
     gridPos: { x, y, w, h },
     ...(first && { datasource: sourceOf(first) }),
-    targets: isServiceMap(panel) ? [{ refId: "A", queryType: "serviceMap" }] : queries.map(targetOf),
+    targets: isServiceMap(panel)
+      ? [{ refId: "A", queryType: "serviceMap" }]
+      : queries.map(targetOf),
     ...(intervalSeconds && { interval: `${intervalSeconds}s` }),
-    ...(show === "alerts" && { options: { alertName: alerts?.name ?? "", alertInstanceLabelFilter: alerts?.labels ?? "", stateFilter: { firing: true, pending: true, error: true, normal: alerts?.quiet ?? false } } }),
+    ...(show === "alerts" && {
+      options: {
+        alertName: alerts?.name ?? "",
+        alertInstanceLabelFilter: alerts?.labels ?? "",
+        stateFilter: { firing: true, pending: true, error: true, normal: alerts?.quiet ?? false },
+      },
+    }),
     ...(show === "text" && { options: { mode: "markdown", content: text ?? "" } }),
     fieldConfig: {
       defaults: {
         ...(unit && { unit: [...UNITS].find(([, own]) => own === unit)?.[0] ?? unit }),
-        ...(mappings && { mappings: mappings.map((one) => ({ type: "range", options: { from: one.from ?? null, to: one.to ?? null, result: { text: one.text, color: one.level && COLOURS[one.level] } } })) }),
-        ...(thresholds && { thresholds: { mode: "absolute", steps: [{ color: "text", value: null }, ...thresholds.map((one) => ({ color: COLOURS[one.level], value: one.from }))] } }),
+        ...(mappings && {
+          mappings: mappings.map((one) => ({
+            type: "range",
+            options: {
+              from: one.from ?? null,
+              to: one.to ?? null,
+              result: { text: one.text, color: one.level && COLOURS[one.level] },
+            },
+          })),
+        }),
+        ...(thresholds && {
+          thresholds: {
+            mode: "absolute",
+            steps: [
+              { color: "text", value: null },
+              ...thresholds.map((one) => ({ color: COLOURS[one.level], value: one.from })),
+            ],
+          },
+        }),
         custom: { ...SHAPES[show], ...(thresholds && { thresholdsStyle: { mode: "line" } }) },
       },
       overrides: [],
@@ -75,21 +151,70 @@ function targetOf({ language, text, legend }: PanelQuery, index: number): object
   const datasource = sourceOf(SOURCES[language]);
   return language === "traceql"
     ? { refId, datasource, queryType: "traceql", query: text }
-    : { refId, datasource, expr: language === "search" ? logqlOf(text) : text, ...(legend && { legendFormat: legend }) };
+    : {
+        refId,
+        datasource,
+        expr: language === "search" ? logqlOf(text) : text,
+        ...(legend && { legendFormat: legend }),
+      };
 }
 
-function variableOf({ name, label, query, regex, language, values, chosen, several, all, filters, hidden }: Variable): object {
+function variableOf({
+  name,
+  label,
+  query,
+  regex,
+  language,
+  values,
+  chosen,
+  several,
+  all,
+  filters,
+  hidden,
+}: Variable): object {
   const named = { name, ...(label && { label }), ...(hidden && { hide: 2 }) };
   const datasource = sourceOf(SOURCES[language ?? "promql"]);
   if (filters) {
-    return { ...named, type: "adhoc", datasource, filters: (chosen ?? []).flatMap((one) => matchersOf(one) ?? []).map(({ label: key, operator, value }) => ({ key, operator, value })) };
+    return {
+      ...named,
+      type: "adhoc",
+      datasource,
+      filters: (chosen ?? [])
+        .flatMap((one) => matchersOf(one) ?? [])
+        .map(({ label: key, operator, value }) => ({ key, operator, value })),
+    };
   }
-  const value = several ? (chosen ?? [ALL]).map((one) => (one === ALL ? "$__all" : one)) : chosen?.[0];
-  const common = { ...named, multi: several ?? false, includeAll: several ?? false, allValue: all ?? (regex === undefined ? ALL : ""), ...(value !== undefined && { current: { text: value, value } }) };
+  const value = several
+    ? (chosen ?? [ALL]).map((one) => (one === ALL ? "$__all" : one))
+    : chosen?.[0];
+  const common = {
+    ...named,
+    multi: several ?? false,
+    includeAll: several ?? false,
+    allValue: all ?? (regex === undefined ? ALL : ""),
+    ...(value !== undefined && { current: { text: value, value } }),
+  };
   if (query !== undefined) {
-    return { ...common, type: "query", datasource, query, ...(regex && { regex }), definition: query, refresh: 2 };
+    return {
+      ...common,
+      type: "query",
+      datasource,
+      query,
+      ...(regex && { regex }),
+      definition: query,
+      refresh: 2,
+    };
   }
   return values && values.length > 0
-    ? { ...common, type: "custom", query: values.map((one) => one.replaceAll(",", "\\,")).join(","), options: values.map((one) => ({ text: one, value: one, selected: chosen?.includes(one) ?? false })) }
+    ? {
+        ...common,
+        type: "custom",
+        query: values.map((one) => one.replaceAll(",", "\\,")).join(","),
+        options: values.map((one) => ({
+          text: one,
+          value: one,
+          selected: chosen?.includes(one) ?? false,
+        })),
+      }
     : { ...common, type: "textbox", query: chosen?.[0] ?? "" };
 }

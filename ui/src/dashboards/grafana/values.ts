@@ -7,9 +7,43 @@ const RATES = ["reqps", "ops", "rps", "cps", "wps", "iops", "pps", "eps", "mps",
 
 export const UNITS: ReadonlyMap<string, string> = new Map([
   ...Object.entries({
-    s: "s", dtdurations: "s", dthms: "s", ms: "ms", dtdurationms: "ms", "µs": "us", ns: "ns", m: "min", h: "h", d: "d", percent: "%", percentunit: "ratio",
-    bytes: "By", decbytes: "By", kbytes: "KiBy", mbytes: "MiBy", gbytes: "GiBy", deckbytes: "kBy", decmbytes: "MBy", decgbytes: "GBy", Bps: "By/s", binBps: "By/s", KBs: "kBy/s", MBs: "MBy/s",
-    bits: "bit", decbits: "bit", bps: "bit/s", binbps: "bit/s", opm: "1/min", cpm: "1/min", reqpm: "1/min", celsius: "°C", hertz: "Hz", watt: "W", volt: "V", amp: "A", joule: "J",
+    s: "s",
+    dtdurations: "s",
+    dthms: "s",
+    ms: "ms",
+    dtdurationms: "ms",
+    µs: "us",
+    ns: "ns",
+    m: "min",
+    h: "h",
+    d: "d",
+    percent: "%",
+    percentunit: "ratio",
+    bytes: "By",
+    decbytes: "By",
+    kbytes: "KiBy",
+    mbytes: "MiBy",
+    gbytes: "GiBy",
+    deckbytes: "kBy",
+    decmbytes: "MBy",
+    decgbytes: "GBy",
+    Bps: "By/s",
+    binBps: "By/s",
+    KBs: "kBy/s",
+    MBs: "MBy/s",
+    bits: "bit",
+    decbits: "bit",
+    bps: "bit/s",
+    binbps: "bit/s",
+    opm: "1/min",
+    cpm: "1/min",
+    reqpm: "1/min",
+    celsius: "°C",
+    hertz: "Hz",
+    watt: "W",
+    volt: "V",
+    amp: "A",
+    joule: "J",
   }),
   ...RATES.map((name) => [name, "1/s"] as const),
 ]);
@@ -18,18 +52,30 @@ const PLAIN = new Set(["", "short", "none", "locale", "string", "sishort"]);
 
 /** As Grafana calls it; empty for plain numbers. */
 export function unitNameOf(panel: unknown): string {
-  const name = textAt(panel, "fieldConfig.defaults.unit") || textAt(panel, "yaxes.0.format") || textAt(panel, "yAxis.format") || textAt(panel, "format");
+  const name =
+    textAt(panel, "fieldConfig.defaults.unit") ||
+    textAt(panel, "yaxes.0.format") ||
+    textAt(panel, "yAxis.format") ||
+    textAt(panel, "format");
   return PLAIN.has(name) ? "" : name;
 }
 
 /** Every panel has thresholds; those of charts count where they are drawn. */
 export function thresholdsOf(panel: unknown, show: ShownAs): Threshold[] {
   const defaults = valueAt(panel, "fieldConfig.defaults");
-  const isShown = show === "states" ? /^(thresholds)?$/.test(textAt(defaults, "color.mode")) : show === "stat" || !/^(off)?$/.test(textAt(defaults, "custom.thresholdsStyle.mode"));
-  const steps = isShown && textAt(defaults, "thresholds.mode") !== "percentage" ? listAt(defaults, "thresholds.steps") : [];
+  const isShown =
+    show === "states"
+      ? /^(thresholds)?$/.test(textAt(defaults, "color.mode"))
+      : show === "stat" || !/^(off)?$/.test(textAt(defaults, "custom.thresholdsStyle.mode"));
+  const steps =
+    isShown && textAt(defaults, "thresholds.mode") !== "percentage"
+      ? listAt(defaults, "thresholds.steps")
+      : [];
   const own = [...steps, ...oldSteps(panel)].flatMap((step) => {
     const from = numberAt(step, "value");
-    return from === undefined ? [] : [{ from, level: levelOf(textAt(step, "color") || textAt(step, "colorMode")) ?? "ok" }];
+    return from === undefined
+      ? []
+      : [{ from, level: levelOf(textAt(step, "color") || textAt(step, "colorMode")) ?? "ok" }];
   });
   // The first step has no value, and colours all that is below the second.
   const base = levelOf(textAt(steps[0], "color"));
@@ -40,32 +86,62 @@ export function thresholdsOf(panel: unknown, show: ShownAs): Threshold[] {
 function oldSteps(panel: unknown): readonly unknown[] {
   const isColoured = valueAt(panel, "colorValue") || valueAt(panel, "colorBackground");
   const limits = isColoured ? textAt(panel, "thresholds").split(",") : [];
-  return [...limits.map((value, index) => ({ value, color: textAt(panel, `colors.${index + 1}`) })), ...listAt(panel, "thresholds").filter((one) => textAt(one, "op") === "gt")];
+  return [
+    ...limits.map((value, index) => ({ value, color: textAt(panel, `colors.${index + 1}`) })),
+    ...listAt(panel, "thresholds").filter((one) => textAt(one, "op") === "gt"),
+  ];
 }
 
 /** What a colour means by its hue; undefined for greys, purples and the like. */
 function levelOf(colour: string): Level | undefined {
-  const hex = /^#([\da-f]{2})([\da-f]{2})([\da-f]{2})/i.exec(colour)?.slice(1).map((part) => Number.parseInt(part, 16));
-  const [red, green, blue] = hex ?? /^rgba?\((\d+), ?(\d+), ?(\d+)/.exec(colour)?.slice(1).map(Number) ?? [];
+  const hex = /^#([\da-f]{2})([\da-f]{2})([\da-f]{2})/i
+    .exec(colour)
+    ?.slice(1)
+    .map((part) => Number.parseInt(part, 16));
+  const [red, green, blue] =
+    hex ?? /^rgba?\((\d+), ?(\d+), ?(\d+)/.exec(colour)?.slice(1).map(Number) ?? [];
   if (red === undefined) {
-    return /green|blue|^ok$/.test(colour) ? "ok" : /orange|yellow|^warning$/.test(colour) ? "warn" : /red|^critical$/.test(colour) ? "error" : undefined;
+    return /green|blue|^ok$/.test(colour)
+      ? "ok"
+      : /orange|yellow|^warning$/.test(colour)
+        ? "warn"
+        : /red|^critical$/.test(colour)
+          ? "error"
+          : undefined;
   }
-  return green > red ? "ok" : red - blue < 60 ? undefined : green - blue > (red - blue) / 4 ? "warn" : "error";
+  return green > red
+    ? "ok"
+    : red - blue < 60
+      ? undefined
+      : green - blue > (red - blue) / 4
+        ? "warn"
+        : "error";
 }
 
 /** Undefined stands for one that is not about numbers. Those for missing values are passed over: there we say that there is none. */
 export function mappingsOf(panel: unknown): (Mapping | undefined)[] {
-  const all = [...listAt(panel, "fieldConfig.defaults.mappings"), ...listAt(panel, textAt(panel, "mappingType") === "2" ? "rangeMaps" : "valueMaps")];
+  const all = [
+    ...listAt(panel, "fieldConfig.defaults.mappings"),
+    ...listAt(panel, textAt(panel, "mappingType") === "2" ? "rangeMaps" : "valueMaps"),
+  ];
   return all.flatMap((one) => {
     const options = valueAt(one, "options");
     switch (textAt(one, "type")) {
-      case "value": return Object.entries(isObject(options) ? options : {}).map(([value, result]) => mappingOf({ from: value, to: value }, result));
-      case "range": return [mappingOf(options, valueAt(options, "result"))];
-      case "special": return /null|nan|empty/.test(textAt(options, "match")) ? [] : [undefined];
-      case "regex": return [undefined];
+      case "value":
+        return Object.entries(isObject(options) ? options : {}).map(([value, result]) =>
+          mappingOf({ from: value, to: value }, result),
+        );
+      case "range":
+        return [mappingOf(options, valueAt(options, "result"))];
+      case "special":
+        return /null|nan|empty/.test(textAt(options, "match")) ? [] : [undefined];
+      case "regex":
+        return [undefined];
       default: {
         const value = textAt(one, "value");
-        return (value || textAt(one, "from")) === "null" ? [] : [mappingOf(value === "" ? one : { from: value, to: value }, one)];
+        return (value || textAt(one, "from")) === "null"
+          ? []
+          : [mappingOf(value === "" ? one : { from: value, to: value }, one)];
       }
     }
   });
@@ -73,5 +149,7 @@ export function mappingsOf(panel: unknown): (Mapping | undefined)[] {
 
 function mappingOf(range: unknown, result: unknown): Mapping | undefined {
   const [from, to] = [numberAt(range, "from"), numberAt(range, "to")];
-  return from === undefined && to === undefined ? undefined : defined({ from, to, text: textAt(result, "text"), level: levelOf(textAt(result, "color")) });
+  return from === undefined && to === undefined
+    ? undefined
+    : defined({ from, to, text: textAt(result, "text"), level: levelOf(textAt(result, "color")) });
 }

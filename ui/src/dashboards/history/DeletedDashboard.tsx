@@ -18,9 +18,27 @@ export function DeletedDashboard({ last }: { readonly last: DocumentVersion }) {
     onSettled: () => queries.invalidateQueries({ queryKey: dashboardKey(http.tenant, name) }),
   });
   return (
-    <Message title="This dashboard was deleted" actions={<GuardedButton needs="write" look="primary" onClick={() => restoring.mutate()} disabled={restoring.isPending}>Put it back</GuardedButton>}>
-      <p>{whoMade(last)} did so at {formatWall(last.changed)}.</p>
-      {restoring.error && <p className="errorText" role="alert">{restoring.error.message}</p>}
+    <Message
+      title="This dashboard was deleted"
+      actions={
+        <GuardedButton
+          needs="write"
+          look="primary"
+          onClick={() => restoring.mutate()}
+          disabled={restoring.isPending}
+        >
+          Put it back
+        </GuardedButton>
+      }
+    >
+      <p>
+        {whoMade(last)} did so at {formatWall(last.changed)}.
+      </p>
+      {restoring.error && (
+        <p className="errorText" role="alert">
+          {restoring.error.message}
+        </p>
+      )}
     </Message>
   );
 }

@@ -12,11 +12,18 @@ interface DifferenceListProps {
 /** What changed between two versions, panel by panel. */
 export function DifferenceList({ before, after }: DifferenceListProps) {
   const found = useMemo(() => differences(before, after), [before, after]);
-  return found.length === 0 ? <p className={css.none}>They are the same.</p> : (
+  return found.length === 0 ? (
+    <p className={css.none}>They are the same.</p>
+  ) : (
     <ul className={css.differences}>
       {found.map(({ about, kind, parts }, index) => (
         <li key={index}>
-          <h3><span>{plainText(about)}</span>{kind !== "changed" && <small className={kind === "added" ? "okText" : "errorText"}>{kind}</small>}</h3>
+          <h3>
+            <span>{plainText(about)}</span>
+            {kind !== "changed" && (
+              <small className={kind === "added" ? "okText" : "errorText"}>{kind}</small>
+            )}
+          </h3>
           {parts.map((part) => (
             <p key={part.what}>
               <small>{part.what}</small>

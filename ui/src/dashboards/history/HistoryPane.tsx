@@ -19,17 +19,48 @@ interface HistoryPaneProps {
 export default function HistoryPane({ name, shown, children }: HistoryPaneProps) {
   const { http } = useSession();
   const [, change] = useDashboardSearch();
-  const versions = useQuery({ queryKey: ["dashboard versions", http.tenant, name, shown], queryFn: ({ signal }) => listDashboardVersions(http, name, signal), staleTime: 0, placeholderData: (before) => before });
+  const versions = useQuery({
+    queryKey: ["dashboard versions", http.tenant, name, shown],
+    queryFn: ({ signal }) => listDashboardVersions(http, name, signal),
+    staleTime: 0,
+    placeholderData: (before) => before,
+  });
   const newest = versions.data?.[0]?.version;
   return (
     <aside className={css.pane} aria-label="History">
-      <header><h2>History</h2><Button look="ghost" icon onClick={() => change({ pane: undefined, version: undefined })} aria-label="Close the history"><X size={14} aria-hidden="true" /></Button></header>
-      {versions.error && <p className={`${css.none} errorText`} role="alert">{versions.error.message}</p>}
+      <header>
+        <h2>History</h2>
+        <Button
+          look="ghost"
+          icon
+          onClick={() => change({ pane: undefined, version: undefined })}
+          aria-label="Close the history"
+        >
+          <X size={14} aria-hidden="true" />
+        </Button>
+      </header>
+      {versions.error && (
+        <p className={`${css.none} errorText`} role="alert">
+          {versions.error.message}
+        </p>
+      )}
       <ul className={css.versions}>
         {versions.data?.map((one) => (
           <li key={one.version}>
-            <button type="button" aria-current={one.version === shown || undefined} disabled={one.isDeleted} onClick={() => change({ version: one.version === newest ? undefined : String(one.version) })}>
-              <b>{one.version}</b><span className="cut">{whoMade(one)}{one.isDeleted && " deleted it"}</span><Age of={one} />
+            <button
+              type="button"
+              aria-current={one.version === shown || undefined}
+              disabled={one.isDeleted}
+              onClick={() =>
+                change({ version: one.version === newest ? undefined : String(one.version) })
+              }
+            >
+              <b>{one.version}</b>
+              <span className="cut">
+                {whoMade(one)}
+                {one.isDeleted && " deleted it"}
+              </span>
+              <Age of={one} />
             </button>
           </li>
         ))}

@@ -23,7 +23,10 @@ export default function OldVersion({ copy, version }: OldVersionProps) {
   const { http } = useSession();
   const [, change] = useDashboardSearch();
   const { name, stored } = copy;
-  const old = useQuery({ queryKey: ["dashboard version", http.tenant, name, version], queryFn: ({ signal }) => loadDashboard(http, name, version, signal) });
+  const old = useQuery({
+    queryKey: ["dashboard version", http.tenant, name, version],
+    queryFn: ({ signal }) => loadDashboard(http, name, version, signal),
+  });
   const restoring = useMutation({
     mutationFn: () => restoreDashboard(http, name, version, stored?.info.version ?? 0),
     onSettled: copy.reload,
@@ -33,24 +36,46 @@ export default function OldVersion({ copy, version }: OldVersionProps) {
     return <LoadingBar on />;
   }
   if (!old.data?.dashboard) {
-    return <Failure what={`Version ${version} is not kept any more`} error={old.error ?? "The server keeps the last 50."} retry={() => change({ version: undefined })} />;
+    return (
+      <Failure
+        what={`Version ${version} is not kept any more`}
+        error={old.error ?? "The server keeps the last 50."}
+        retry={() => change({ version: undefined })}
+      />
+    );
   }
   const { info, dashboard } = old.data;
   return (
     <DashboardFrame
       dashboard={dashboard}
-      notices={(
+      notices={
         <div className={dashboards.notice} role="status">
-          <span>Version {version}, by {whoMade(info)} at {formatWall(info.changed)}{copy.isChanged && ". Save or discard your changes before you restore it"}{restoring.error && <span className="errorText"> {restoring.error.message}</span>}</span>
-          <GuardedButton needs="write" look="primary" onClick={() => restoring.mutate()} disabled={copy.isChanged || restoring.isPending}>Restore it</GuardedButton>
+          <span>
+            Version {version}, by {whoMade(info)} at {formatWall(info.changed)}
+            {copy.isChanged && ". Save or discard your changes before you restore it"}
+            {restoring.error && <span className="errorText"> {restoring.error.message}</span>}
+          </span>
+          <GuardedButton
+            needs="write"
+            look="primary"
+            onClick={() => restoring.mutate()}
+            disabled={copy.isChanged || restoring.isPending}
+          >
+            Restore it
+          </GuardedButton>
           <Button onClick={() => change({ version: undefined })}>Show the newest</Button>
         </div>
-      )}
-      pane={(
+      }
+      pane={
         <HistoryPane name={name} shown={version}>
-          {stored?.dashboard && <section className={css.since}><h3>Changed since then</h3><DifferenceList before={dashboard} after={stored.dashboard} /></section>}
+          {stored?.dashboard && (
+            <section className={css.since}>
+              <h3>Changed since then</h3>
+              <DifferenceList before={dashboard} after={stored.dashboard} />
+            </section>
+          )}
         </HistoryPane>
-      )}
+      }
     />
   );
 }

@@ -17,44 +17,95 @@ export interface Difference {
 
 /** What has to be told of two versions, in words for people. */
 export function differences(before: Dashboard, after: Dashboard): Difference[] {
-  const panels = paired(before.panels, after.panels, [same, by((one) => one.title), by((one) => (one.queries.length === 0 ? "" : JSON.stringify(one.queries))), by((one) => String(one.at))]);
+  const panels = paired(before.panels, after.panels, [
+    same,
+    by((one) => one.title),
+    by((one) => (one.queries.length === 0 ? "" : JSON.stringify(one.queries))),
+    by((one) => String(one.at)),
+  ]);
   const variables = paired(before.variables, after.variables, [by((one) => one.name)]);
   const moved = panels.filter(([a, b]) => a && b && String(a.at) !== String(b.at)).length;
   return [
-    changed("The dashboard", [part("Title", before.title, after.title), part("Folder", before.folder, after.folder)]),
+    changed("The dashboard", [
+      part("Title", before.title, after.title),
+      part("Folder", before.folder, after.folder),
+    ]),
     ...variables.map(([a, b]) => told(`$${(b ?? a)?.name}`, a, b, variableParts)),
     ...panels.map(([a, b]) => told((b ?? a)?.title || "A panel without a title", a, b, panelParts)),
-    changed(moved === 1 ? "One panel" : `${moved} panels`, moved === 0 ? [] : [{ what: "Place or size", before: "", after: "changed" }]),
+    changed(
+      moved === 1 ? "One panel" : `${moved} panels`,
+      moved === 0 ? [] : [{ what: "Place or size", before: "", after: "changed" }],
+    ),
   ].filter((one) => one.kind !== "changed" || one.parts.length > 0);
 }
 
-function told<T>(about: string, before: T | undefined, after: T | undefined, parts: (before: Partial<T>, after: Partial<T>) => (Part | undefined)[]): Difference {
+function told<T>(
+  about: string,
+  before: T | undefined,
+  after: T | undefined,
+  parts: (before: Partial<T>, after: Partial<T>) => (Part | undefined)[],
+): Difference {
   const kind = before === undefined ? "added" : after === undefined ? "removed" : "changed";
   // The title of what came or went is said already.
-  return { about, kind, parts: parts(before ?? {}, after ?? {}).filter((one) => one !== undefined && (kind === "changed" || one.what !== "Title")) as Part[] };
+  return {
+    about,
+    kind,
+    parts: parts(before ?? {}, after ?? {}).filter(
+      (one) => one !== undefined && (kind === "changed" || one.what !== "Title"),
+    ) as Part[],
+  };
 }
 
 function changed(about: string, parts: readonly (Part | undefined)[]): Difference {
   return { about, kind: "changed", parts: parts.filter((one) => one !== undefined) };
 }
 
-function part(what: string, before: string | undefined, after: string | undefined): Part | undefined {
-  return (before ?? "") === (after ?? "") ? undefined : { what, before: before ?? "", after: after ?? "" };
+function part(
+  what: string,
+  before: string | undefined,
+  after: string | undefined,
+): Part | undefined {
+  return (before ?? "") === (after ?? "")
+    ? undefined
+    : { what, before: before ?? "", after: after ?? "" };
 }
 
 function panelParts(before: Partial<Panel>, after: Partial<Panel>): (Part | undefined)[] {
-  const queries = Array.from({ length: Math.max(before.queries?.length ?? 0, after.queries?.length ?? 0) }, (_, index) =>
-    part(index === 0 ? "Query" : `Query ${index + 1}`, queryText(before.queries?.[index]), queryText(after.queries?.[index])));
+  const queries = Array.from(
+    { length: Math.max(before.queries?.length ?? 0, after.queries?.length ?? 0) },
+    (_, index) =>
+      part(
+        index === 0 ? "Query" : `Query ${index + 1}`,
+        queryText(before.queries?.[index]),
+        queryText(after.queries?.[index]),
+      ),
+  );
   return [
-    part("Title", before.title, after.title), part("Shown as", before.show && SHOWN_NAMES[before.show], after.show && SHOWN_NAMES[after.show]), ...queries,
-    part("Unit", before.unit, after.unit), part("Thresholds", thresholdText(before), thresholdText(after)), part("Text", before.text, after.text),
-    part("Names of values", mappingText(before), mappingText(after)), part("Alerts", alertText(before), alertText(after)),
-    part("Least interval in seconds", before.intervalSeconds?.toString(), after.intervalSeconds?.toString()),
+    part("Title", before.title, after.title),
+    part(
+      "Shown as",
+      before.show && SHOWN_NAMES[before.show],
+      after.show && SHOWN_NAMES[after.show],
+    ),
+    ...queries,
+    part("Unit", before.unit, after.unit),
+    part("Thresholds", thresholdText(before), thresholdText(after)),
+    part("Text", before.text, after.text),
+    part("Names of values", mappingText(before), mappingText(after)),
+    part("Alerts", alertText(before), alertText(after)),
+    part(
+      "Least interval in seconds",
+      before.intervalSeconds?.toString(),
+      after.intervalSeconds?.toString(),
+    ),
   ];
 }
 
 function queryText(query: PanelQuery | undefined): string | undefined {
-  return query && `${query.language === "promql" ? "" : `${LANGUAGE_NAMES[query.language]}: `}${query.text}${query.legend ? `, named ${query.legend}` : ""}`;
+  return (
+    query &&
+    `${query.language === "promql" ? "" : `${LANGUAGE_NAMES[query.language]}: `}${query.text}${query.legend ? `, named ${query.legend}` : ""}`
+  );
 }
 
 function thresholdText({ thresholds }: Partial<Panel>): string | undefined {
@@ -62,19 +113,34 @@ function thresholdText({ thresholds }: Partial<Panel>): string | undefined {
 }
 
 function mappingText({ mappings }: Partial<Panel>): string | undefined {
-  return mappings?.map(({ from = "any", to = "any", text, level }) => `${from} to ${to}: ${text}${level ? ` (${level})` : ""}`).join(", ");
+  return mappings
+    ?.map(
+      ({ from = "any", to = "any", text, level }) =>
+        `${from} to ${to}: ${text}${level ? ` (${level})` : ""}`,
+    )
+    .join(", ");
 }
 
 function alertText({ alerts }: Partial<Panel>): string {
-  return [alerts?.name, alerts?.labels, alerts?.quiet && "quiet rules as well"].filter(Boolean).join(", ");
+  return [alerts?.name, alerts?.labels, alerts?.quiet && "quiet rules as well"]
+    .filter(Boolean)
+    .join(", ");
 }
 
 function variableParts(before: Partial<Variable>, after: Partial<Variable>): (Part | undefined)[] {
-  const flag = (what: string, name: "several" | "filters" | "hidden" | "language") => part(what, before[name] ? "yes" : "", after[name] ? "yes" : "");
+  const flag = (what: string, name: "several" | "filters" | "hidden" | "language") =>
+    part(what, before[name] ? "yes" : "", after[name] ? "yes" : "");
   return [
-    part("Label", before.label, after.label), part("Values of", before.query, after.query), part("Values", before.values?.join(", "), after.values?.join(", ")),
-    part("Chosen", before.chosen?.join(", "), after.chosen?.join(", ")), flag("Several at once", "several"),
-    part("Regex", before.regex, after.regex), part("All stands for", before.all, after.all), flag("Filters", "filters"), flag("Of logs", "language"), flag("Hidden", "hidden"),
+    part("Label", before.label, after.label),
+    part("Values of", before.query, after.query),
+    part("Values", before.values?.join(", "), after.values?.join(", ")),
+    part("Chosen", before.chosen?.join(", "), after.chosen?.join(", ")),
+    flag("Several at once", "several"),
+    part("Regex", before.regex, after.regex),
+    part("All stands for", before.all, after.all),
+    flag("Filters", "filters"),
+    flag("Of logs", "language"),
+    flag("Hidden", "hidden"),
   ];
 }
 
@@ -90,7 +156,11 @@ function by<T>(textOf: (one: T) => string): IsSame<T> {
 }
 
 /** What was, beside what became of it, by the first way of telling them apart that fits. In the order of what is, then what is gone. */
-function paired<T>(before: readonly T[], after: readonly T[], ways: readonly IsSame<T>[]): (readonly [T | undefined, T | undefined])[] {
+function paired<T>(
+  before: readonly T[],
+  after: readonly T[],
+  ways: readonly IsSame<T>[],
+): (readonly [T | undefined, T | undefined])[] {
   const left = new Set(before);
   const partners = new Map<T, T>();
   for (const isSame of ways) {
@@ -102,5 +172,8 @@ function paired<T>(before: readonly T[], after: readonly T[], ways: readonly IsS
       }
     }
   }
-  return [...after.map((one) => [partners.get(one), one] as const), ...[...left].map((one) => [one, undefined] as const)];
+  return [
+    ...after.map((one) => [partners.get(one), one] as const),
+    ...[...left].map((one) => [one, undefined] as const),
+  ];
 }

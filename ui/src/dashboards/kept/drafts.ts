@@ -15,8 +15,15 @@ export const NEW = "_new";
 
 const drafts = new Kept<Drafts>("heliograph.drafts", (text) => {
   try {
-    const entries = Object.entries(JSON.parse(text ?? "{}") as Record<string, { base: number; dashboard: unknown }>);
-    return Object.fromEntries(entries.map(([place, { base, dashboard }]) => [place, { base: Number(base), dashboard: readDashboard(dashboard) }]));
+    const entries = Object.entries(
+      JSON.parse(text ?? "{}") as Record<string, { base: number; dashboard: unknown }>,
+    );
+    return Object.fromEntries(
+      entries.map(([place, { base, dashboard }]) => [
+        place,
+        { base: Number(base), dashboard: readDashboard(dashboard) },
+      ]),
+    );
   } catch {
     return {};
   }

@@ -6,7 +6,10 @@ type Shelf = Readonly<Record<string, Dashboard>>;
 
 const kept = new Kept("heliograph.dashboards", (text) => {
   const entries = entriesOf(text);
-  return { entries, shelf: Object.fromEntries(entries.flatMap(([name, json]) => readable(name, json))) as Shelf };
+  return {
+    entries,
+    shelf: Object.fromEntries(entries.flatMap(([name, json]) => readable(name, json))) as Shelf,
+  };
 });
 
 /** What this browser still has of them. What cannot be read is not shown, but stays. */

@@ -22,7 +22,13 @@ interface DashboardRowProps {
   readonly remove: () => void;
 }
 
-export function DashboardRow({ dashboard: one, shared, hasDraft, isInFolder, remove }: DashboardRowProps) {
+export function DashboardRow({
+  dashboard: one,
+  shared,
+  hasDraft,
+  isInFolder,
+  remove,
+}: DashboardRowProps) {
   const { http } = useSession();
   const navigate = useNavigate();
   const { name } = one.key;
@@ -33,22 +39,57 @@ export function DashboardRow({ dashboard: one, shared, hasDraft, isInFolder, rem
       act(loaded.dashboard);
     }
   };
-  const duplicate = () => void withLoaded((dashboard) => {
-    keepDraft(http.tenant, NEW, { base: 0, dashboard: { ...dashboard, title: `${dashboard.title} (copy)` } });
-    void navigate({ to: "/dashboards/$id", params: { id: NEW }, search: { ...shared } });
-  });
+  const duplicate = () =>
+    void withLoaded((dashboard) => {
+      keepDraft(http.tenant, NEW, {
+        base: 0,
+        dashboard: { ...dashboard, title: `${dashboard.title} (copy)` },
+      });
+      void navigate({ to: "/dashboards/$id", params: { id: NEW }, search: { ...shared } });
+    });
   return (
     <div className={css.row}>
       <Link to="/dashboards/$id" params={{ id: name }} search={{ ...shared }}>
         <b className="medium cut">{title}</b>
-        {!isInFolder && one.folder !== "" && <span className="text3 cut">{plainText(one.folder)}</span>}
+        {!isInFolder && one.folder !== "" && (
+          <span className="text3 cut">{plainText(one.folder)}</span>
+        )}
         {hasDraft && <span className="warnText">unsaved changes</span>}
       </Link>
-      <span className={css.changed}><Age of={one} />{one.principal !== "" && <span className="cut">{whoMade(one)}</span>}</span>
+      <span className={css.changed}>
+        <Age of={one} />
+        {one.principal !== "" && <span className="cut">{whoMade(one)}</span>}
+      </span>
       <span className={css.tools}>
-        <GuardedButton needs="write" look="ghost" icon onClick={duplicate} aria-label={`Duplicate ${title}`} title="Duplicate"><CopyPlus size={13} aria-hidden="true" /></GuardedButton>
-        <Button look="ghost" icon onClick={() => void withLoaded((dashboard) => download(`${name}.json`, dashboard))} aria-label={`Download ${title}`} title="Download"><Download size={13} aria-hidden="true" /></Button>
-        <GuardedButton needs="write" look="ghost" icon onClick={remove} aria-label={`Delete ${title}`} title="Delete"><Trash2 size={13} aria-hidden="true" /></GuardedButton>
+        <GuardedButton
+          needs="write"
+          look="ghost"
+          icon
+          onClick={duplicate}
+          aria-label={`Duplicate ${title}`}
+          title="Duplicate"
+        >
+          <CopyPlus size={13} aria-hidden="true" />
+        </GuardedButton>
+        <Button
+          look="ghost"
+          icon
+          onClick={() => void withLoaded((dashboard) => download(`${name}.json`, dashboard))}
+          aria-label={`Download ${title}`}
+          title="Download"
+        >
+          <Download size={13} aria-hidden="true" />
+        </Button>
+        <GuardedButton
+          needs="write"
+          look="ghost"
+          icon
+          onClick={remove}
+          aria-label={`Delete ${title}`}
+          title="Delete"
+        >
+          <Trash2 size={13} aria-hidden="true" />
+        </GuardedButton>
       </span>
     </div>
   );

@@ -33,72 +33,181 @@ export function DashboardsPage() {
   const navigate = useNavigate({ from: "/dashboards" });
   const queries = useQueryClient();
   const shared = keepShared(search);
-  const found = useQuery({ queryKey: ["dashboards", http.tenant], queryFn: ({ signal }) => listDashboards(http, signal), staleTime: 0, refetchOnWindowFocus: true });
-  const drafts = useDrafts();
-  const refresh = () => void queries.invalidateQueries({ predicate: ({ queryKey: [kind] }) => kind === "dashboards" || kind === "dashboard" });
-  const importing = useMutation({ mutationFn: (files: readonly File[]) => importFiles(http, files), onSettled: refresh });
-  const { added, notes } = importing.data ?? { added: [], notes: [] };
-  const removing = useMutation({ mutationFn: (one: DocumentVersion) => deleteDashboard(http, one), onMutate: () => importing.reset(), onSettled: refresh });
-  const undoing = useMutation({
-    mutationFn: ({ key, version }: DocumentVersion) => restoreDashboard(http, key.name, version - 1, version),
-    onSuccess: () => removing.reset(), onSettled: refresh,
+  const found = useQuery({
+    queryKey: ["dashboards", http.tenant],
+    queryFn: ({ signal }) => listDashboards(http, signal),
+    staleTime: 0,
+    refetchOnWindowFocus: true,
   });
-  const go = (part: DashboardsSearch) => void navigate({ search: (before) => ({ ...before, ...part }), replace: true });
+  const drafts = useDrafts();
+  const refresh = () =>
+    void queries.invalidateQueries({
+      predicate: ({ queryKey: [kind] }) => kind === "dashboards" || kind === "dashboard",
+    });
+  const importing = useMutation({
+    mutationFn: (files: readonly File[]) => importFiles(http, files),
+    onSettled: refresh,
+  });
+  const { added, notes } = importing.data ?? { added: [], notes: [] };
+  const removing = useMutation({
+    mutationFn: (one: DocumentVersion) => deleteDashboard(http, one),
+    onMutate: () => importing.reset(),
+    onSettled: refresh,
+  });
+  const undoing = useMutation({
+    mutationFn: ({ key, version }: DocumentVersion) =>
+      restoreDashboard(http, key.name, version - 1, version),
+    onSuccess: () => removing.reset(),
+    onSettled: refresh,
+  });
+  const go = (part: DashboardsSearch) =>
+    void navigate({ search: (before) => ({ ...before, ...part }), replace: true });
   const { documents: all, warnings } = found.data ?? NOTHING;
   const folders = foldersOf(all, search);
   const isNewBegun = drafts[`${http.tenant}/${NEW}`] !== undefined;
-  const begin = <GuardedButton needs="write" look="primary" onClick={() => void navigate({ to: "/dashboards/$id", params: { id: NEW }, search: { ...shared } })}><Plus size={13} aria-hidden="true" />New</GuardedButton>;
+  const begin = (
+    <GuardedButton
+      needs="write"
+      look="primary"
+      onClick={() =>
+        void navigate({ to: "/dashboards/$id", params: { id: NEW }, search: { ...shared } })
+      }
+    >
+      <Plus size={13} aria-hidden="true" />
+      New
+    </GuardedButton>
+  );
   const failure = removing.error ?? undoing.error;
   return (
     <>
       <div className={dashboards.toolbar}>
         <h1>Dashboards</h1>
-        <input className={`${controls.input} ${css.find}`} data-query value={search.q ?? ""} placeholder="Find by title or folder" aria-label="Find dashboards" onChange={(event) => go({ q: event.target.value || undefined })} />
+        <input
+          className={`${controls.input} ${css.find}`}
+          data-query
+          value={search.q ?? ""}
+          placeholder="Find by title or folder"
+          aria-label="Find dashboards"
+          onChange={(event) => go({ q: event.target.value || undefined })}
+        />
         <div className={controls.segments} role="group" aria-label="Order">
-          <button type="button" aria-pressed={search.sort === undefined} onClick={() => go({ sort: undefined })}>Folders</button>
-          <button type="button" aria-pressed={search.sort === "changed"} onClick={() => go({ sort: "changed" })}>Last changed</button>
+          <button
+            type="button"
+            aria-pressed={search.sort === undefined}
+            onClick={() => go({ sort: undefined })}
+          >
+            Folders
+          </button>
+          <button
+            type="button"
+            aria-pressed={search.sort === "changed"}
+            onClick={() => go({ sort: "changed" })}
+          >
+            Last changed
+          </button>
         </div>
         <span className="grow" />
         <FileButton take={importing.mutate} />
         {begin}
       </div>
       <LoadingBar on={found.isFetching} />
-      <Suspense fallback={<div className={dashboards.toolbar} />}><ReadyLinks shared={shared} /></Suspense>
+      <Suspense fallback={<div className={dashboards.toolbar} />}>
+        <ReadyLinks shared={shared} />
+      </Suspense>
       <MoveNotice moved={refresh} />
       {warnings.length > 0 && <Strip>{warnings.join(" ")}</Strip>}
       {notes.length > 0 && <Strip>{notes.join(". ")}</Strip>}
       {added.length > 0 && (
         <div className={dashboards.notice} role="status">
-          <span>{added.length === 1 ? "The dashboard is" : `${formatCount(added.length)} dashboards are`} added.</span>
-          {added.length === 1 && <Link to="/dashboards/$id" params={{ id: added[0].key.name }} search={{ ...shared }} className={controls.button}>Open it</Link>}
+          <span>
+            {added.length === 1
+              ? "The dashboard is"
+              : `${formatCount(added.length)} dashboards are`}{" "}
+            added.
+          </span>
+          {added.length === 1 && (
+            <Link
+              to="/dashboards/$id"
+              params={{ id: added[0].key.name }}
+              search={{ ...shared }}
+              className={controls.button}
+            >
+              Open it
+            </Link>
+          )}
         </div>
       )}
       {failure && <Strip>{failure.message}</Strip>}
       {removing.data && (
         <div className={dashboards.notice} role="status">
-          <span>{plainText(removing.variables.title || removing.variables.key.name)} is deleted.</span>
-          <Button onClick={() => undoing.mutate(removing.data)} disabled={undoing.isPending}>Undo</Button>
+          <span>
+            {plainText(removing.variables.title || removing.variables.key.name)} is deleted.
+          </span>
+          <Button onClick={() => undoing.mutate(removing.data)} disabled={undoing.isPending}>
+            Undo
+          </Button>
         </div>
       )}
-      {importing.isPending ? <Message title="Importing…" />
-        : found.error && !found.data ? <Failure what="The dashboards could not be listed" error={found.error} retry={() => void found.refetch()} />
-        : found.data && all.length === 0 && warnings.length === 0 && !isNewBegun ? (
-          <Message title="No dashboards yet" actions={begin}><p>A dashboard has charts, log records, traces and notes side by side, for everybody here. Open a file to bring one, also one of Grafana's.</p></Message>
-        ) : (
-          <div className={css.list} tabIndex={0} role="region" aria-label="Dashboards">
-            {isNewBegun && <div className={css.row}><Link to="/dashboards/$id" params={{ id: NEW }} search={{ ...shared }}><b className="medium">A new dashboard</b><span className="warnText">not saved yet</span></Link></div>}
-            {folders.map((folder) => (
-              <section key={folder.name} aria-label={folder.name || "In no folder"}>
-                {folder.name !== "" && <h2>{plainText(folder.name)}<small>{formatCount(folder.dashboards.length)}</small></h2>}
-                {folder.dashboards.map((one) => (
-                  <DashboardRow key={one.key.name} dashboard={one} shared={shared} hasDraft={drafts[`${http.tenant}/${one.key.name}`] !== undefined} isInFolder={search.sort === undefined} remove={() => removing.mutate(one)} />
-                ))}
-              </section>
-            ))}
-            {all.length > 0 && folders.length === 0 && <p className={dashboards.none}>No title, folder or name has these words</p>}
-          </div>
-        )}
-      <StatusBar keys={[{ keys: ["/"], does: "find" }, { keys: ["?"], does: "all" }]}><span><b>{formatCount(all.length)}</b> {all.length === 1 ? "dashboard" : "dashboards"}</span></StatusBar>
+      {importing.isPending ? (
+        <Message title="Importing…" />
+      ) : found.error && !found.data ? (
+        <Failure
+          what="The dashboards could not be listed"
+          error={found.error}
+          retry={() => void found.refetch()}
+        />
+      ) : found.data && all.length === 0 && warnings.length === 0 && !isNewBegun ? (
+        <Message title="No dashboards yet" actions={begin}>
+          <p>
+            A dashboard has charts, log records, traces and notes side by side, for everybody here.
+            Open a file to bring one, also one of Grafana's.
+          </p>
+        </Message>
+      ) : (
+        <div className={css.list} tabIndex={0} role="region" aria-label="Dashboards">
+          {isNewBegun && (
+            <div className={css.row}>
+              <Link to="/dashboards/$id" params={{ id: NEW }} search={{ ...shared }}>
+                <b className="medium">A new dashboard</b>
+                <span className="warnText">not saved yet</span>
+              </Link>
+            </div>
+          )}
+          {folders.map((folder) => (
+            <section key={folder.name} aria-label={folder.name || "In no folder"}>
+              {folder.name !== "" && (
+                <h2>
+                  {plainText(folder.name)}
+                  <small>{formatCount(folder.dashboards.length)}</small>
+                </h2>
+              )}
+              {folder.dashboards.map((one) => (
+                <DashboardRow
+                  key={one.key.name}
+                  dashboard={one}
+                  shared={shared}
+                  hasDraft={drafts[`${http.tenant}/${one.key.name}`] !== undefined}
+                  isInFolder={search.sort === undefined}
+                  remove={() => removing.mutate(one)}
+                />
+              ))}
+            </section>
+          ))}
+          {all.length > 0 && folders.length === 0 && (
+            <p className={dashboards.none}>No title, folder or name has these words</p>
+          )}
+        </div>
+      )}
+      <StatusBar
+        keys={[
+          { keys: ["/"], does: "find" },
+          { keys: ["?"], does: "all" },
+        ]}
+      >
+        <span>
+          <b>{formatCount(all.length)}</b> {all.length === 1 ? "dashboard" : "dashboards"}
+        </span>
+      </StatusBar>
     </>
   );
 }

@@ -7,11 +7,22 @@ export function FileButton({ take }: { readonly take: (files: readonly File[]) =
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
-      <input ref={input} type="file" accept="application/json,.json" multiple hidden aria-label="Dashboard file" onChange={(event) => {
-        take([...(event.target.files ?? [])]);
-        event.target.value = "";
-      }} />
-      <GuardedButton needs="write" onClick={() => input.current?.click()}><Upload size={13} aria-hidden="true" />Open a file</GuardedButton>
+      <input
+        ref={input}
+        type="file"
+        accept="application/json,.json"
+        multiple
+        hidden
+        aria-label="Dashboard file"
+        onChange={(event) => {
+          take([...(event.target.files ?? [])]);
+          event.target.value = "";
+        }}
+      />
+      <GuardedButton needs="write" onClick={() => input.current?.click()}>
+        <Upload size={13} aria-hidden="true" />
+        Open a file
+      </GuardedButton>
     </>
   );
 }

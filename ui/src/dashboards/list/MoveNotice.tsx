@@ -25,10 +25,22 @@ export function MoveNotice({ moved }: { readonly moved: () => void }) {
   return own.length === 0 ? null : (
     <div className={dashboards.notice} role="status">
       <span>
-        {own.length === 1 ? `${own[0][1].title} is a dashboard that only this browser has.` : `${own.length} dashboards are only in this browser: ${own.slice(0, 3).map(([, one]) => one.title).join(", ")}${own.length > 3 ? ", …" : "."}`}
+        {own.length === 1
+          ? `${own[0][1].title} is a dashboard that only this browser has.`
+          : `${own.length} dashboards are only in this browser: ${own
+              .slice(0, 3)
+              .map(([, one]) => one.title)
+              .join(", ")}${own.length > 3 ? ", …" : "."}`}
         {moving.error && <span className="errorText"> {moving.error.message}</span>}
       </span>
-      <GuardedButton needs="write" look="primary" onClick={() => moving.mutate()} disabled={moving.isPending}>Move {own.length === 1 ? "it" : "them"} to the server</GuardedButton>
+      <GuardedButton
+        needs="write"
+        look="primary"
+        onClick={() => moving.mutate()}
+        disabled={moving.isPending}
+      >
+        Move {own.length === 1 ? "it" : "them"} to the server
+      </GuardedButton>
     </div>
   );
 }

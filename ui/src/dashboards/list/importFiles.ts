@@ -18,7 +18,11 @@ export async function importFiles(http: HttpClient, files: readonly File[]): Pro
     try {
       const { dashboard, leftOut } = await readFile(file);
       added.push((await createDashboard(http, dashboard)).info);
-      notes.push(...(leftOut.length === 0 ? [] : [`${dashboard.title} is here without ${leftOut.join("; ")}`]));
+      notes.push(
+        ...(leftOut.length === 0
+          ? []
+          : [`${dashboard.title} is here without ${leftOut.join("; ")}`]),
+      );
     } catch (error) {
       notes.push(`${file.name}: ${messageOf(error)}`);
     }

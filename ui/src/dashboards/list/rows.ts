@@ -8,16 +8,25 @@ interface Folder {
 }
 
 /** Those that have all words in their title, folder or name: by folder, or in one list with the latest change first. */
-export function foldersOf(all: readonly DocumentVersion[], { q, sort }: DashboardsSearch): readonly Folder[] {
+export function foldersOf(
+  all: readonly DocumentVersion[],
+  { q, sort }: DashboardsSearch,
+): readonly Folder[] {
   const words = (q ?? "").toLowerCase().split(/\s+/);
   const found = all.filter((one) => {
     const text = `${one.title} ${one.folder} ${one.key.name}`.toLowerCase();
     return words.every((word) => text.includes(word));
   });
   if (sort === "changed") {
-    return found.length === 0 ? [] : [{ name: "", dashboards: found.sort((a, b) => (a.changed > b.changed ? -1 : 1)) }];
+    return found.length === 0
+      ? []
+      : [{ name: "", dashboards: found.sort((a, b) => (a.changed > b.changed ? -1 : 1)) }];
   }
-  const byText = (a: string, b: string) => a.localeCompare(b, "en", { numeric: true, sensitivity: "base" });
+  const byText = (a: string, b: string) =>
+    a.localeCompare(b, "en", { numeric: true, sensitivity: "base" });
   const names = [...new Set(found.map((one) => one.folder))].sort(byText);
-  return names.map((name) => ({ name, dashboards: found.filter((one) => one.folder === name).sort((a, b) => byText(a.title, b.title)) }));
+  return names.map((name) => ({
+    name,
+    dashboards: found.filter((one) => one.folder === name).sort((a, b) => byText(a.title, b.title)),
+  }));
 }

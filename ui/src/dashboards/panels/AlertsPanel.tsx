@@ -24,13 +24,24 @@ interface AlertsPanelProps {
 /** The alerts of rules as they are now, whatever the range; each leads to its rule. */
 export default function AlertsPanel({ choice, chosen, shared }: AlertsPanelProps) {
   const { http } = useSession();
-  const asked = { name: interpolate(choice?.name ?? "", chosen, "raw"), labels: interpolate(choice?.labels ?? "", chosen), quiet: choice?.quiet };
+  const asked = {
+    name: interpolate(choice?.name ?? "", chosen, "raw"),
+    labels: interpolate(choice?.labels ?? "", chosen),
+    quiet: choice?.quiet,
+  };
   const { data, error, dataUpdatedAt } = useQuery({
-    queryKey: ["panel alerts", http.tenant, asked], refetchInterval: REFRESH_MILLIS, placeholderData: keepPreviousData,
-    queryFn: async ({ signal }) => alertLinesOf(await listRules(http, signal), asked, extractInWorker),
+    queryKey: ["panel alerts", http.tenant, asked],
+    refetchInterval: REFRESH_MILLIS,
+    placeholderData: keepPreviousData,
+    queryFn: async ({ signal }) =>
+      alertLinesOf(await listRules(http, signal), asked, extractInWorker),
   });
   if (error) {
-    return <p className={`${css.none} errorText`} role="alert">{error.message}</p>;
+    return (
+      <p className={`${css.none} errorText`} role="alert">
+        {error.message}
+      </p>
+    );
   }
   if (data === undefined || data.length === 0) {
     return <p className={css.none}>{data ? "No alert is firing or pending" : "Loading"}</p>;
@@ -40,8 +51,12 @@ export default function AlertsPanel({ choice, chosen, shared }: AlertsPanelProps
       {data.slice(0, LINES_MAX).map(({ key, rule, about, activeMillis }, index) => (
         <div key={index}>
           <RuleState rule={rule} />
-          <Link className="cut" to="/alerts" search={{ ...shared, rule: key }} preload={false}>{plainText(rule.name)} <span className="text3">{plainText(about)}</span></Link>
-          <span className="text3">{activeMillis !== undefined && formatAge((dataUpdatedAt - activeMillis) * 1e6)}</span>
+          <Link className="cut" to="/alerts" search={{ ...shared, rule: key }} preload={false}>
+            {plainText(rule.name)} <span className="text3">{plainText(about)}</span>
+          </Link>
+          <span className="text3">
+            {activeMillis !== undefined && formatAge((dataUpdatedAt - activeMillis) * 1e6)}
+          </span>
         </div>
       ))}
       {data.length > LINES_MAX && <p className={css.none}>{data.length - LINES_MAX} more</p>}

@@ -9,20 +9,45 @@ import css from "../dashboards.module.css";
 const NO_VERDICTS = new Map<string, never>();
 
 /** Series as the edges of a graph. Below it are the last values: the greatest, or those at the node that is chosen. */
-export default function NodeGraph({ set, unit }: { readonly set: SeriesSet; readonly unit: string }) {
+export default function NodeGraph({
+  set,
+  unit,
+}: {
+  readonly set: SeriesSet;
+  readonly unit: string;
+}) {
   const edges = useMemo(() => edgesOf(set.frame.labels, set.last), [set]);
   const graph = useMemo(() => graphOfEdges(edges.slice(0, EDGES_MAX)), [edges]);
   const [focus, setFocus] = useState<string>();
   if (edges.length === 0) {
-    return <p className={css.none}>No series has the labels source and target, or client and server</p>;
+    return (
+      <p className={css.none}>No series has the labels source and target, or client and server</p>
+    );
   }
-  const listed = edges.filter((one) => focus === undefined || one.from === focus || one.to === focus).slice(0, 12);
+  const listed = edges
+    .filter((one) => focus === undefined || one.from === focus || one.to === focus)
+    .slice(0, 12);
   return (
     <>
-      <ServiceMap graph={graph} look={NARROW} seconds={1} verdicts={NO_VERDICTS} focus={focus} chosen={undefined} open={({ id }) => setFocus(id === focus ? undefined : id)} />
+      <ServiceMap
+        graph={graph}
+        look={NARROW}
+        seconds={1}
+        verdicts={NO_VERDICTS}
+        focus={focus}
+        chosen={undefined}
+        open={({ id }) => setFocus(id === focus ? undefined : id)}
+      />
       <p className={css.legend} aria-live="polite">
-        {edges.length > EDGES_MAX && <span className="warnText">{edges.length - EDGES_MAX} smaller edges are not drawn</span>}
-        {listed.map(({ from, to, value }, index) => <span key={index}>{plainText(from)} → {plainText(to)} <b className="medium">{formatQuantity(value, unit)}</b></span>)}
+        {edges.length > EDGES_MAX && (
+          <span className="warnText">{edges.length - EDGES_MAX} smaller edges are not drawn</span>
+        )}
+        {listed.map(({ from, to, value }, index) => (
+          <span key={index}>
+            {plainText(from)} → {plainText(to)}{" "}
+            <b className="medium">{formatQuantity(value, unit)}</b>
+          </span>
+        ))}
       </p>
     </>
   );

@@ -17,13 +17,27 @@ export default function ServicesGraph({ shared }: { readonly shared: SharedSearc
   const navigate = useNavigate();
   const { data, error } = useServiceGraph();
   if (error) {
-    return <p className={`${css.none} errorText`} role="alert">{error.message}</p>;
+    return (
+      <p className={`${css.none} errorText`} role="alert">
+        {error.message}
+      </p>
+    );
   }
   if (data === undefined || data.graph.nodes.size === 0) {
     return <p className={css.none}>{data ? "No call in this range" : "Loading"}</p>;
   }
   return (
-    <ServiceMap graph={data.graph} look={data.graph.nodes.size > ROOMY_MAX ? NARROW : ROOMY} seconds={Number(range.end - range.start) / 1e9} verdicts={NO_VERDICTS} focus={undefined} chosen={undefined}
-      open={({ type, name }) => type === "service" && void navigate({ to: "/services/$service", params: { service: name }, search: shared })} />
+    <ServiceMap
+      graph={data.graph}
+      look={data.graph.nodes.size > ROOMY_MAX ? NARROW : ROOMY}
+      seconds={Number(range.end - range.start) / 1e9}
+      verdicts={NO_VERDICTS}
+      focus={undefined}
+      chosen={undefined}
+      open={({ type, name }) =>
+        type === "service" &&
+        void navigate({ to: "/services/$service", params: { service: name }, search: shared })
+      }
+    />
   );
 }

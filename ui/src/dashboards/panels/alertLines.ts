@@ -18,19 +18,49 @@ interface AlertLine {
 type Extract = (regex: string, texts: readonly string[]) => Promise<readonly string[]>;
 
 /** What a list shows: the firing alerts first, then pending ones, rules that fail and, if wanted, the quiet ones. */
-export async function alertLinesOf(groups: readonly RuleGroup[], { name = "", labels = "", quiet }: AlertChoice, extract: Extract): Promise<AlertLine[]> {
+export async function alertLinesOf(
+  groups: readonly RuleGroup[],
+  { name = "", labels = "", quiet }: AlertChoice,
+  extract: Extract,
+): Promise<AlertLine[]> {
   const matchers = matchersOf(labels);
   if (matchers === undefined) {
-    throw new Error(`labels: ${labels} (expected: conditions such as severity="page", job=~"shop.*")`);
+    throw new Error(
+      `labels: ${labels} (expected: conditions such as severity="page", job=~"shop.*")`,
+    );
   }
-  const rules = boardOf(groups).filter(({ rule }) => rule.kind === "alerting" && rule.name.toLowerCase().includes(name.toLowerCase()));
-  let lines = rules.flatMap(({ key, rule }): AlertLine[] => (rule.alerts.length > 0
-    ? rule.alerts.map((one) => ({ key, rule: { ...rule, state: one.state }, labels: one.labels, about: ownLabels(one, rule), activeMillis: one.activeMillis }))
-    : quiet || rule.health === "err" ? [{ key, rule, labels: { alertname: rule.name, ...rule.labels }, about: "", activeMillis: undefined }] : []));
+  const rules = boardOf(groups).filter(
+    ({ rule }) => rule.kind === "alerting" && rule.name.toLowerCase().includes(name.toLowerCase()),
+  );
+  let lines = rules.flatMap(({ key, rule }): AlertLine[] =>
+    rule.alerts.length > 0
+      ? rule.alerts.map((one) => ({
+          key,
+          rule: { ...rule, state: one.state },
+          labels: one.labels,
+          about: ownLabels(one, rule),
+          activeMillis: one.activeMillis,
+        }))
+      : quiet || rule.health === "err"
+        ? [
+            {
+              key,
+              rule,
+              labels: { alertname: rule.name, ...rule.labels },
+              about: "",
+              activeMillis: undefined,
+            },
+          ]
+        : [],
+  );
   for (const { label, operator, value } of matchers) {
     const valueOf = (line: AlertLine) => line.labels[label] ?? "";
-    const matching = new Set(operator.endsWith("~") ? await extract(`(?<value>${value})`, lines.map(valueOf)) : [value]);
+    const matching = new Set(
+      operator.endsWith("~") ? await extract(`(?<value>${value})`, lines.map(valueOf)) : [value],
+    );
     lines = lines.filter((line) => matching.has(valueOf(line)) !== operator.startsWith("!"));
   }
-  return lines.sort((a, b) => Number(b.rule.state === "firing") - Number(a.rule.state === "firing"));
+  return lines.sort(
+    (a, b) => Number(b.rule.state === "firing") - Number(a.rule.state === "firing"),
+  );
 }

@@ -2,7 +2,11 @@
 export type Block =
   | { readonly kind: "heading" | "text" | "code" | "quote"; readonly text: string }
   | { readonly kind: "rule" }
-  | { readonly kind: "table"; readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] }
+  | {
+      readonly kind: "table";
+      readonly head: readonly string[];
+      readonly rows: readonly (readonly string[])[];
+    }
   | { readonly kind: "list"; readonly isNumbered: boolean; readonly items: string[] };
 
 /** A piece of a line in one style; an address makes it a link. */
@@ -70,7 +74,11 @@ export function blocksOf(markdown: string): Block[] {
   return blocks;
 }
 
-function linesWhile(lines: readonly string[], from: number, belongs: (line: string) => boolean): string[] {
+function linesWhile(
+  lines: readonly string[],
+  from: number,
+  belongs: (line: string) => boolean,
+): string[] {
   let to = from;
   while (to < lines.length && belongs(lines[to])) {
     to++;
@@ -84,7 +92,11 @@ function isTableRule(line: string): boolean {
 }
 
 function cellsOf(line: string): string[] {
-  return line.trim().replace(/^\||(?<!\\)\|$/g, "").split(/(?<!\\)\|/).map((cell) => cell.trim().replaceAll("\\|", "|"));
+  return line
+    .trim()
+    .replace(/^\||(?<!\\)\|$/g, "")
+    .split(/(?<!\\)\|/)
+    .map((cell) => cell.trim().replaceAll("\\|", "|"));
 }
 
 function addItem(blocks: Block[], text: string, isNumbered: boolean): void {
@@ -97,7 +109,8 @@ function addItem(blocks: Block[], text: string, isNumbered: boolean): void {
 }
 
 /** Code, strong, emphasis, links or pictures with their address, underscores around whole words, and an escaped sign. */
-const STYLED = /`([^`\n]{1,999})`|\*\*([^*\n]{1,999})\*\*|\*([^*\s][^*\n]{0,999})\*|!?\[([^\]\n]{0,999})\]\(([^()\s]{1,1999}(?:\([^()\s]{0,99}\)[^()\s]{0,99}){0,9})(?:\s[^)\n]{0,999})?\)|(?<![\w$/{])(_{1,2})([^_\s][^_\n]{0,999})\6(?!\w)|\\([!-/:-@[-`{-~])/g;
+const STYLED =
+  /`([^`\n]{1,999})`|\*\*([^*\n]{1,999})\*\*|\*([^*\s][^*\n]{0,999})\*|!?\[([^\]\n]{0,999})\]\(([^()\s]{1,1999}(?:\([^()\s]{0,99}\)[^()\s]{0,99}){0,9})(?:\s[^)\n]{0,999})?\)|(?<![\w$/{])(_{1,2})([^_\s][^_\n]{0,999})\6(?!\w)|\\([!-/:-@[-`{-~])/g;
 
 export function inlinesOf(text: string): Inline[] {
   const pieces: Inline[] = [];
@@ -105,9 +118,19 @@ export function inlinesOf(text: string): Inline[] {
   for (const match of text.matchAll(STYLED)) {
     const [whole, code, strong, emphasis, label, address, underscores, underlined, escaped] = match;
     pieces.push({ text: text.slice(from, match.index) });
-    pieces.push(code !== undefined ? { text: code, style: "code" } : strong !== undefined ? { text: strong, style: "strong" }
-      : emphasis !== undefined ? { text: emphasis, style: "emphasis" } : underscores !== undefined ? { text: underlined, style: underscores === "_" ? "emphasis" : "strong" }
-      : escaped !== undefined ? { text: escaped } : { text: label || address, address });
+    pieces.push(
+      code !== undefined
+        ? { text: code, style: "code" }
+        : strong !== undefined
+          ? { text: strong, style: "strong" }
+          : emphasis !== undefined
+            ? { text: emphasis, style: "emphasis" }
+            : underscores !== undefined
+              ? { text: underlined, style: underscores === "_" ? "emphasis" : "strong" }
+              : escaped !== undefined
+                ? { text: escaped }
+                : { text: label || address, address },
+    );
     from = match.index + whole.length;
   }
   return [...pieces, { text: text.slice(from) }].filter((one) => one.text !== "");

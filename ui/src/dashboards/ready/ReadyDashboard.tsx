@@ -17,14 +17,31 @@ export function ReadyDashboard() {
   const { name } = useParams({ from: "/ready-made/$name" });
   const template = TEMPLATES.find((one) => one.name === name);
   const { data: metrics, error, refetch } = useMetricNames();
-  const dashboard = useMemo(() => template && metrics && dashboardFor(template, metrics), [template, metrics]);
+  const dashboard = useMemo(
+    () => template && metrics && dashboardFor(template, metrics),
+    [template, metrics],
+  );
   if (template === undefined) {
-    return <Message title="There is no such dashboard"><p>The ready-made ones are at the top of Dashboards.</p></Message>;
+    return (
+      <Message title="There is no such dashboard">
+        <p>The ready-made ones are at the top of Dashboards.</p>
+      </Message>
+    );
   }
   if (metrics === undefined) {
-    return error ? <Failure what="The metrics could not be listed" error={error} retry={() => void refetch()} /> : <LoadingBar on />;
+    return error ? (
+      <Failure what="The metrics could not be listed" error={error} retry={() => void refetch()} />
+    ) : (
+      <LoadingBar on />
+    );
   }
-  return dashboard ? <Copyable key={name} dashboard={dashboard} /> : <Message title={`${template.title}: no metrics in this range`}><p>Panels appear when their metrics arrive.</p></Message>;
+  return dashboard ? (
+    <Copyable key={name} dashboard={dashboard} />
+  ) : (
+    <Message title={`${template.title}: no metrics in this range`}>
+      <p>Panels appear when their metrics arrive.</p>
+    </Message>
+  );
 }
 
 function Copyable({ dashboard }: { readonly dashboard: Dashboard }) {
@@ -40,6 +57,21 @@ function Copyable({ dashboard }: { readonly dashboard: Dashboard }) {
     },
   });
   // The server's own tenants have no documents.
-  const copy = !http.tenant.startsWith("_") && <GuardedButton needs="write" onClick={() => copying.mutate()} disabled={copying.isPending}>Copy to change it</GuardedButton>;
-  return <DashboardFrame dashboard={dashboard} actions={<><span className="text3">Ready-made</span>{copy}</>} notices={copying.error && <Strip>{copying.error.message}</Strip>} />;
+  const copy = !http.tenant.startsWith("_") && (
+    <GuardedButton needs="write" onClick={() => copying.mutate()} disabled={copying.isPending}>
+      Copy to change it
+    </GuardedButton>
+  );
+  return (
+    <DashboardFrame
+      dashboard={dashboard}
+      actions={
+        <>
+          <span className="text3">Ready-made</span>
+          {copy}
+        </>
+      }
+      notices={copying.error && <Strip>{copying.error.message}</Strip>}
+    />
+  );
 }

@@ -3,28 +3,63 @@ import { chart, type Template } from "./template";
 
 const SERVICE = { job: "Service" };
 
-const HTTP_SERVER = ["http_server_request_duration_seconds", "http_server_duration_seconds", "http_server_duration_milliseconds"];
-const HTTP_CLIENT = ["http_client_request_duration_seconds", "http_client_duration_seconds", "http_client_duration_milliseconds"];
+const HTTP_SERVER = [
+  "http_server_request_duration_seconds",
+  "http_server_duration_seconds",
+  "http_server_duration_milliseconds",
+];
+const HTTP_CLIENT = [
+  "http_client_request_duration_seconds",
+  "http_client_duration_seconds",
+  "http_client_duration_milliseconds",
+];
 
 /** Today a request without a status has failed; in the oldest spelling it need not have. */
 function httpFailures([today, renamed, oldest]: string[], codes: string) {
-  return share(observed, `${today}{http_response_status_code=~"${codes}|"}`, `${renamed}{http_response_status_code=~"${codes}"}`, `${oldest}{http_status_code=~"${codes}"}`);
+  return share(
+    observed,
+    `${today}{http_response_status_code=~"${codes}|"}`,
+    `${renamed}{http_response_status_code=~"${codes}"}`,
+    `${oldest}{http_status_code=~"${codes}"}`,
+  );
 }
 
 const HTTP: Template = {
-  name: "http", title: "HTTP", variables: SERVICE,
+  name: "http",
+  title: "HTTP",
+  variables: SERVICE,
   charts: [
     chart("Requests", "1/s", "job", observed(...HTTP_SERVER)),
     chart("Failed requests", "ratio", "job", httpFailures(HTTP_SERVER, "5..")),
     chart("Duration, p95", "s", "job", p95(...HTTP_SERVER)),
     chart("Requests by route", "1/s", "job http_route", observed(...HTTP_SERVER)),
-    chart("Requests by status", "1/s", "http_response_status_code|http_status_code", observed(...HTTP_SERVER)),
+    chart(
+      "Requests by status",
+      "1/s",
+      "http_response_status_code|http_status_code",
+      observed(...HTTP_SERVER),
+    ),
     chart("Duration by route, p95", "s", "job http_route", p95(...HTTP_SERVER)),
     chart("Outgoing requests", "1/s", "job server_address|net_peer_name", observed(...HTTP_CLIENT)),
-    chart("Failed outgoing requests", "ratio", "job server_address|net_peer_name", httpFailures(HTTP_CLIENT, "[45]..")),
-    chart("Duration of outgoing requests, p95", "s", "job server_address|net_peer_name", p95(...HTTP_CLIENT)),
+    chart(
+      "Failed outgoing requests",
+      "ratio",
+      "job server_address|net_peer_name",
+      httpFailures(HTTP_CLIENT, "[45].."),
+    ),
+    chart(
+      "Duration of outgoing requests, p95",
+      "s",
+      "job server_address|net_peer_name",
+      p95(...HTTP_CLIENT),
+    ),
     chart("Active requests", "", "job", level("http_server_active_requests")),
-    chart("Outgoing connections", "", "job http_connection_state", level("http_client_open_connections")),
+    chart(
+      "Outgoing connections",
+      "",
+      "job http_connection_state",
+      level("http_client_open_connections"),
+    ),
   ],
 };
 
@@ -36,16 +71,41 @@ const FAULTS = "UNKNOWN|DEADLINE_EXCEEDED|UNIMPLEMENTED|INTERNAL|UNAVAILABLE|DAT
 const FAULT_NUMBERS = "2|4|12|13|14|15";
 
 const RPC: Template = {
-  name: "rpc", title: "RPC", variables: SERVICE,
+  name: "rpc",
+  title: "RPC",
+  variables: SERVICE,
   charts: [
     chart("Calls", "1/s", "job", observed(...RPC_SERVER)),
-    chart("Failed calls", "ratio", "job", share(observed, `${RPC_SERVER[0]}{error_type!=""}{rpc_response_status_code=~"${FAULTS}"}`, `${RPC_SERVER[1]}{rpc_grpc_status_code=~"${FAULT_NUMBERS}"}`)),
+    chart(
+      "Failed calls",
+      "ratio",
+      "job",
+      share(
+        observed,
+        `${RPC_SERVER[0]}{error_type!=""}{rpc_response_status_code=~"${FAULTS}"}`,
+        `${RPC_SERVER[1]}{rpc_grpc_status_code=~"${FAULT_NUMBERS}"}`,
+      ),
+    ),
     chart("Duration, p95", "s", "job", p95(...RPC_SERVER)),
     chart("Calls by method", "1/s", "job rpc_service rpc_method", observed(...RPC_SERVER)),
-    chart("Calls by status", "1/s", "rpc_response_status_code|rpc_grpc_status_code", observed(...RPC_SERVER)),
+    chart(
+      "Calls by status",
+      "1/s",
+      "rpc_response_status_code|rpc_grpc_status_code",
+      observed(...RPC_SERVER),
+    ),
     chart("Duration by method, p95", "s", "job rpc_service rpc_method", p95(...RPC_SERVER)),
     chart("Outgoing calls", "1/s", "job rpc_service rpc_method", observed(...RPC_CLIENT)),
-    chart("Failed outgoing calls", "ratio", "job rpc_service rpc_method", share(observed, `${RPC_CLIENT[0]}{error_type!=""}{rpc_response_status_code!~"OK|"}`, `${RPC_CLIENT[1]}{rpc_grpc_status_code!~"0|"}`)),
+    chart(
+      "Failed outgoing calls",
+      "ratio",
+      "job rpc_service rpc_method",
+      share(
+        observed,
+        `${RPC_CLIENT[0]}{error_type!=""}{rpc_response_status_code!~"OK|"}`,
+        `${RPC_CLIENT[1]}{rpc_grpc_status_code!~"0|"}`,
+      ),
+    ),
     chart("Duration of outgoing calls, p95", "s", "job rpc_service rpc_method", p95(...RPC_CLIENT)),
   ],
 };
@@ -56,19 +116,41 @@ const POOL = "job db_client_connection_pool_name|db_client_connections_pool_name
 const USED = 'db_client_connections_usage{db_client_connections_state=~"used|", state=~"used|"}';
 
 const DATABASES: Template = {
-  name: "databases", title: "Databases", variables: SERVICE,
+  name: "databases",
+  title: "Databases",
+  variables: SERVICE,
   charts: [
     chart("Operations", "1/s", SYSTEM, observed(OPERATIONS)),
     chart("Failed operations", "ratio", SYSTEM, share(observed, `${OPERATIONS}{error_type!=""}`)),
     chart("Duration, p95", "s", SYSTEM, p95(OPERATIONS)),
-    chart("Duration by operation, p95", "s", "job db_operation_name db_collection_name", p95(OPERATIONS)),
+    chart(
+      "Duration by operation, p95",
+      "s",
+      "job db_operation_name db_collection_name",
+      p95(OPERATIONS),
+    ),
     chart("Connections of pools", "", POOL, {
       used: level('db_client_connection_count{db_client_connection_state="used"}', USED),
       limit: level("db_client_connection_max", "db_client_connections_max"),
     }),
-    chart("Wait for a connection, p95", "s", POOL, p95("db_client_connection_wait_time_seconds", "db_client_connections_wait_time_milliseconds")),
-    chart("Requests waiting for a connection", "", POOL, level("db_client_connection_pending_requests", "db_client_connections_pending_requests")),
-    chart("Timeouts of pools", "1/s", POOL, rate("db_client_connection_timeouts_total", "db_client_connections_timeouts_total")),
+    chart(
+      "Wait for a connection, p95",
+      "s",
+      POOL,
+      p95("db_client_connection_wait_time_seconds", "db_client_connections_wait_time_milliseconds"),
+    ),
+    chart(
+      "Requests waiting for a connection",
+      "",
+      POOL,
+      level("db_client_connection_pending_requests", "db_client_connections_pending_requests"),
+    ),
+    chart(
+      "Timeouts of pools",
+      "1/s",
+      POOL,
+      rate("db_client_connection_timeouts_total", "db_client_connections_timeouts_total"),
+    ),
   ],
 };
 
@@ -77,15 +159,57 @@ const PROCESSING = ["messaging_process_duration_seconds", "messaging_deliver_dur
 const PUBLISHING = "messaging_publish_duration_seconds";
 
 const MESSAGING: Template = {
-  name: "messaging", title: "Messaging", variables: SERVICE,
+  name: "messaging",
+  title: "Messaging",
+  variables: SERVICE,
   charts: [
-    chart("Messages sent", "1/s", DESTINATION, either(rate("messaging_client_sent_messages_total", "messaging_client_published_messages_total", "messaging_publish_messages_total"), observed(PUBLISHING))),
-    chart("Messages consumed", "1/s", DESTINATION, rate("messaging_client_consumed_messages_total", "messaging_receive_messages_total", "messaging_process_messages_total", "messaging_deliver_messages_total")),
+    chart(
+      "Messages sent",
+      "1/s",
+      DESTINATION,
+      either(
+        rate(
+          "messaging_client_sent_messages_total",
+          "messaging_client_published_messages_total",
+          "messaging_publish_messages_total",
+        ),
+        observed(PUBLISHING),
+      ),
+    ),
+    chart(
+      "Messages consumed",
+      "1/s",
+      DESTINATION,
+      rate(
+        "messaging_client_consumed_messages_total",
+        "messaging_receive_messages_total",
+        "messaging_process_messages_total",
+        "messaging_deliver_messages_total",
+      ),
+    ),
     chart("Duration of processing, p95", "s", DESTINATION, p95(...PROCESSING)),
-    chart("Failed processing", "ratio", DESTINATION, share(observed, ...PROCESSING.map((one) => `${one}{error_type!=""}`))),
-    chart("Duration of sending and receiving, p95", "s", `${DESTINATION} messaging_operation_name`, p95("messaging_client_operation_duration_seconds", PUBLISHING)),
+    chart(
+      "Failed processing",
+      "ratio",
+      DESTINATION,
+      share(observed, ...PROCESSING.map((one) => `${one}{error_type!=""}`)),
+    ),
+    chart(
+      "Duration of sending and receiving, p95",
+      "s",
+      `${DESTINATION} messaging_operation_name`,
+      p95("messaging_client_operation_duration_seconds", PUBLISHING),
+    ),
     // The Collector asks the brokers for it, so it is of no service.
-    { ...chart("Lag of Kafka's consumer groups", "", "group topic", highest("kafka_consumer_group_lag_sum_ratio")), isUnscoped: true },
+    {
+      ...chart(
+        "Lag of Kafka's consumer groups",
+        "",
+        "group topic",
+        highest("kafka_consumer_group_lag_sum_ratio"),
+      ),
+      isUnscoped: true,
+    },
   ],
 };
 

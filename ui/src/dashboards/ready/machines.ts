@@ -9,66 +9,203 @@ const NETWORK_DIRECTION = "network_io_direction|direction";
 const used = (metric: string, state: string) => `${metric}{${state}=~"used|", state=~"used|"}`;
 
 const HOSTS: Template = {
-  name: "hosts", title: "Hosts", variables: { host_name: "Host" },
+  name: "hosts",
+  title: "Hosts",
+  variables: { host_name: "Host" },
   charts: [
-    chart("CPU utilization", "ratio", "host_name", share(rate, 'system_cpu_time_seconds_total{cpu_mode!~"idle|iowait", system_cpu_state!~"idle|iowait", state!~"idle|wait|iowait"}')),
+    chart(
+      "CPU utilization",
+      "ratio",
+      "host_name",
+      share(
+        rate,
+        'system_cpu_time_seconds_total{cpu_mode!~"idle|iowait", system_cpu_state!~"idle|iowait", state!~"idle|wait|iowait"}',
+      ),
+    ),
     chart("Load, 1 minute", "", "host_name", highest("system_cpu_load_average_1m")),
-    chart("Memory used", "By", "host_name", highest(used("system_memory_usage_bytes", "system_memory_state"))),
-    chart("File systems used", "ratio", "host_name system_filesystem_mountpoint|mountpoint", share(level, used("system_filesystem_usage_bytes", "system_filesystem_state"))),
-    chart("Disk traffic", "By/s", `host_name system_device|device ${DISK_DIRECTION}`, rate("system_disk_io_bytes_total")),
-    chart("Disk busy", "ratio", "host_name system_device|device", rate("system_disk_io_time_seconds_total")),
-    chart("Network traffic", "By/s", `host_name ${NETWORK_DIRECTION}`, rate('system_network_io_bytes_total{network_interface_name!="lo", device!="lo"}')),
+    chart(
+      "Memory used",
+      "By",
+      "host_name",
+      highest(used("system_memory_usage_bytes", "system_memory_state")),
+    ),
+    chart(
+      "File systems used",
+      "ratio",
+      "host_name system_filesystem_mountpoint|mountpoint",
+      share(level, used("system_filesystem_usage_bytes", "system_filesystem_state")),
+    ),
+    chart(
+      "Disk traffic",
+      "By/s",
+      `host_name system_device|device ${DISK_DIRECTION}`,
+      rate("system_disk_io_bytes_total"),
+    ),
+    chart(
+      "Disk busy",
+      "ratio",
+      "host_name system_device|device",
+      rate("system_disk_io_time_seconds_total"),
+    ),
+    chart(
+      "Network traffic",
+      "By/s",
+      `host_name ${NETWORK_DIRECTION}`,
+      rate('system_network_io_bytes_total{network_interface_name!="lo", device!="lo"}'),
+    ),
     chart("Network faults", "1/s", "host_name", {
       errors: rate("system_network_errors_total"),
-      dropped: rate("system_network_packet_dropped_total", "system_network_dropped_total", "system_network_dropped_packets_total"),
+      dropped: rate(
+        "system_network_packet_dropped_total",
+        "system_network_dropped_total",
+        "system_network_dropped_packets_total",
+      ),
     }),
-    chart("Swap used", "By", "host_name", level(used("system_paging_usage_bytes", "system_paging_state"))),
+    chart(
+      "Swap used",
+      "By",
+      "host_name",
+      level(used("system_paging_usage_bytes", "system_paging_state")),
+    ),
   ],
 };
 
 const CONTAINER = "k8s_pod_name k8s_container_name|container_name";
 
 const CONTAINERS: Template = {
-  name: "containers", title: "Containers", variables: { k8s_namespace_name: "Namespace", host_name: "Host" },
+  name: "containers",
+  title: "Containers",
+  variables: { k8s_namespace_name: "Namespace", host_name: "Host" },
   charts: [
-    chart("CPU cores", "", CONTAINER, rate("container_cpu_time_seconds_total", "container_cpu_usage_nanoseconds_total")),
-    chart("Memory", "By", CONTAINER, level("container_memory_working_set_bytes", "container_memory_usage_bytes", "container_memory_usage_total_bytes")),
-    chart("Time throttled", "ratio", CONTAINER, rate("container_cpu_throttling_data_throttled_time_nanoseconds_total")),
+    chart(
+      "CPU cores",
+      "",
+      CONTAINER,
+      rate("container_cpu_time_seconds_total", "container_cpu_usage_nanoseconds_total"),
+    ),
+    chart(
+      "Memory",
+      "By",
+      CONTAINER,
+      level(
+        "container_memory_working_set_bytes",
+        "container_memory_usage_bytes",
+        "container_memory_usage_total_bytes",
+      ),
+    ),
+    chart(
+      "Time throttled",
+      "ratio",
+      CONTAINER,
+      rate("container_cpu_throttling_data_throttled_time_nanoseconds_total"),
+    ),
     chart("Network traffic", "By/s", CONTAINER, {
-      received: rate('container_network_io_bytes_total{network_io_direction="receive"}', "container_network_io_usage_rx_bytes_total"),
-      sent: rate('container_network_io_bytes_total{network_io_direction="transmit"}', "container_network_io_usage_tx_bytes_total"),
+      received: rate(
+        'container_network_io_bytes_total{network_io_direction="receive"}',
+        "container_network_io_usage_rx_bytes_total",
+      ),
+      sent: rate(
+        'container_network_io_bytes_total{network_io_direction="transmit"}',
+        "container_network_io_usage_tx_bytes_total",
+      ),
     }),
-    chart("Disk traffic", "By/s", `${CONTAINER} disk_io_direction|operation`, rate("container_disk_io_bytes_total", 'container_blockio_io_service_bytes_recursive_total{operation=~"(?i)read|write"}')),
+    chart(
+      "Disk traffic",
+      "By/s",
+      `${CONTAINER} disk_io_direction|operation`,
+      rate(
+        "container_disk_io_bytes_total",
+        'container_blockio_io_service_bytes_recursive_total{operation=~"(?i)read|write"}',
+      ),
+    ),
     chart("File system used", "By", CONTAINER, level("container_filesystem_usage_bytes")),
   ],
 };
 
 const POD = "k8s_namespace_name k8s_pod_name";
-const missing = (desired: string[], there: string[]) => combined(highest(...desired), highest(...there), (a, b) => `${a} - ${b}`);
-const ofNodes = (title: string, unit: string, measure: ReturnType<typeof level>) => ({ ...chart(title, unit, "k8s_node_name", measure), isUnscoped: true });
+const missing = (desired: string[], there: string[]) =>
+  combined(highest(...desired), highest(...there), (a, b) => `${a} - ${b}`);
+const ofNodes = (title: string, unit: string, measure: ReturnType<typeof level>) => ({
+  ...chart(title, unit, "k8s_node_name", measure),
+  isUnscoped: true,
+});
 
 /** The Collector tells a pod's phase as a number. */
-const inPhase = (name: string, number: number) => either(
-  level(`k8s_pod_status_phase{k8s_pod_status_phase="${name}"}`),
-  ({ scope, by }) => [{ text: `sum by (${by}) (k8s_pod_phase{${scope}} == bool ${number})`, needs: ["k8s_pod_phase"] }],
-);
+const inPhase = (name: string, number: number) =>
+  either(level(`k8s_pod_status_phase{k8s_pod_status_phase="${name}"}`), ({ scope, by }) => [
+    {
+      text: `sum by (${by}) (k8s_pod_phase{${scope}} == bool ${number})`,
+      needs: ["k8s_pod_phase"],
+    },
+  ]);
 
 const KUBERNETES: Template = {
-  name: "kubernetes", title: "Kubernetes", variables: { k8s_namespace_name: "Namespace" },
+  name: "kubernetes",
+  title: "Kubernetes",
+  variables: { k8s_namespace_name: "Namespace" },
   charts: [
-    chart("Pods", "", "k8s_namespace_name", { running: inPhase("Running", 2), pending: inPhase("Pending", 1), failed: inPhase("Failed", 4) }),
-    chart("Restarts of containers", "", POD, level("k8s_container_restart_count", "k8s_container_restarts")),
-    chart("Pods that workloads lack", "", "k8s_namespace_name k8s_deployment_name|k8s_statefulset_name|k8s_daemonset_name", {
-      deployment: missing(["k8s_deployment_pod_desired", "k8s_deployment_desired_pods", "k8s_deployment_desired"], ["k8s_deployment_pod_available", "k8s_deployment_available_pods", "k8s_deployment_available"]),
-      "stateful set": missing(["k8s_statefulset_pod_desired", "k8s_statefulset_desired_pods"], ["k8s_statefulset_pod_ready", "k8s_statefulset_ready_pods"]),
-      "daemon set": missing(["k8s_daemonset_node_desired_scheduled", "k8s_daemonset_desired_scheduled_nodes"], ["k8s_daemonset_node_ready", "k8s_daemonset_ready_nodes"]),
+    chart("Pods", "", "k8s_namespace_name", {
+      running: inPhase("Running", 2),
+      pending: inPhase("Pending", 1),
+      failed: inPhase("Failed", 4),
     }),
+    chart(
+      "Restarts of containers",
+      "",
+      POD,
+      level("k8s_container_restart_count", "k8s_container_restarts"),
+    ),
+    chart(
+      "Pods that workloads lack",
+      "",
+      "k8s_namespace_name k8s_deployment_name|k8s_statefulset_name|k8s_daemonset_name",
+      {
+        deployment: missing(
+          ["k8s_deployment_pod_desired", "k8s_deployment_desired_pods", "k8s_deployment_desired"],
+          [
+            "k8s_deployment_pod_available",
+            "k8s_deployment_available_pods",
+            "k8s_deployment_available",
+          ],
+        ),
+        "stateful set": missing(
+          ["k8s_statefulset_pod_desired", "k8s_statefulset_desired_pods"],
+          ["k8s_statefulset_pod_ready", "k8s_statefulset_ready_pods"],
+        ),
+        "daemon set": missing(
+          ["k8s_daemonset_node_desired_scheduled", "k8s_daemonset_desired_scheduled_nodes"],
+          ["k8s_daemonset_node_ready", "k8s_daemonset_ready_nodes"],
+        ),
+      },
+    ),
     chart("CPU cores of pods", "", POD, rate("k8s_pod_cpu_time_seconds_total")),
-    chart("Memory of pods", "By", POD, level("k8s_pod_memory_working_set_bytes", "k8s_pod_memory_usage_bytes")),
-    chart("Network traffic of pods", "By/s", `${POD} ${NETWORK_DIRECTION}`, rate("k8s_pod_network_io_bytes_total")),
+    chart(
+      "Memory of pods",
+      "By",
+      POD,
+      level("k8s_pod_memory_working_set_bytes", "k8s_pod_memory_usage_bytes"),
+    ),
+    chart(
+      "Network traffic of pods",
+      "By/s",
+      `${POD} ${NETWORK_DIRECTION}`,
+      rate("k8s_pod_network_io_bytes_total"),
+    ),
     ofNodes("CPU cores of nodes", "", rate("k8s_node_cpu_time_seconds_total")),
-    ofNodes("Memory of nodes", "By", level("k8s_node_memory_working_set_bytes", "k8s_node_memory_usage_bytes")),
-    ofNodes("File systems of nodes, used", "ratio", combined(highest("k8s_node_filesystem_usage_bytes"), highest("k8s_node_filesystem_capacity_bytes"), (a, b) => `${a} / ${b}`)),
+    ofNodes(
+      "Memory of nodes",
+      "By",
+      level("k8s_node_memory_working_set_bytes", "k8s_node_memory_usage_bytes"),
+    ),
+    ofNodes(
+      "File systems of nodes, used",
+      "ratio",
+      combined(
+        highest("k8s_node_filesystem_usage_bytes"),
+        highest("k8s_node_filesystem_capacity_bytes"),
+        (a, b) => `${a} / ${b}`,
+      ),
+    ),
   ],
 };
 

@@ -30,52 +30,112 @@ interface Source {
   readonly toSeconds: string;
 }
 
-function measure(spell: (source: Source, by: string) => Spelling[]): (...sources: string[]) => Measure {
-  return (...sources) => ({ scope, by }) => sources.flatMap((text) => {
-    const [name, ...own] = text.replaceAll("}", "").split("{");
-    const choices = (own.length > 0 ? own : [""]).map((one) => [scope, one].filter(Boolean).join(", "));
-    const selectors = (suffix = "") => choices.map((one) => `${name}${suffix}${one && `{${one}}`}`);
-    const select = () => selectors().join(" or ");
-    const toSeconds = name.includes("_milliseconds") ? " / 1e3" : name.includes("_nanoseconds") ? " / 1e9" : "";
-    return spell({ name, select, rate: (suffix) => selectors(suffix).map((one) => `rate(${one}[$__rate_interval])`).join(" or "), toSeconds }, by);
-  });
+function measure(
+  spell: (source: Source, by: string) => Spelling[],
+): (...sources: string[]) => Measure {
+  return (...sources) =>
+    ({ scope, by }) =>
+      sources.flatMap((text) => {
+        const [name, ...own] = text.replaceAll("}", "").split("{");
+        const choices = (own.length > 0 ? own : [""]).map((one) =>
+          [scope, one].filter(Boolean).join(", "),
+        );
+        const selectors = (suffix = "") =>
+          choices.map((one) => `${name}${suffix}${one && `{${one}}`}`);
+        const select = () => selectors().join(" or ");
+        const toSeconds = name.includes("_milliseconds")
+          ? " / 1e3"
+          : name.includes("_nanoseconds")
+            ? " / 1e9"
+            : "";
+        return spell(
+          {
+            name,
+            select,
+            rate: (suffix) =>
+              selectors(suffix)
+                .map((one) => `rate(${one}[$__rate_interval])`)
+                .join(" or "),
+            toSeconds,
+          },
+          by,
+        );
+      });
 }
 
 /** What was sent as OTLP is a native histogram, whatever its buckets are; what Prometheus has scraped has only the parts. */
 function histogram(name: string, native: string, suffix: string, classic: string): Spelling[] {
-  return [{ text: native, needs: [name] }, { text: classic, needs: [name + suffix], unless: name }];
+  return [
+    { text: native, needs: [name] },
+    { text: classic, needs: [name + suffix], unless: name },
+  ];
 }
 
-export const level = measure(({ name, select, toSeconds }, by) => [{ text: `sum by (${by}) (${select()})${toSeconds}`, needs: [name] }]);
+export const level = measure(({ name, select, toSeconds }, by) => [
+  { text: `sum by (${by}) (${select()})${toSeconds}`, needs: [name] },
+]);
 
-export const highest = measure(({ name, select, toSeconds }, by) => [{ text: `max by (${by}) (${select()})${toSeconds}`, needs: [name] }]);
+export const highest = measure(({ name, select, toSeconds }, by) => [
+  { text: `max by (${by}) (${select()})${toSeconds}`, needs: [name] },
+]);
 
 /** Of counters, a second. */
-export const rate = measure((source, by) => [{ text: `sum by (${by}) (${source.rate()})${source.toSeconds}`, needs: [source.name] }]);
+export const rate = measure((source, by) => [
+  { text: `sum by (${by}) (${source.rate()})${source.toSeconds}`, needs: [source.name] },
+]);
 
 /** Observations of histograms, a second. */
-export const observed = measure((source, by) => histogram(source.name,
-  `sum by (${by}) (histogram_count(${source.rate()}))`, "_count", `sum by (${by}) (${source.rate("_count")})`));
+export const observed = measure((source, by) =>
+  histogram(
+    source.name,
+    `sum by (${by}) (histogram_count(${source.rate()}))`,
+    "_count",
+    `sum by (${by}) (${source.rate("_count")})`,
+  ),
+);
 
 /** The share of time that the durations of histograms add up to. */
-export const timeIn = measure((source, by) => histogram(source.name,
-  `sum by (${by}) (histogram_sum(${source.rate()}))${source.toSeconds}`, "_sum", `sum by (${by}) (${source.rate("_sum")})${source.toSeconds}`));
+export const timeIn = measure((source, by) =>
+  histogram(
+    source.name,
+    `sum by (${by}) (histogram_sum(${source.rate()}))${source.toSeconds}`,
+    "_sum",
+    `sum by (${by}) (${source.rate("_sum")})${source.toSeconds}`,
+  ),
+);
 
-export const p95 = measure((source, by) => histogram(source.name,
-  `histogram_quantile(0.95, sum by (${by}) (${source.rate()}))${source.toSeconds}`, "_bucket",
-  `histogram_quantile(0.95, sum by (${by}, le) (${source.rate("_bucket")}))${source.toSeconds}`));
+export const p95 = measure((source, by) =>
+  histogram(
+    source.name,
+    `histogram_quantile(0.95, sum by (${by}) (${source.rate()}))${source.toSeconds}`,
+    "_bucket",
+    `histogram_quantile(0.95, sum by (${by}, le) (${source.rate("_bucket")}))${source.toSeconds}`,
+  ),
+);
 
 /** Two measures with as many spellings, in the same order, made one. */
-export function combined(first: Measure, second: Measure, text: (a: string, b: string) => string): Measure {
+export function combined(
+  first: Measure,
+  second: Measure,
+  text: (a: string, b: string) => string,
+): Measure {
   return (grouping) => {
     const others = second(grouping);
-    return first(grouping).map((one, index) => ({ ...one, text: text(one.text, others[index].text), needs: [...new Set([...one.needs, ...others[index].needs])] }));
+    return first(grouping).map((one, index) => ({
+      ...one,
+      text: text(one.text, others[index].text),
+      needs: [...new Set([...one.needs, ...others[index].needs])],
+    }));
   };
 }
 
 /** The share that the sources' matchers choose of all their series; 0 where they choose none. */
 export function share(of: (...sources: string[]) => Measure, ...sources: string[]): Measure {
-  return combined(of(...sources), of(...sources.map((one) => one.split("{")[0])), (part, all) => `(${part} or 0 * ${all}) / ${all}`);
+  return combined(
+    of(...sources),
+    of(...sources.map((one) => one.split("{")[0])),
+    (part, all) => `(${part} or 0 * ${all}) / ${all}`,
+  );
 }
 
 /** The spellings of several measures. Where two have a value for the same labels, the first one counts. */

@@ -22,17 +22,37 @@ export interface Chart {
   readonly isUnscoped?: boolean;
 }
 
-export function chart(title: string, unit: string, by: string, measures: Measure | Chart["measures"]): Chart {
-  return { title, unit, by, measures: typeof measures === "function" ? { "": measures } : measures };
+export function chart(
+  title: string,
+  unit: string,
+  by: string,
+  measures: Measure | Chart["measures"],
+): Chart {
+  return {
+    title,
+    unit,
+    by,
+    measures: typeof measures === "function" ? { "": measures } : measures,
+  };
 }
 
 const ACROSS = 3;
 const HEIGHT = 7;
 
 /** The dashboard of a template for the metrics that there are; undefined if there is none of its own. */
-export function dashboardFor(template: Template, metrics: ReadonlySet<string>): Dashboard | undefined {
-  const isThere = ({ needs, unless = "" }: Spelling) => needs.every((one) => metrics.has(one)) && !metrics.has(unless);
-  const shown = template.charts.map((one) => ({ chart: one, lines: spellingsOf(template, one).map(([end, all]) => [end, all.filter(isThere)] as const).filter(([, all]) => all.length > 0) }))
+export function dashboardFor(
+  template: Template,
+  metrics: ReadonlySet<string>,
+): Dashboard | undefined {
+  const isThere = ({ needs, unless = "" }: Spelling) =>
+    needs.every((one) => metrics.has(one)) && !metrics.has(unless);
+  const shown = template.charts
+    .map((one) => ({
+      chart: one,
+      lines: spellingsOf(template, one)
+        .map(([end, all]) => [end, all.filter(isThere)] as const)
+        .filter(([, all]) => all.length > 0),
+    }))
     .filter(({ lines }) => lines.length > 0);
   if (shown.length === 0) {
     return undefined;
@@ -40,15 +60,34 @@ export function dashboardFor(template: Template, metrics: ReadonlySet<string>): 
   const panels = shown.map(({ chart: { title, unit, by }, lines }, index): Panel => {
     const row = Math.floor(index / ACROSS);
     const width = COLUMNS / Math.min(ACROSS, shown.length - row * ACROSS);
-    return { title, at: [(index % ACROSS) * width, row * HEIGHT, width, HEIGHT], show: "lines", unit, queries: lines.map(([end, all]) => queryOf(by, end, all)) };
+    return {
+      title,
+      at: [(index % ACROSS) * width, row * HEIGHT, width, HEIGHT],
+      show: "lines",
+      unit,
+      queries: lines.map(([end, all]) => queryOf(by, end, all)),
+    };
   });
-  const scoped = shown.filter((one) => !one.chart.isUnscoped).flatMap(({ lines }) => lines.flatMap(([, all]) => all.flatMap((one) => one.needs)));
-  return { version: 1, title: template.title, variables: scoped.length === 0 ? [] : variablesOf(template, [...new Set(scoped)]), panels };
+  const scoped = shown
+    .filter((one) => !one.chart.isUnscoped)
+    .flatMap(({ lines }) => lines.flatMap(([, all]) => all.flatMap((one) => one.needs)));
+  return {
+    version: 1,
+    title: template.title,
+    variables: scoped.length === 0 ? [] : variablesOf(template, [...new Set(scoped)]),
+    panels,
+  };
 }
 
 /** All that a chart can ask, by what a line's name ends with. */
-export function spellingsOf(template: Template, { by, measures, isUnscoped }: Chart): (readonly [end: string, spellings: Spelling[]])[] {
-  const grouping = { scope: isUnscoped ? "" : matchers(Object.keys(template.variables)).join(", "), by: by.split(/[ |]/).join(", ") };
+export function spellingsOf(
+  template: Template,
+  { by, measures, isUnscoped }: Chart,
+): (readonly [end: string, spellings: Spelling[]])[] {
+  const grouping = {
+    scope: isUnscoped ? "" : matchers(Object.keys(template.variables)).join(", "),
+    by: by.split(/[ |]/).join(", "),
+  };
   return Object.entries(measures).map(([end, measure]) => [end, measure(grouping)]);
 }
 
@@ -65,7 +104,14 @@ function queryOf(by: string, end: string, spellings: readonly Spelling[]): Panel
 function variablesOf({ variables }: Template, metrics: readonly string[]): Variable[] {
   const labels = Object.keys(variables);
   return labels.map((name, index) => {
-    const selector = [`__name__=~"${metrics.join("|")}"`, ...matchers(labels.slice(0, index))].join(", ");
-    return { name, label: variables[name], query: `label_values({${selector}}, ${name})`, several: true };
+    const selector = [`__name__=~"${metrics.join("|")}"`, ...matchers(labels.slice(0, index))].join(
+      ", ",
+    );
+    return {
+      name,
+      label: variables[name],
+      query: `label_values({${selector}}, ${name})`,
+      several: true,
+    };
   });
 }

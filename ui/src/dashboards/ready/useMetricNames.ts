@@ -19,7 +19,8 @@ export function useMetricNames({ selector, tenant, enabled }: Whose = {}) {
   const whose = JSON.stringify([asked, selector]);
   return useQuery({
     queryKey: ["metric names", whose, ...key],
-    queryFn: ({ signal }) => listLabelValues(new HttpClient(asked), "__name__", selector ? [selector] : [], range, signal),
+    queryFn: ({ signal }) =>
+      listLabelValues(new HttpClient(asked), "__name__", selector ? [selector] : [], range, signal),
     placeholderData: (data, before) => (before?.queryKey[1] === whose ? data : undefined),
     select: asSet,
     enabled,

@@ -15,7 +15,13 @@ import { labelValuesQuery } from "./variableQuery";
 import css from "../dashboards.module.css";
 
 /** Ad hoc filters: conditions on labels that a reader adds to every query. */
-export default function Filters({ known: { variable, chosen }, set }: { readonly known: KnownVariable; readonly set: (matchers: readonly string[]) => void }) {
+export default function Filters({
+  known: { variable, chosen },
+  set,
+}: {
+  readonly known: KnownVariable;
+  readonly set: (matchers: readonly string[]) => void;
+}) {
   const [isOpen, setOpen] = useState(false);
   const name = variable.label ?? variable.name;
   const add = (matcher: Matcher) => {
@@ -26,37 +32,121 @@ export default function Filters({ known: { variable, chosen }, set }: { readonly
     <div className={css.variable} role="group" aria-label={name}>
       <span>{name}</span>
       {chosen.map((one) => (
-        <Button key={one} aria-label={`Remove ${one}`} title={one} onClick={() => set(chosen.filter((other) => other !== one))}><span className="mono cut">{plainText(one)}</span><X size={13} aria-hidden="true" /></Button>
+        <Button
+          key={one}
+          aria-label={`Remove ${one}`}
+          title={one}
+          onClick={() => set(chosen.filter((other) => other !== one))}
+        >
+          <span className="mono cut">{plainText(one)}</span>
+          <X size={13} aria-hidden="true" />
+        </Button>
       ))}
       <Popover.Root open={isOpen} onOpenChange={setOpen}>
-        <Popover.Trigger className={`${controls.button} ${controls.icon}`} aria-label="Add a filter" title="Add a filter"><Plus size={13} aria-hidden="true" /></Popover.Trigger>
-        <Popover.Content className={controls.float} align="start" sideOffset={4} aria-label="Filter"><FilterForm language={variable.language} add={add} /></Popover.Content>
+        <Popover.Trigger
+          className={`${controls.button} ${controls.icon}`}
+          aria-label="Add a filter"
+          title="Add a filter"
+        >
+          <Plus size={13} aria-hidden="true" />
+        </Popover.Trigger>
+        <Popover.Content
+          className={controls.float}
+          align="start"
+          sideOffset={4}
+          aria-label="Filter"
+        >
+          <FilterForm language={variable.language} add={add} />
+        </Popover.Content>
       </Popover.Root>
     </div>
   );
 }
 
-function FilterForm({ language, add }: { readonly language: Variable["language"]; readonly add: (matcher: Matcher) => void }) {
+function FilterForm({
+  language,
+  add,
+}: {
+  readonly language: Variable["language"];
+  readonly add: (matcher: Matcher) => void;
+}) {
   const [matcher, setMatcher] = useState<Matcher>({ label: "", operator: "=", value: "" });
   const id = useId();
   return (
-    <form className={css.toolbar} onSubmit={(event) => { event.preventDefault(); add(matcher); }}>
-      <input className={`${controls.input} mono`} aria-label="Label" placeholder="label" required list={`${id}names`} value={matcher.label} onChange={(event) => setMatcher({ ...matcher, label: event.target.value.trim() })} />
-      <select className={controls.input} aria-label="Comparison" value={matcher.operator} onChange={(event) => setMatcher({ ...matcher, operator: event.target.value as Matcher["operator"] })}>
-        {OPERATORS.map((one) => <option key={one}>{one}</option>)}
+    <form
+      className={css.toolbar}
+      onSubmit={(event) => {
+        event.preventDefault();
+        add(matcher);
+      }}
+    >
+      <input
+        className={`${controls.input} mono`}
+        aria-label="Label"
+        placeholder="label"
+        required
+        list={`${id}names`}
+        value={matcher.label}
+        onChange={(event) => setMatcher({ ...matcher, label: event.target.value.trim() })}
+      />
+      <select
+        className={controls.input}
+        aria-label="Comparison"
+        value={matcher.operator}
+        onChange={(event) =>
+          setMatcher({ ...matcher, operator: event.target.value as Matcher["operator"] })
+        }
+      >
+        {OPERATORS.map((one) => (
+          <option key={one}>{one}</option>
+        ))}
       </select>
-      <input className={`${controls.input} mono`} aria-label="Value" placeholder="value" list={`${id}values`} value={matcher.value} onChange={(event) => setMatcher({ ...matcher, value: event.target.value })} />
-      <button type="submit" className={`${controls.button} ${controls.primary}`}>Add</button>
+      <input
+        className={`${controls.input} mono`}
+        aria-label="Value"
+        placeholder="value"
+        list={`${id}values`}
+        value={matcher.value}
+        onChange={(event) => setMatcher({ ...matcher, value: event.target.value })}
+      />
+      <button type="submit" className={`${controls.button} ${controls.primary}`}>
+        Add
+      </button>
       <Suggestions id={`${id}names`} query="label_names()" language={language} />
-      <Suggestions id={`${id}values`} query={labelValuesQuery("", useSettled(matcher.label))} language={language} />
+      <Suggestions
+        id={`${id}values`}
+        query={labelValuesQuery("", useSettled(matcher.label))}
+        language={language}
+      />
     </form>
   );
 }
 
 const SUGGESTIONS_MAX = 1_000;
 
-function Suggestions({ id, query, language }: { readonly id: string; readonly query: string; readonly language: Variable["language"] }) {
-  const { http, range, rangeText: { from, to } } = useSession();
-  const { data } = useQuery({ queryKey: ["variable", http.tenant, from, to, { query, language }], queryFn: ({ signal }) => listValues(http, { query, language }, range, signal) });
-  return <datalist id={id}>{data?.slice(0, SUGGESTIONS_MAX).map((one) => <option key={one}>{one}</option>)}</datalist>;
+function Suggestions({
+  id,
+  query,
+  language,
+}: {
+  readonly id: string;
+  readonly query: string;
+  readonly language: Variable["language"];
+}) {
+  const {
+    http,
+    range,
+    rangeText: { from, to },
+  } = useSession();
+  const { data } = useQuery({
+    queryKey: ["variable", http.tenant, from, to, { query, language }],
+    queryFn: ({ signal }) => listValues(http, { query, language }, range, signal),
+  });
+  return (
+    <datalist id={id}>
+      {data?.slice(0, SUGGESTIONS_MAX).map((one) => (
+        <option key={one}>{one}</option>
+      ))}
+    </datalist>
+  );
 }

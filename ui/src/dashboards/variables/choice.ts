@@ -21,29 +21,65 @@ export type Found = Pick<KnownVariable, "values" | "error">;
  *
  * @param found undefined while its query is on its way
  */
-export function knownOf(variable: Variable, asked: readonly string[] | undefined, found: Found | undefined): KnownVariable {
+export function knownOf(
+  variable: Variable,
+  asked: readonly string[] | undefined,
+  found: Found | undefined,
+): KnownVariable {
   const { query, several, filters, chosen = [] } = variable;
   if (filters) {
-    return { variable, values: [], chosen: (asked ?? chosen).flatMap((one) => matchersOf(one) ?? []).map(matcherText) };
+    return {
+      variable,
+      values: [],
+      chosen: (asked ?? chosen).flatMap((one) => matchersOf(one) ?? []).map(matcherText),
+    };
   }
   const values = found?.values ?? variable.values ?? [];
   const isPending = query !== undefined && found === undefined;
-  const kept = query === undefined || values.length === 0 ? chosen : chosen.filter((one) => one === ALL || values.includes(one));
+  const kept =
+    query === undefined || values.length === 0
+      ? chosen
+      : chosen.filter((one) => one === ALL || values.includes(one));
   const usual = several ? [ALL] : [values[0] ?? ""];
-  return { variable, values, error: found?.error, chosen: asked ?? (isPending && (chosen.length > 0 || !several) ? [] : kept.length > 0 ? kept : usual) };
+  return {
+    variable,
+    values,
+    error: found?.error,
+    chosen:
+      asked ?? (isPending && (chosen.length > 0 || !several) ? [] : kept.length > 0 ? kept : usual),
+  };
 }
 
 /** The values in force with those of one more variable. */
-export function withVariable(before: Chosen, { variable, values, chosen }: KnownVariable, isPending: boolean): Chosen {
+export function withVariable(
+  before: Chosen,
+  { variable, values, chosen }: KnownVariable,
+  isPending: boolean,
+): Chosen {
   if (variable.filters) {
     const key = filtersKey(variable.language ?? "promql");
     return { ...before, [key]: [...(before[key] ?? []), ...chosen] };
   }
   const isAll = variable.several && chosen.length === 1 && chosen[0] === ALL;
-  const own = !isAll ? chosen : variable.all !== undefined ? [variable.all] : !isNarrowed(variable) ? chosen : isPending ? [] : values.length > 0 ? values : [""];
+  const own = !isAll
+    ? chosen
+    : variable.all !== undefined
+      ? [variable.all]
+      : !isNarrowed(variable)
+        ? chosen
+        : isPending
+          ? []
+          : values.length > 0
+            ? values
+            : [""];
   // Lists and constants may name other variables; what a query has found is data.
-  const resolved = variable.query === undefined ? own.map((one) => interpolate(one, before, "raw")) : own;
-  return { ...before, [variable.name]: resolved, [`${variable.name} text`]: isAll ? ["All"] : resolved };
+  const resolved =
+    variable.query === undefined ? own.map((one) => interpolate(one, before, "raw")) : own;
+  return {
+    ...before,
+    [variable.name]: resolved,
+    [`${variable.name} text`]: isAll ? ["All"] : resolved,
+  };
 }
 
 /** Where the matchers of ad hoc filters are among the values in force. No variable has such a name. */
@@ -65,9 +101,13 @@ export function needsOf({ query = "", regex = "", chosen = [], values = [] }: Va
 export function dependentsOf(variables: readonly Variable[], name: string): string[] {
   const changed = new Set([name]);
   for (const one of changed) {
-    variables.filter((other) => needsOf(other).includes(one)).forEach((other) => changed.add(other.name));
+    variables
+      .filter((other) => needsOf(other).includes(one))
+      .forEach((other) => changed.add(other.name));
   }
-  return variables.filter((one) => one.name !== name && one.query !== undefined && changed.has(one.name)).map((one) => one.name);
+  return variables
+    .filter((one) => one.name !== name && one.query !== undefined && changed.has(one.name))
+    .map((one) => one.name);
 }
 
 /** Each variable after those that it needs. In a circle, the first one goes without. */

@@ -1,5 +1,6 @@
 /** Space or a comment, a string, a number or duration, a name, or any other character. */
-const TOKEN = /\s+|#.*|"(?:\\.|[^"\\])*"?|'(?:\\.|[^'\\])*'?|`[^`]*`?|[\d.][\w.]*|[A-Za-z_:][\w:]*|[^]/g;
+const TOKEN =
+  /\s+|#.*|"(?:\\.|[^"\\])*"?|'(?:\\.|[^'\\])*'?|`[^`]*`?|[\d.][\w.]*|[A-Za-z_:][\w:]*|[^]/g;
 
 /** Words before parentheses with names of labels. */
 const GROUPINGS = /^(by|without|on|ignoring|group_left|group_right)$/i;
@@ -8,7 +9,11 @@ const MODIFIERS = /^(bool|on|ignoring|group_left|group_right|fill|fill_left|fill
 const OPERATOR_WORDS = /^(and|or|unless|atan2|offset)$/i;
 
 /** A query whose every selector has some matchers more. Nothing else of its text changes. */
-export function filtered(query: string, language: "promql" | "logql", matchers: readonly string[]): string {
+export function filtered(
+  query: string,
+  language: "promql" | "logql",
+  matchers: readonly string[],
+): string {
   if (matchers.length === 0) {
     return query;
   }
@@ -18,7 +23,12 @@ export function filtered(query: string, language: "promql" | "logql", matchers: 
   const added = matchers.join(", ");
   return tokens.reduceRight((text, { 0: token, index }, at) => {
     const end = index + token.length;
-    const more = token === "{" ? `${added}${texts[at + 1] === "}" ? "" : ", "}` : bare.has(at) ? `{${added}}` : "";
+    const more =
+      token === "{"
+        ? `${added}${texts[at + 1] === "}" ? "" : ", "}`
+        : bare.has(at)
+          ? `{${added}}`
+          : "";
     return more === "" ? text : text.slice(0, end) + more + text.slice(end);
   }, query);
 }
@@ -29,7 +39,16 @@ function bareNames(tokens: readonly string[]): Set<number> {
   let isOperand = true;
   for (let at = 0; at < tokens.length; at++) {
     const [token, next = ""] = [tokens[at], tokens[at + 1]];
-    const closing = token === "{" ? "}" : token === "[" ? "]" : next === "(" && (GROUPINGS.test(token) || MODIFIERS.test(token)) && !/^bool$/i.test(token) ? ")" : undefined;
+    const closing =
+      token === "{"
+        ? "}"
+        : token === "["
+          ? "]"
+          : next === "(" &&
+              (GROUPINGS.test(token) || MODIFIERS.test(token)) &&
+              !/^bool$/i.test(token)
+            ? ")"
+            : undefined;
     if (closing !== undefined) {
       at = tokens.includes(closing, at) ? tokens.indexOf(closing, at) : tokens.length;
       isOperand &&= closing === ")";

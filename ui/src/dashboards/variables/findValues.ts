@@ -5,18 +5,34 @@ import { inOrderOfNeed, knownOf, needsOf, withVariable, type Found } from "./cho
 /** What readers have chosen, by the variables' names. */
 export type Asked = Readonly<Record<string, readonly string[] | undefined>>;
 
-type Lister = (variable: Pick<Variable, "query" | "regex" | "language">) => Promise<readonly string[]>;
+type Lister = (
+  variable: Pick<Variable, "query" | "regex" | "language">,
+) => Promise<readonly string[]>;
 
 /** The values of all variables with a query, by name. Each is asked as soon as it is known what is chosen of those that it names. */
-export async function findValues(variables: readonly Variable[], asked: Asked, times: Chosen, list: Lister): Promise<Record<string, Found>> {
+export async function findValues(
+  variables: readonly Variable[],
+  asked: Asked,
+  times: Chosen,
+  list: Lister,
+): Promise<Record<string, Found>> {
   const found: Record<string, Found> = {};
   const settled = new Map<string, Promise<Chosen>>();
   const settle = async (variable: Variable) => {
     const { name, query, regex, language } = variable;
-    const before: Chosen = Object.assign({ ...times }, ...(await Promise.all(needsOf(variable).flatMap((one) => settled.get(one) ?? []))));
+    const before: Chosen = Object.assign(
+      { ...times },
+      ...(await Promise.all(needsOf(variable).flatMap((one) => settled.get(one) ?? []))),
+    );
     if (query !== undefined) {
-      found[name] = await list({ query: interpolate(query, before), regex: regex && interpolate(regex, before, "pattern"), language })
-        .then((values) => ({ values }), (error: Error) => ({ values: [], error: error.message }));
+      found[name] = await list({
+        query: interpolate(query, before),
+        regex: regex && interpolate(regex, before, "pattern"),
+        language,
+      }).then(
+        (values) => ({ values }),
+        (error: Error) => ({ values: [], error: error.message }),
+      );
     }
     return withVariable(before, knownOf(variable, asked[name], found[name]), false);
   };

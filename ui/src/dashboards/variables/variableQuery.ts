@@ -13,13 +13,27 @@ export function variableQueryOf(query: string): VariableQuery | undefined {
   switch (name) {
     case "label_values": {
       const comma = inner.lastIndexOf(",");
-      const [selector, label] = [inner.slice(0, Math.max(0, comma)).trim(), inner.slice(comma + 1).trim().replace(/^"(.*)"$/, "$1")];
-      return /^[\w.${}]*$/.test(label) ? { kind: "values", selector: selector.replace(/^\{\s*\}$/, ""), label } : undefined;
+      const [selector, label] = [
+        inner.slice(0, Math.max(0, comma)).trim(),
+        inner
+          .slice(comma + 1)
+          .trim()
+          .replace(/^"(.*)"$/, "$1"),
+      ];
+      return /^[\w.${}]*$/.test(label)
+        ? { kind: "values", selector: selector.replace(/^\{\s*\}$/, ""), label }
+        : undefined;
     }
-    case "label_names": return { kind: "names", selector: inner };
-    case "metrics": return { kind: "metrics", regex: inner };
-    case "query_result": return { kind: "result", expression: inner };
-    default: return /^(?:[\w:$]+|[\w:$]*\{[^]*\})$/.test(text) ? { kind: "series", selector: text } : undefined;
+    case "label_names":
+      return { kind: "names", selector: inner };
+    case "metrics":
+      return { kind: "metrics", regex: inner };
+    case "query_result":
+      return { kind: "result", expression: inner };
+    default:
+      return /^(?:[\w:$]+|[\w:$]*\{[^]*\})$/.test(text)
+        ? { kind: "series", selector: text }
+        : undefined;
   }
 }
 

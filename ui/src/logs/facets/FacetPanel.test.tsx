@@ -7,15 +7,39 @@ import { FacetPanel } from "./FacetPanel";
 
 afterEach(cleanup);
 
-const facet = (field: string, count: number): Facet => ({ field, distinct: String(count), values: Array.from({ length: count }, (_, k) => ({ text: `${field}-${k}`, count: 100 - k, isChosen: k === 9 })) });
+const facet = (field: string, count: number): Facet => ({
+  field,
+  distinct: String(count),
+  values: Array.from({ length: count }, (_, k) => ({
+    text: `${field}-${k}`,
+    count: 100 - k,
+    isChosen: k === 9,
+  })),
+});
 const show = (toggle = vi.fn()) => {
-  render(<FacetPanel facets={[facet("service", 12), ...["a", "b", "c", "d", "e", "f", "g"].map((one) => facet(one, 2))]} isStale={false} toggle={toggle} />);
+  render(
+    <FacetPanel
+      facets={[
+        facet("service", 12),
+        ...["a", "b", "c", "d", "e", "f", "g"].map((one) => facet(one, 2)),
+      ]}
+      isStale={false}
+      toggle={toggle}
+    />,
+  );
   return toggle;
 };
 
 test("the first values and the chosen ones are shown, the others on request", async () => {
   const toggle = show();
-  expect(screen.getAllByText(/^service-\d+$/).map((one) => one.textContent)).toEqual(["service-0", "service-1", "service-2", "service-3", "service-4", "service-9"]);
+  expect(screen.getAllByText(/^service-\d+$/).map((one) => one.textContent)).toEqual([
+    "service-0",
+    "service-1",
+    "service-2",
+    "service-3",
+    "service-4",
+    "service-9",
+  ]);
   await userEvent.click(screen.getByRole("button", { name: "6 more" }));
   await userEvent.click(screen.getByText("service-11"));
   expect(toggle).toHaveBeenCalledWith("service", "service-11");

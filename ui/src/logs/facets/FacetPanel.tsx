@@ -21,17 +21,45 @@ export function FacetPanel({ facets, isStale, toggle }: FacetPanelProps) {
   const [wanted, setWanted] = useState("");
   const [turned, setTurned] = useState<ReadonlySet<string>>(new Set());
   const text = wanted.trim().toLowerCase();
-  const shown = facets.filter((facet) => text === "" || facet.field.toLowerCase().includes(text) || facet.values.some((one) => one.text.toLowerCase().includes(text)));
-  const turn = (field: string) => setTurned((before) => new Set(before.has(field) ? [...before].filter((one) => one !== field) : [...before, field]));
+  const shown = facets.filter(
+    (facet) =>
+      text === "" ||
+      facet.field.toLowerCase().includes(text) ||
+      facet.values.some((one) => one.text.toLowerCase().includes(text)),
+  );
+  const turn = (field: string) =>
+    setTurned(
+      (before) =>
+        new Set(
+          before.has(field) ? [...before].filter((one) => one !== field) : [...before, field],
+        ),
+    );
   return (
     <aside className={`${css.facets} ${isStale ? css.stale : ""}`} aria-label="Facets" tabIndex={0}>
       <label className={css.head}>
         <Search size={13} aria-hidden="true" />
-        <input value={wanted} onChange={(event) => setWanted(event.target.value)} placeholder="Facets" aria-label="Find a field or value" spellCheck={false} />
+        <input
+          value={wanted}
+          onChange={(event) => setWanted(event.target.value)}
+          placeholder="Facets"
+          aria-label="Find a field or value"
+          spellCheck={false}
+        />
       </label>
       {shown.map((facet, index) => {
-        const isOpen = text !== "" || (index < OPEN_AT_FIRST || facet.values.some((one) => one.isChosen)) !== turned.has(facet.field);
-        return <FacetSection key={facet.field} facet={facet} isOpen={isOpen} turn={() => turn(facet.field)} toggle={(value) => toggle(facet.field, value)} />;
+        const isOpen =
+          text !== "" ||
+          (index < OPEN_AT_FIRST || facet.values.some((one) => one.isChosen)) !==
+            turned.has(facet.field);
+        return (
+          <FacetSection
+            key={facet.field}
+            facet={facet}
+            isOpen={isOpen}
+            turn={() => turn(facet.field)}
+            toggle={(value) => toggle(facet.field, value)}
+          />
+        );
       })}
     </aside>
   );
@@ -49,23 +77,38 @@ function FacetSection({ facet, isOpen, turn, toggle }: FacetSectionProps) {
   const Caret = isOpen ? ChevronDown : ChevronRight;
   const isService = facet.field === "service" || facet.field === "service_name";
   const most = Math.max(1, ...facet.values.map((one) => one.count));
-  const values = isWhole ? facet.values : facet.values.filter((one, index) => index < VALUES_AT_FIRST || one.isChosen);
+  const values = isWhole
+    ? facet.values
+    : facet.values.filter((one, index) => index < VALUES_AT_FIRST || one.isChosen);
   return (
     <section className={css.facet}>
       <h2>
-        <button type="button" onClick={turn} aria-expanded={isOpen}><Caret size={12} aria-hidden="true" /><span className="cut">{facet.field}</span><small>{facet.distinct}</small></button>
+        <button type="button" onClick={turn} aria-expanded={isOpen}>
+          <Caret size={12} aria-hidden="true" />
+          <span className="cut">{facet.field}</span>
+          <small>{facet.distinct}</small>
+        </button>
       </h2>
-      {isOpen && values.map((value) => (
-        <label key={value.text} className={css.value}>
-          <span className={css.share}><i style={{ width: `${(100 * value.count) / most}%` }} /></span>
-          <input type="checkbox" checked={value.isChosen} onChange={() => toggle(value.text)} />
-          {isService && <ServiceSquare service={value.text} />}
-          {facet.field === "severity" && <i className={css.severity} data-severity={value.text} />}
-          <ValueName value={value} />
-          <small>{formatShort(value.count)}</small>
-        </label>
-      ))}
-      {isOpen && facet.values.length > values.length && <button type="button" className={css.more} onClick={() => setWhole(true)}>{facet.values.length - values.length} more</button>}
+      {isOpen &&
+        values.map((value) => (
+          <label key={value.text} className={css.value}>
+            <span className={css.share}>
+              <i style={{ width: `${(100 * value.count) / most}%` }} />
+            </span>
+            <input type="checkbox" checked={value.isChosen} onChange={() => toggle(value.text)} />
+            {isService && <ServiceSquare service={value.text} />}
+            {facet.field === "severity" && (
+              <i className={css.severity} data-severity={value.text} />
+            )}
+            <ValueName value={value} />
+            <small>{formatShort(value.count)}</small>
+          </label>
+        ))}
+      {isOpen && facet.values.length > values.length && (
+        <button type="button" className={css.more} onClick={() => setWhole(true)}>
+          {facet.values.length - values.length} more
+        </button>
+      )}
     </section>
   );
 }
@@ -78,6 +121,13 @@ function ValueName({ value: { text } }: { readonly value: FacetValue }) {
   if (text === "") {
     return <span className="text3">empty</span>;
   }
-  const shown = text.length <= NAME_CHARACTERS ? text : `${text.slice(0, NAME_CHARACTERS - TAIL_CHARACTERS - 1)}…${text.slice(-TAIL_CHARACTERS)}`;
-  return <span className="cut" title={text}>{plainText(shown)}</span>;
+  const shown =
+    text.length <= NAME_CHARACTERS
+      ? text
+      : `${text.slice(0, NAME_CHARACTERS - TAIL_CHARACTERS - 1)}…${text.slice(-TAIL_CHARACTERS)}`;
+  return (
+    <span className="cut" title={text}>
+      {plainText(shown)}
+    </span>
+  );
 }

@@ -30,11 +30,25 @@ const VALUES_TO_CHOOSE_FROM = 200;
  */
 export function facetsOf(found: readonly LogFacet[], query: string): Facet[] {
   const rank = ({ field, level, distinct }: LogFacet) =>
-    (field === "severity" ? 0 : field === "service" ? 1 : level === "ATTRIBUTE_LEVEL_RESOURCE" ? 3 : 2) + (distinct > VALUES_TO_CHOOSE_FROM ? 4 : 0);
+    (field === "severity"
+      ? 0
+      : field === "service"
+        ? 1
+        : level === "ATTRIBUTE_LEVEL_RESOURCE"
+          ? 3
+          : 2) + (distinct > VALUES_TO_CHOOSE_FROM ? 4 : 0);
   const sorted = found
-    .filter((facet) => !LEFT_OUT.has(facet.field) && (facet.distinct > 1 || valuesOf(query, facet.field).length > 0))
+    .filter(
+      (facet) =>
+        !LEFT_OUT.has(facet.field) &&
+        (facet.distinct > 1 || valuesOf(query, facet.field).length > 0),
+    )
     .sort((a, b) => rank(a) - rank(b) || b.records - a.records || (a.field < b.field ? -1 : 1));
-  return withoutRepeats(sorted.map((facet) => (facet.field === "severity" ? severityFacet(facet, query) : plainFacet(facet, query))));
+  return withoutRepeats(
+    sorted.map((facet) =>
+      facet.field === "severity" ? severityFacet(facet, query) : plainFacet(facet, query),
+    ),
+  );
 }
 
 /** Fields that part the records in the same way, such as a pod's name and its ID, count them alike. */
@@ -50,8 +64,16 @@ function withoutRepeats(facets: readonly Facet[]): Facet[] {
 
 function plainFacet(facet: LogFacet, query: string): Facet {
   const chosen = valuesOf(query, facet.field);
-  const counted = facet.values.map((one) => ({ text: one.text, count: one.count, isChosen: chosen.includes(one.text) }));
-  return { field: facet.field, distinct: `${facet.distinct}${facet.isAtLeast ? "+" : ""}`, values: withChosen(counted, chosen) };
+  const counted = facet.values.map((one) => ({
+    text: one.text,
+    count: one.count,
+    isChosen: chosen.includes(one.text),
+  }));
+  return {
+    field: facet.field,
+    distinct: `${facet.distinct}${facet.isAtLeast ? "+" : ""}`,
+    values: withChosen(counted, chosen),
+  };
 }
 
 /** Severity numbers by the range that they are in, the worst first. */
@@ -62,13 +84,25 @@ function severityFacet(facet: LogFacet, query: string): Facet {
     const range = severityRange(Number(one.text));
     counts.set(range, (counts.get(range) ?? 0) + one.count);
   }
-  const values = [...SEVERITY_RANGES].reverse().filter((range) => counts.has(range)).map((range) => ({ text: range, count: counts.get(range) ?? 0, isChosen: chosen.includes(range) }));
+  const values = [...SEVERITY_RANGES]
+    .reverse()
+    .filter((range) => counts.has(range))
+    .map((range) => ({
+      text: range,
+      count: counts.get(range) ?? 0,
+      isChosen: chosen.includes(range),
+    }));
   return { field: "severity", distinct: "", values: withChosen(values, chosen) };
 }
 
 /** With the chosen values that no record has, so that they can be taken back. */
 function withChosen(values: readonly FacetValue[], chosen: readonly string[]): FacetValue[] {
-  return [...values, ...chosen.filter((text) => !values.some((one) => one.text === text)).map((text) => ({ text, count: 0, isChosen: true }))];
+  return [
+    ...values,
+    ...chosen
+      .filter((text) => !values.some((one) => one.text === text))
+      .map((text) => ({ text, count: 0, isChosen: true })),
+  ];
 }
 
 /** The facets of a LogQL query: the labels of the streams that its other labels select. */
@@ -79,14 +113,30 @@ export function streamFacets(streams: readonly LogStream[], query: string): Face
     const counts = new Map<string, number>();
     for (const stream of streams) {
       const value = stream.labels[label];
-      if (value !== undefined && labels.every((other) => other === label || chosen.get(other) === undefined || stream.labels[other] === chosen.get(other))) {
+      if (
+        value !== undefined &&
+        labels.every(
+          (other) =>
+            other === label ||
+            chosen.get(other) === undefined ||
+            stream.labels[other] === chosen.get(other),
+        )
+      ) {
         counts.set(value, (counts.get(value) ?? 0) + stream.lineCount);
       }
     }
-    const values = [...counts].sort((a, b) => b[1] - a[1]).map(([text, count]) => ({ text, count, isChosen: chosen.get(label) === text }));
+    const values = [...counts]
+      .sort((a, b) => b[1] - a[1])
+      .map(([text, count]) => ({ text, count, isChosen: chosen.get(label) === text }));
     return { field: label, distinct: String(counts.size), values };
   });
-  return withoutRepeats(facets
-    .filter((facet) => facet.values.length > 1 || chosen.get(facet.field) !== undefined)
-    .sort((a, b) => Number(b.field === "service_name") - Number(a.field === "service_name") || a.values.length - b.values.length));
+  return withoutRepeats(
+    facets
+      .filter((facet) => facet.values.length > 1 || chosen.get(facet.field) !== undefined)
+      .sort(
+        (a, b) =>
+          Number(b.field === "service_name") - Number(a.field === "service_name") ||
+          a.values.length - b.values.length,
+      ),
+  );
 }

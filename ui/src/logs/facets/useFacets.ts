@@ -25,11 +25,29 @@ export function useFacets(source: LogSource): Facets {
 }
 
 /** @param field undefined for all */
-function facetQuery(http: HttpClient, source: Pick<LogSource, "query" | "range">, field: string | undefined, values: number) {
+function facetQuery(
+  http: HttpClient,
+  source: Pick<LogSource, "query" | "range">,
+  field: string | undefined,
+  values: number,
+) {
   const { query, range } = source;
   return {
-    queryKey: ["log facets", http.tenant, field, values, ...keyOf({ language: "search", query, range })],
-    queryFn: ({ signal }: { signal: AbortSignal }) => getLogFacets(http, { range, query }, field === undefined ? [] : [fieldText(field)], values, signal),
+    queryKey: [
+      "log facets",
+      http.tenant,
+      field,
+      values,
+      ...keyOf({ language: "search", query, range }),
+    ],
+    queryFn: ({ signal }: { signal: AbortSignal }) =>
+      getLogFacets(
+        http,
+        { range, query },
+        field === undefined ? [] : [fieldText(field)],
+        values,
+        signal,
+      ),
   };
 }
 
@@ -40,7 +58,15 @@ export function useFindFacets(range: ResolvedRange): FindFacets {
   const { http } = useSession();
   const queries = useQueryClient();
   return useCallback(
-    (field) => queries.fetchQuery(facetQuery(http, { query: "", range }, field, field === undefined ? VALUES : SUGGESTED_VALUES)),
+    (field) =>
+      queries.fetchQuery(
+        facetQuery(
+          http,
+          { query: "", range },
+          field,
+          field === undefined ? VALUES : SUGGESTED_VALUES,
+        ),
+      ),
     [http, queries, range],
   );
 }
@@ -55,7 +81,9 @@ function useSearchFacets(source: LogSource, isEnabled: boolean): Facets {
     structuralSharing: false,
   });
   // A field that the query narrows is counted without that, so that its other values can be added.
-  const narrowed = (all.data?.facets ?? []).map((one) => one.field).filter((field) => valuesOf(query, field).length > 0);
+  const narrowed = (all.data?.facets ?? [])
+    .map((one) => one.field)
+    .filter((field) => valuesOf(query, field).length > 0);
   const others = useQueries({
     queries: [...new Set(narrowed)].map((field) => ({
       ...facetQuery(http, { ...source, query: withoutValues(query, field) }, field, VALUES),
@@ -63,7 +91,11 @@ function useSearchFacets(source: LogSource, isEnabled: boolean): Facets {
       structuralSharing: false,
     })),
   });
-  const found = (all.data?.facets ?? []).map((facet) => others.flatMap((one) => one.data?.facets ?? []).find((one) => one.field === facet.field) ?? facet);
+  const found = (all.data?.facets ?? []).map(
+    (facet) =>
+      others.flatMap((one) => one.data?.facets ?? []).find((one) => one.field === facet.field) ??
+      facet,
+  );
   return { facets: facetsOf(found, query), isStale: all.isPlaceholderData };
 }
 

@@ -9,7 +9,12 @@ import { recordsAround, scopesOf, type Scope } from "./around";
 import css from "./list.module.css";
 
 const AROUND = 6;
-const NAMES: Readonly<Record<Scope, string>> = { service: "This service", host: "This host", trace: "This trace", everything: "Everything" };
+const NAMES: Readonly<Record<Scope, string>> = {
+  service: "This service",
+  host: "This host",
+  trace: "This trace",
+  everything: "Everything",
+};
 
 /** What was logged before and after a record, in the order of the list, in ns from the record. */
 export function LogAround({ record }: { readonly record: LogRecord }) {
@@ -26,14 +31,32 @@ export function LogAround({ record }: { readonly record: LogRecord }) {
       <h3>
         Context
         <span className={css.scopes} role="group" aria-label="Context of">
-          {scopes.map((one) => <button key={one} type="button" aria-pressed={one === scope} onClick={() => setScope(one)}>{NAMES[one]}</button>)}
+          {scopes.map((one) => (
+            <button
+              key={one}
+              type="button"
+              aria-pressed={one === scope}
+              onClick={() => setScope(one)}
+            >
+              {NAMES[one]}
+            </button>
+          ))}
         </span>
       </h3>
-      {around.error && <p className="text3">The context could not be loaded: {around.error.message}</p>}
+      {around.error && (
+        <p className="text3">The context could not be loaded: {around.error.message}</p>
+      )}
       <div className={css.arounds}>
         {around.data?.map((one) => (
-          <div key={one.record.id} className={css.around} aria-current={one.isItself || undefined} data-named={scope !== "service" || undefined}>
-            <span className="text3 number">{one.isItself ? "0" : formatOffset(one.distanceNanos)}</span>
+          <div
+            key={one.record.id}
+            className={css.around}
+            aria-current={one.isItself || undefined}
+            data-named={scope !== "service" || undefined}
+          >
+            <span className="text3 number">
+              {one.isItself ? "0" : formatOffset(one.distanceNanos)}
+            </span>
             <Severity record={one.record} />
             {scope !== "service" && <span className="text3 cut">{one.record.service}</span>}
             <span className="cut">{plainText(one.record.body || one.record.eventName)}</span>

@@ -31,21 +31,43 @@ const BODY_CHARACTERS_IN_ROW = 110;
 export function LogDetails({ record: shown, shared, actions }: LogDetailsProps) {
   const record = useWholeRecord(shown);
   const json = indentedJson(record.body);
-  const needsBody = json !== undefined || record.body.length > BODY_CHARACTERS_IN_ROW || record.body.includes("\n");
+  const needsBody =
+    json !== undefined || record.body.length > BODY_CHARACTERS_IN_ROW || record.body.includes("\n");
   const texts = record.attributes.filter((one) => one.text.includes("\n"));
   return (
     <div className={css.details}>
-      {needsBody && <Whole name="Body" type={json === undefined ? record.bodyType : "json"} text={json ?? record.body} />}
-      {texts.map((one) => <Whole key={one.key} name={plainText(one.key)} type={one.type} text={one.text} />)}
+      {needsBody && (
+        <Whole
+          name="Body"
+          type={json === undefined ? record.bodyType : "json"}
+          text={json ?? record.body}
+        />
+      )}
+      {texts.map((one) => (
+        <Whole key={one.key} name={plainText(one.key)} type={one.type} text={one.text} />
+      ))}
       <div>
-        <FieldList record={texts.length === 0 ? record : { ...record, attributes: record.attributes.filter((one) => !texts.includes(one)) }} actions={actions} />
+        <FieldList
+          record={
+            texts.length === 0
+              ? record
+              : { ...record, attributes: record.attributes.filter((one) => !texts.includes(one)) }
+          }
+          actions={actions}
+        />
       </div>
       <div>
         <LogAround record={record} />
         <div className={css.actions}>
           {record.traceId !== "" && (
-            <Link to="/trace/$traceId" params={{ traceId: record.traceId }} search={{ ...shared, span: record.spanId || undefined }} className={buttons.button}>
-              <ChartNoAxesGantt size={14} aria-hidden="true" />Open trace at this span
+            <Link
+              to="/trace/$traceId"
+              params={{ traceId: record.traceId }}
+              search={{ ...shared, span: record.spanId || undefined }}
+              className={buttons.button}
+            >
+              <ChartNoAxesGantt size={14} aria-hidden="true" />
+              Open trace at this span
             </Link>
           )}
           <CopyButton text={record.body} what="body" label="Copy body" />
@@ -56,11 +78,23 @@ export function LogDetails({ record: shown, shared, actions }: LogDetailsProps) 
 }
 
 /** A text of several lines, such as a stack trace, over the whole width. */
-function Whole({ name, type, text }: { readonly name: string; readonly type: string; readonly text: string }) {
+function Whole({
+  name,
+  type,
+  text,
+}: {
+  readonly name: string;
+  readonly type: string;
+  readonly text: string;
+}) {
   return (
     <div className={css.whole}>
-      <h3>{name} <small>{type}</small> <CopyButton text={text} what={name} /></h3>
-      <div className={css.body} tabIndex={0} role="region" aria-label={name}>{plainText(text)}</div>
+      <h3>
+        {name} <small>{type}</small> <CopyButton text={text} what={name} />
+      </h3>
+      <div className={css.body} tabIndex={0} role="region" aria-label={name}>
+        {plainText(text)}
+      </div>
     </div>
   );
 }
@@ -78,14 +112,35 @@ function FieldList({ record, actions }: Pick<LogDetailsProps, "record" | "action
   };
   useKeys({ f: filterPointed(false), "Shift+F": filterPointed(true) });
   const line = (field: Field, index: number) => (
-    <FieldLine key={`${field.name} ${index}`} field={field} value={conditionValue(record, field)} actions={actions} point={(next) => { pointed.current = next; }} />
+    <FieldLine
+      key={`${field.name} ${index}`}
+      field={field}
+      value={conditionValue(record, field)}
+      actions={actions}
+      point={(next) => {
+        pointed.current = next;
+      }}
+    />
   );
   return (
     <section aria-label="Fields">
-      <h3>Fields <small>{own.length + resource.length}</small></h3>
+      <h3>
+        Fields <small>{own.length + resource.length}</small>
+      </h3>
       <dl>{own.map(line)}</dl>
-      {isWhole && <><h3>Resource <small>{resource.length}</small></h3><dl>{resource.map(line)}</dl></>}
-      {!isWhole && resource.length > 0 && <button type="button" className={css.more} onClick={() => setWhole(true)}>{resource.length} more of the resource</button>}
+      {isWhole && (
+        <>
+          <h3>
+            Resource <small>{resource.length}</small>
+          </h3>
+          <dl>{resource.map(line)}</dl>
+        </>
+      )}
+      {!isWhole && resource.length > 0 && (
+        <button type="button" className={css.more} onClick={() => setWhole(true)}>
+          {resource.length} more of the resource
+        </button>
+      )}
     </section>
   );
 }
@@ -100,16 +155,46 @@ interface FieldLineProps {
 function FieldLine({ field, value, actions, point }: FieldLineProps) {
   const name = field.field;
   return (
-    <div className={css.field} onPointerEnter={() => point(field)} onPointerLeave={() => point(undefined)} onFocus={() => point(field)}>
-      <dt title={field.name}><span>{field.name}</span><small>{field.type}</small></dt>
+    <div
+      className={css.field}
+      onPointerEnter={() => point(field)}
+      onPointerLeave={() => point(undefined)}
+      onFocus={() => point(field)}
+    >
+      <dt title={field.name}>
+        <span>{field.name}</span>
+        <small>{field.type}</small>
+      </dt>
       <dd>
         <span>{plainText(field.text)}</span>
         <span className={css.fieldActions}>
           {name !== undefined && (
             <>
-              <button type="button" onClick={() => actions.filter(name, value, false)} aria-label={`Only records with this ${field.name}`} title="Only these (f)"><Plus size={12} aria-hidden="true" /></button>
-              <button type="button" onClick={() => actions.filter(name, value, true)} aria-label={`No records with this ${field.name}`} title="Not these (F)"><Minus size={12} aria-hidden="true" /></button>
-              <button type="button" onClick={() => actions.toggleColumn(name)} aria-pressed={actions.columns.includes(name)} aria-label={`${field.name} as a column`} title="As a column"><Columns3 size={12} aria-hidden="true" /></button>
+              <button
+                type="button"
+                onClick={() => actions.filter(name, value, false)}
+                aria-label={`Only records with this ${field.name}`}
+                title="Only these (f)"
+              >
+                <Plus size={12} aria-hidden="true" />
+              </button>
+              <button
+                type="button"
+                onClick={() => actions.filter(name, value, true)}
+                aria-label={`No records with this ${field.name}`}
+                title="Not these (F)"
+              >
+                <Minus size={12} aria-hidden="true" />
+              </button>
+              <button
+                type="button"
+                onClick={() => actions.toggleColumn(name)}
+                aria-pressed={actions.columns.includes(name)}
+                aria-label={`${field.name} as a column`}
+                title="As a column"
+              >
+                <Columns3 size={12} aria-hidden="true" />
+              </button>
             </>
           )}
           <CopyButton text={field.text} what={field.name} />

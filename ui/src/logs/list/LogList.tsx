@@ -23,7 +23,15 @@ interface LogListProps {
 }
 
 /** Records newest first, of which only the visible ones exist. j and k move, Enter opens. */
-export function LogList({ rows, shared, actions, opened, setOpened, target, onView }: LogListProps) {
+export function LogList({
+  rows,
+  shared,
+  actions,
+  opened,
+  setOpened,
+  target,
+  onView,
+}: LogListProps) {
   const list = useRef<RowsHandle>(null);
   const [active, setActive] = useState(-1);
   const openIndex = rowOf(rows, opened);
@@ -38,7 +46,10 @@ export function LogList({ rows, shared, actions, opened, setOpened, target, onVi
     latest.current.setOpened(isMarked(record, latest.current.opened) ? undefined : record);
   }, []);
   const move = (by: number) => {
-    const next = Math.min(Math.max(0, (active < 0 && openIndex >= 0 ? openIndex : active) + by), rows.count - 1);
+    const next = Math.min(
+      Math.max(0, (active < 0 && openIndex >= 0 ? openIndex : active) + by),
+      rows.count - 1,
+    );
     setActive(next);
     leaveTarget();
     list.current?.show(next);
@@ -53,27 +64,63 @@ export function LogList({ rows, shared, actions, opened, setOpened, target, onVi
       toggle(record);
     }
   };
-  useKeys({ j: () => move(1), k: () => move(-1), Enter: enter, Escape: () => setOpened(undefined) });
+  useKeys({
+    j: () => move(1),
+    k: () => move(-1),
+    Enter: enter,
+    Escape: () => setOpened(undefined),
+  });
   return (
-    <div className={css.list} style={{ "--log-columns": gridColumns(actions.columns) } as React.CSSProperties} onWheel={leaveTarget} onPointerDown={leaveTarget}>
+    <div
+      className={css.list}
+      style={{ "--log-columns": gridColumns(actions.columns) } as React.CSSProperties}
+      onWheel={leaveTarget}
+      onPointerDown={leaveTarget}
+    >
       <div className={css.head}>
-        <span /><span>Time, {zoneName()}</span><span /><span>Service</span>
+        <span />
+        <span>Time, {zoneName()}</span>
+        <span />
+        <span>Service</span>
         {actions.columns.map((field) => (
-          <button key={field} type="button" className="cut" onClick={() => actions.toggleColumn(field)} title={`${field}: remove the column`}>{field}</button>
+          <button
+            key={field}
+            type="button"
+            className="cut"
+            onClick={() => actions.toggleColumn(field)}
+            title={`${field}: remove the column`}
+          >
+            {field}
+          </button>
         ))}
-        <span>Message</span><span className="number">Trace</span>
+        <span>Message</span>
+        <span className="number">Trace</span>
       </div>
       <VirtualRows
         ref={list}
         label="Log records"
         count={rows.count}
         onView={onView}
-        opened={openRecord && { index: openIndex, content: <LogDetails record={openRecord} shared={shared} actions={actions} /> }}
+        opened={
+          openRecord && {
+            index: openIndex,
+            content: <LogDetails record={openRecord} shared={shared} actions={actions} />,
+          }
+        }
         renderRow={(index) => {
           const record = rows.at(index);
-          return record === undefined ? <div key={`row ${index}`} className={css.pending} /> : (
-            <LogRow key={record.id || `${record.time} ${index}`} record={record} columns={actions.columns}
-              isOpen={index === openIndex} isActive={index === active} toggle={toggle} shared={shared} />
+          return record === undefined ? (
+            <div key={`row ${index}`} className={css.pending} />
+          ) : (
+            <LogRow
+              key={record.id || `${record.time} ${index}`}
+              record={record}
+              columns={actions.columns}
+              isOpen={index === openIndex}
+              isActive={index === active}
+              toggle={toggle}
+              shared={shared}
+            />
           );
         }}
       />
@@ -82,7 +129,11 @@ export function LogList({ rows, shared, actions, opened, setOpened, target, onVi
 }
 
 /** Brings a time to the top and keeps it there while records around it are still loaded, until the reader moves the list. */
-function useTarget(rows: LogRows, target: Target | undefined, list: React.RefObject<RowsHandle | null>): () => void {
+function useTarget(
+  rows: LogRows,
+  target: Target | undefined,
+  list: React.RefObject<RowsHandle | null>,
+): () => void {
   const pending = useRef(target);
   const last = useRef(target);
   useEffect(() => {
@@ -98,5 +149,7 @@ function useTarget(rows: LogRows, target: Target | undefined, list: React.RefObj
       }
     }
   }, [rows, target, list]);
-  return () => { pending.current = undefined; };
+  return () => {
+    pending.current = undefined;
+  };
 }

@@ -21,9 +21,22 @@ interface LogRowProps {
   readonly shared: SharedSearch;
 }
 
-export const LogRow = memo(function LogRow({ record, columns, isOpen, isActive, toggle, shared }: LogRowProps) {
+export const LogRow = memo(function LogRow({
+  record,
+  columns,
+  isOpen,
+  isActive,
+  toggle,
+  shared,
+}: LogRowProps) {
   const range = severityRange(record.severityNumber);
-  const tone = isOpen ? css.open : range === "error" || range === "fatal" ? css.error : range === "warn" ? css.warn : "";
+  const tone = isOpen
+    ? css.open
+    : range === "error" || range === "fatal"
+      ? css.error
+      : range === "warn"
+        ? css.warn
+        : "";
   const Caret = isOpen ? ChevronDown : ChevronRight;
   const onClick = (event: React.MouseEvent) => {
     // Text of a line can be selected without opening it.
@@ -32,17 +45,49 @@ export const LogRow = memo(function LogRow({ record, columns, isOpen, isActive, 
     }
   };
   return (
-    <div className={`${css.line} ${tone} ${isActive ? css.active : ""}`} onClick={onClick} data-record={record.id}>
-      <button type="button" className={css.caret} onClick={() => toggle(record)} aria-expanded={isOpen} aria-label="Fields of the record" tabIndex={-1}><Caret size={12} aria-hidden="true" /></button>
+    <div
+      className={`${css.line} ${tone} ${isActive ? css.active : ""}`}
+      onClick={onClick}
+      data-record={record.id}
+    >
+      <button
+        type="button"
+        className={css.caret}
+        onClick={() => toggle(record)}
+        aria-expanded={isOpen}
+        aria-label="Fields of the record"
+        tabIndex={-1}
+      >
+        <Caret size={12} aria-hidden="true" />
+      </button>
       <Timestamp time={record.time} />
       <Severity record={record} />
-      <span className={css.service}><ServiceSquare service={record.service} /><span className="cut" title={record.service}>{record.service}</span></span>
-      {columns.map((field) => <span key={field} className="mono cut text2" title={columnText(record, field)}>{oneLine(columnText(record, field))}</span>)}
+      <span className={css.service}>
+        <ServiceSquare service={record.service} />
+        <span className="cut" title={record.service}>
+          {record.service}
+        </span>
+      </span>
+      {columns.map((field) => (
+        <span key={field} className="mono cut text2" title={columnText(record, field)}>
+          {oneLine(columnText(record, field))}
+        </span>
+      ))}
       <span className={`${css.message} mono cut`}>
         {oneLine(record.body || record.eventName)}
-        <span className="text3">{record.attributes.filter((one) => !columns.includes(one.key)).slice(0, ATTRIBUTES_SHOWN).map((one) => `${one.key}=${oneLine(one.text)}`).join(" ")}</span>
+        <span className="text3">
+          {record.attributes
+            .filter((one) => !columns.includes(one.key))
+            .slice(0, ATTRIBUTES_SHOWN)
+            .map((one) => `${one.key}=${oneLine(one.text)}`)
+            .join(" ")}
+        </span>
       </span>
-      {record.traceId === "" ? <span className={css.none}>no trace id</span> : <TraceChip record={record} shared={shared} />}
+      {record.traceId === "" ? (
+        <span className={css.none}>no trace id</span>
+      ) : (
+        <TraceChip record={record} shared={shared} />
+      )}
     </div>
   );
 });

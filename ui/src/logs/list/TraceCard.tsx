@@ -26,7 +26,11 @@ export function TraceCard({ record }: { readonly record: LogRecord }) {
   });
   if (trace.error) {
     const isMissing = trace.error instanceof ApiError && trace.error.isNotFound;
-    return <p className={css.cardNote}>{isMissing ? "No span of this trace has arrived" : trace.error.message}</p>;
+    return (
+      <p className={css.cardNote}>
+        {isMissing ? "No span of this trace has arrived" : trace.error.message}
+      </p>
+    );
   }
   if (!trace.data) {
     return <p className={css.cardNote}>Loading the trace</p>;
@@ -43,16 +47,38 @@ export function TraceCard({ record }: { readonly record: LogRecord }) {
         <span className="grow" />
         <ErrorCount count={skeleton.errorCount} />
         <b className="medium">{formatDuration(skeleton.duration)}</b>
-        <small>{formatCount(skeleton.spanCount)} spans, {formatCount(skeleton.services.length)} {skeleton.services.length === 1 ? "service" : "services"}</small>
+        <small>
+          {formatCount(skeleton.spanCount)} spans, {formatCount(skeleton.services.length)}{" "}
+          {skeleton.services.length === 1 ? "service" : "services"}
+        </small>
       </div>
       <div className={css.cardSpans} aria-hidden="true">
         {place.spans.map((span) => (
-          <i key={span.row} data-own={span.isOwn || undefined} style={{ left: `${100 * span.start}%`, width: `${100 * span.length}%`, background: span.isError ? "var(--error)" : serviceColour(skeleton.services[span.service]) }} />
+          <i
+            key={span.row}
+            data-own={span.isOwn || undefined}
+            style={{
+              left: `${100 * span.start}%`,
+              width: `${100 * span.length}%`,
+              background: span.isError
+                ? "var(--error)"
+                : serviceColour(skeleton.services[span.service]),
+            }}
+          />
         ))}
         {place.at >= 0 && place.at <= 1 && <u style={{ left: `${100 * place.at}%` }} />}
       </div>
       <div className={css.cardFoot}>
-        {place.spanName === undefined ? <span>The record's span has not arrived</span> : <><ServiceSquare service={skeleton.services[place.service] ?? ""} /><span className="cut">This line is in <b className="medium">{plainText(place.spanName)}</b></span></>}
+        {place.spanName === undefined ? (
+          <span>The record's span has not arrived</span>
+        ) : (
+          <>
+            <ServiceSquare service={skeleton.services[place.service] ?? ""} />
+            <span className="cut">
+              This line is in <b className="medium">{plainText(place.spanName)}</b>
+            </span>
+          </>
+        )}
         <span className="grow" />
         <span className="mono text2">{formatOffset(place.offsetNanos)}</span>
         <small>Click opens the trace at this span</small>

@@ -19,13 +19,26 @@ export function TraceChip({ record, shared }: TraceChipProps) {
   return (
     <HoverCard.Root openDelay={OPEN_MILLIS} closeDelay={80}>
       <HoverCard.Trigger asChild>
-        <Link to="/trace/$traceId" params={{ traceId: record.traceId }} search={{ ...shared, span: record.spanId || undefined }} className={css.chip} preload={false} tabIndex={-1}
-          aria-label={`Trace ${record.traceId.slice(0, 8)}`}>
+        <Link
+          to="/trace/$traceId"
+          params={{ traceId: record.traceId }}
+          search={{ ...shared, span: record.spanId || undefined }}
+          className={css.chip}
+          preload={false}
+          tabIndex={-1}
+          aria-label={`Trace ${record.traceId.slice(0, 8)}`}
+        >
           <ChartNoAxesGantt size={11} aria-hidden="true" />
           {record.traceId.slice(0, 8)}
         </Link>
       </HoverCard.Trigger>
-      <HoverCard.Content className={`${controls.float} ${css.card}`} side="bottom" align="end" sideOffset={3} collisionPadding={8}>
+      <HoverCard.Content
+        className={`${controls.float} ${css.card}`}
+        side="bottom"
+        align="end"
+        sideOffset={3}
+        collisionPadding={8}
+      >
         <TraceCard record={record} />
       </HoverCard.Content>
     </HoverCard.Root>

@@ -28,24 +28,70 @@ export function scopesOf(record: LogRecord): Scope[] {
 }
 
 /** Records before and after one, newest first. */
-export async function recordsAround(http: HttpClient, record: LogRecord, scope: Scope, count: number, signal?: AbortSignal): Promise<AroundRecord[]> {
-  const found = scope === "service" ? (await getLogContext(http, record.id, count, signal)).records : await searchAround(http, record, scope, count, signal);
-  return [...found].reverse().map((one) => ({ record: one, distanceNanos: nanosBetween(record.time, one.time), isItself: one.id === record.id }));
+export async function recordsAround(
+  http: HttpClient,
+  record: LogRecord,
+  scope: Scope,
+  count: number,
+  signal?: AbortSignal,
+): Promise<AroundRecord[]> {
+  const found =
+    scope === "service"
+      ? (await getLogContext(http, record.id, count, signal)).records
+      : await searchAround(http, record, scope, count, signal);
+  return [...found]
+    .reverse()
+    .map((one) => ({
+      record: one,
+      distanceNanos: nanosBetween(record.time, one.time),
+      isItself: one.id === record.id,
+    }));
 }
 
 /** Two searches that meet at the record's time, so that nothing between them is missed or found twice. */
-async function searchAround(http: HttpClient, record: LogRecord, scope: Scope, count: number, signal?: AbortSignal): Promise<LogRecord[]> {
-  const filter = scope === "host" ? hostFilter(record) : scope === "trace" ? equals({ intrinsic: "trace_id" }, record.traceId) : undefined;
+async function searchAround(
+  http: HttpClient,
+  record: LogRecord,
+  scope: Scope,
+  count: number,
+  signal?: AbortSignal,
+): Promise<LogRecord[]> {
+  const filter =
+    scope === "host"
+      ? hostFilter(record)
+      : scope === "trace"
+        ? equals({ intrinsic: "trace_id" }, record.traceId)
+        : undefined;
   const search = (start: bigint, end: bigint, oldestFirst: boolean) =>
-    searchLogs(http, { range: { start: unixNanos(start), end: unixNanos(end) }, query: "", filter, limit: count, oldestFirst }, "", signal);
+    searchLogs(
+      http,
+      {
+        range: { start: unixNanos(start), end: unixNanos(end) },
+        query: "",
+        filter,
+        limit: count,
+        oldestFirst,
+      },
+      "",
+      signal,
+    );
   const time: UnixNanos = record.time;
-  const [before, after] = await Promise.all([search(time - WINDOW_NANOS, time, false), search(time, time + WINDOW_NANOS, true)]);
+  const [before, after] = await Promise.all([
+    search(time - WINDOW_NANOS, time, false),
+    search(time, time + WINDOW_NANOS, true),
+  ]);
   return [...[...before.records].reverse(), ...after.records];
 }
 
 function hostFilter(record: LogRecord): FilterJson | undefined {
   const key = HOST_KEYS.find((one) => attributeText(record.resource, one));
-  return key && equals({ attribute: key, level: "ATTRIBUTE_LEVEL_RESOURCE" }, attributeText(record.resource, key) ?? "");
+  return (
+    key &&
+    equals(
+      { attribute: key, level: "ATTRIBUTE_LEVEL_RESOURCE" },
+      attributeText(record.resource, key) ?? "",
+    )
+  );
 }
 
 function equals(field: object, value: string): FilterJson {

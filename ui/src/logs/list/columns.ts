@@ -11,7 +11,12 @@ export function writeColumns(fields: readonly string[]): string | undefined {
 
 /** What a record has in a field of its own or of its resource. */
 export function columnText(record: LogRecord, field: string): string {
-  return (record.attributes.find((one) => one.key === field) ?? record.resource.find((one) => one.key === field))?.text ?? "";
+  return (
+    (
+      record.attributes.find((one) => one.key === field) ??
+      record.resource.find((one) => one.key === field)
+    )?.text ?? ""
+  );
 }
 
 const FIXED = "16px 136px 16px 150px";

@@ -14,23 +14,42 @@ export interface Field {
 /** What a record says itself: its attributes first, since they tell records apart. */
 export function ownFields(record: LogRecord): Field[] {
   const known: Field[] = [
-    { field: "severity_text", name: "severity", type: "int", text: `${record.severityNumber} ${record.severityText}`.trim() },
+    {
+      field: "severity_text",
+      name: "severity",
+      type: "int",
+      text: `${record.severityNumber} ${record.severityText}`.trim(),
+    },
     { field: "event", name: "event name", type: "str", text: record.eventName },
     { field: undefined, name: "time", type: "ns", text: formatIso(record.time) },
     { field: "trace", name: "trace id", type: "hex", text: record.traceId },
     { field: "span", name: "span id", type: "hex", text: record.spanId },
-    { field: "scope_name", name: "scope", type: "str", text: `${record.scopeName} ${record.scopeVersion}`.trim() },
+    {
+      field: "scope_name",
+      name: "scope",
+      type: "str",
+      text: `${record.scopeName} ${record.scopeVersion}`.trim(),
+    },
   ];
   return [...attributeFields(record.attributes), ...known.filter((one) => one.text !== "")];
 }
 
 export function attributeFields(attributes: readonly Attribute[]): Field[] {
-  return attributes.map((one) => ({ field: one.key, name: one.key, type: one.type, text: one.text }));
+  return attributes.map((one) => ({
+    field: one.key,
+    name: one.key,
+    type: one.type,
+    text: one.text,
+  }));
 }
 
 /** The value that a field's condition asks for; the shown text may say more. */
 export function conditionValue(record: LogRecord, field: Field): string {
-  return field.field === "severity_text" ? record.severityText : field.field === "scope_name" ? record.scopeName : field.text;
+  return field.field === "severity_text"
+    ? record.severityText
+    : field.field === "scope_name"
+      ? record.scopeName
+      : field.text;
 }
 
 /**
@@ -50,8 +69,10 @@ export function indentedJson(text: string): string | undefined {
       return undefined;
     }
     const isAfterOpening = /^[{[]$/.test(tokens[index - 1] ?? "");
-    const breaks = (isClosing && !isAfterOpening) || (!isClosing && isAfterOpening) || tokens[index - 1] === ",";
-    out += (breaks ? `\n${"  ".repeat(open.length)}` : tokens[index - 1] === ":" ? " " : "") + token;
+    const breaks =
+      (isClosing && !isAfterOpening) || (!isClosing && isAfterOpening) || tokens[index - 1] === ",";
+    out +=
+      (breaks ? `\n${"  ".repeat(open.length)}` : tokens[index - 1] === ":" ? " " : "") + token;
     if (token === "{" || token === "[") {
       open.push(token);
     }

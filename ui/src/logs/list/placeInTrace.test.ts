@@ -20,7 +20,10 @@ test("the record's span is there with those above it, in the trace's order", () 
   expect(place.spans.filter((one) => one.isOwn).map((one) => one.row)).toEqual([deepest]);
   expect(rows).toContain(trace.structure.parent[deepest]);
   expect(rows).toContain(0);
-  expect(place).toMatchObject({ offsetNanos: 1_000, spanName: skeleton.names[skeleton.columns.name[deepest]] });
+  expect(place).toMatchObject({
+    offsetNanos: 1_000,
+    spanName: skeleton.names[skeleton.columns.name[deepest]],
+  });
 });
 
 test("a record whose span has not arrived still has its moment", () => {

@@ -27,7 +27,12 @@ export interface PlaceInTrace {
 }
 
 /** The trace in at most `limit` spans: the record's own, those above it, and then the longest ones. */
-export function placeInTrace({ skeleton, structure }: LoadedTrace, spanId: string, time: UnixNanos, limit: number): PlaceInTrace {
+export function placeInTrace(
+  { skeleton, structure }: LoadedTrace,
+  spanId: string,
+  time: UnixNanos,
+  limit: number,
+): PlaceInTrace {
   const { columns } = skeleton;
   const own = rowOfSpan(skeleton, spanId);
   const rows = new Set<number>();
@@ -42,14 +47,16 @@ export function placeInTrace({ skeleton, structure }: LoadedTrace, spanId: strin
   }
   const offsetNanos = nanosBetween(skeleton.start, time);
   return {
-    spans: [...rows].sort((a, b) => a - b).map((row) => ({
-      row,
-      start: columns.start[row] / duration,
-      length: columns.duration[row] / duration,
-      service: columns.service[row],
-      isError: (columns.flags[row] & FLAG_ERROR) !== 0,
-      isOwn: row === own,
-    })),
+    spans: [...rows]
+      .sort((a, b) => a - b)
+      .map((row) => ({
+        row,
+        start: columns.start[row] / duration,
+        length: columns.duration[row] / duration,
+        service: columns.service[row],
+        isError: (columns.flags[row] & FLAG_ERROR) !== 0,
+        isOwn: row === own,
+      })),
     at: offsetNanos / duration,
     offsetNanos,
     spanName: own < 0 ? undefined : skeleton.names[columns.name[own]],

@@ -15,25 +15,59 @@ class FakeSource implements LogSource {
   readonly language = "search";
   readonly query = "";
   readonly range = RANGE;
-  readonly asked: { readonly what: string; readonly signal: AbortSignal; answer(): void; fail(): void }[] = [];
+  readonly asked: {
+    readonly what: string;
+    readonly signal: AbortSignal;
+    answer(): void;
+    fail(): void;
+  }[] = [];
 
   newest = () => Promise.reject(new Error("asked before"));
 
   load(range: ResolvedRange, limit: number, signal: AbortSignal): Promise<readonly LogRecord[]> {
     const length = Math.min(limit, Number(range.end - range.start));
-    return this.ask(`load ${length}`, signal, () => Array.from({ length }, (_, k) => ({ id: String(range.end - 1n - BigInt(k)), time: unixNanos(range.end - 1n - BigInt(k)) }) as LogRecord));
+    return this.ask(`load ${length}`, signal, () =>
+      Array.from(
+        { length },
+        (_, k) =>
+          ({
+            id: String(range.end - 1n - BigInt(k)),
+            time: unixNanos(range.end - 1n - BigInt(k)),
+          }) as LogRecord,
+      ),
+    );
   }
 
   histogram(range: ResolvedRange, buckets: number, signal: AbortSignal) {
-    const bound = (k: number) => unixNanos(range.start + ((range.end - range.start) * BigInt(k)) / BigInt(buckets));
+    const bound = (k: number) =>
+      unixNanos(range.start + ((range.end - range.start) * BigInt(k)) / BigInt(buckets));
     return this.ask(`count ${buckets}`, signal, () => ({
-      buckets: Array.from({ length: buckets }, (_, k) => ({ start: bound(k), end: bound(k + 1), counts: [0, 0, 0, Number(bound(k + 1) - bound(k)), 0, 0, 0] })),
-      total: Number(range.end - range.start), statistics: { complete: true, warnings: [], partitions: 0, pagesDecoded: 0, bytesDecoded: 0, elapsedNanos: 0 },
+      buckets: Array.from({ length: buckets }, (_, k) => ({
+        start: bound(k),
+        end: bound(k + 1),
+        counts: [0, 0, 0, Number(bound(k + 1) - bound(k)), 0, 0, 0],
+      })),
+      total: Number(range.end - range.start),
+      statistics: {
+        complete: true,
+        warnings: [],
+        partitions: 0,
+        pagesDecoded: 0,
+        bytesDecoded: 0,
+        elapsedNanos: 0,
+      },
     }));
   }
 
   private ask<T>(what: string, signal: AbortSignal, result: () => T): Promise<T> {
-    return new Promise((resolve, reject) => this.asked.push({ what, signal, answer: () => resolve(result()), fail: () => reject(new Error("busy")) }));
+    return new Promise((resolve, reject) =>
+      this.asked.push({
+        what,
+        signal,
+        answer: () => resolve(result()),
+        fail: () => reject(new Error("busy")),
+      }),
+    );
   }
 
   /** Answers everything, and what is asked because of that. */
@@ -60,7 +94,11 @@ test("any row is reached by dividing what is around it, not by loading what is b
   expect(source.asked.map((one) => one.what)).toEqual(["count 667"]);
   await source.settle();
   const { timeline } = loader.snapshot();
-  expect([timeline.count, timeline.at(60_000)?.id, timeline.at(60_039)?.id]).toEqual([COUNT, "39999", "39960"]);
+  expect([timeline.count, timeline.at(60_000)?.id, timeline.at(60_039)?.id]).toEqual([
+    COUNT,
+    "39999",
+    "39960",
+  ]);
   expect(timeline.at(0)).toBeUndefined();
 });
 

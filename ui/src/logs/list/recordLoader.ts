@@ -32,7 +32,10 @@ export class RecordLoader {
   private readonly failed = new Set<Stretch>();
   private view: readonly [first: number, end: number] = [0, 0];
 
-  constructor(readonly source: LogSource, timeline: Timeline) {
+  constructor(
+    readonly source: LogSource,
+    timeline: Timeline,
+  ) {
     this.state = { timeline, error: undefined };
   }
 
@@ -59,7 +62,11 @@ export class RecordLoader {
       }
     }
     for (const stretch of wanted) {
-      if (this.running.size < CONCURRENT_MAX && !this.running.has(stretch) && !this.failed.has(stretch)) {
+      if (
+        this.running.size < CONCURRENT_MAX &&
+        !this.running.has(stretch) &&
+        !this.failed.has(stretch)
+      ) {
         void this.load(stretch);
       }
     }
@@ -75,9 +82,19 @@ export class RecordLoader {
   readonly loadOlder = async (): Promise<void> => {
     const { timeline } = this.state;
     if (timeline.uncounted) {
-      const records = await this.source.load(timeline.uncounted, OLDER_RECORDS, new AbortController().signal);
+      const records = await this.source.load(
+        timeline.uncounted,
+        OLDER_RECORDS,
+        new AbortController().signal,
+      );
       const older = Timeline.of(timeline.uncounted, records, records.length < OLDER_RECORDS);
-      this.change({ timeline: new Timeline([...this.state.timeline.stretches, ...older.stretches], older.uncounted), error: undefined });
+      this.change({
+        timeline: new Timeline(
+          [...this.state.timeline.stretches, ...older.stretches],
+          older.uncounted,
+        ),
+        error: undefined,
+      });
     }
   };
 
@@ -93,7 +110,10 @@ export class RecordLoader {
       const known = await this.read(stretch, request.signal);
       if (!request.signal.aborted) {
         this.running.delete(stretch);
-        this.change({ timeline: this.state.timeline.with(stretch, known).trimmed(...this.view, KEPT_ROWS), error: this.state.error });
+        this.change({
+          timeline: this.state.timeline.with(stretch, known).trimmed(...this.view, KEPT_ROWS),
+          error: this.state.error,
+        });
         this.look(...this.view);
       }
     } catch (error) {

@@ -4,11 +4,22 @@ import { unixNanos } from "../../time/units";
 import { divided, Timeline } from "./timeline";
 
 const record = (time: number) => ({ id: `r${time}`, time: unixNanos(BigInt(time)) }) as LogRecord;
-const range = (start: number, end: number) => ({ start: unixNanos(BigInt(start)), end: unixNanos(BigInt(end)) });
-const bucket = (start: number, end: number, count: number): LogHistogramBucket => ({ ...range(start, end), counts: [0, 0, 0, count, 0, 0, 0] });
+const range = (start: number, end: number) => ({
+  start: unixNanos(BigInt(start)),
+  end: unixNanos(BigInt(end)),
+});
+const bucket = (start: number, end: number, count: number): LogHistogramBucket => ({
+  ...range(start, end),
+  counts: [0, 0, 0, count, 0, 0, 0],
+});
 /** One record at every multiple of ten below 10,000. */
-const times = (from: number, to: number) => Array.from({ length: Math.ceil(to / 10) - Math.ceil(from / 10) }, (_, k) => (Math.ceil(to / 10) - 1 - k) * 10);
-const buckets = (width: number) => Array.from({ length: 10_000 / width }, (_, k) => bucket(k * width, (k + 1) * width, width / 10));
+const times = (from: number, to: number) =>
+  Array.from(
+    { length: Math.ceil(to / 10) - Math.ceil(from / 10) },
+    (_, k) => (Math.ceil(to / 10) - 1 - k) * 10,
+  );
+const buckets = (width: number) =>
+  Array.from({ length: 10_000 / width }, (_, k) => bucket(k * width, (k + 1) * width, width / 10));
 
 describe("Timeline", () => {
   const begun = Timeline.of(range(0, 10_000), times(9_800, 10_000).map(record), false);
@@ -17,7 +28,12 @@ describe("Timeline", () => {
     // Of the last record's time there may be more, so it is left to the older ones.
     expect([begun.count, begun.at(0)?.id, begun.uncounted]).toEqual([19, "r9990", range(0, 9_801)]);
     const counted = begun.counted(buckets(1_000));
-    expect([counted.count, counted.uncounted, counted.at(18)?.id, counted.at(19)]).toEqual([1_000, undefined, "r9810", undefined]);
+    expect([counted.count, counted.uncounted, counted.at(18)?.id, counted.at(19)]).toEqual([
+      1_000,
+      undefined,
+      "r9810",
+      undefined,
+    ]);
   });
 
   test("what is missing in view is found, loaded and put in its place", () => {
@@ -44,17 +60,29 @@ describe("Timeline", () => {
   test("records that came after the count push the others down and none away", () => {
     const counted = begun.counted(buckets(1_000));
     const [stretch] = counted.missing(500, 520);
-    const more = [...times(Number(stretch.range.start), Number(stretch.range.end)), Number(stretch.range.start)].map(record);
-    expect(counted.with(stretch, [{ ...stretch, count: more.length, records: more }]).count).toBe(1_001);
+    const more = [
+      ...times(Number(stretch.range.start), Number(stretch.range.end)),
+      Number(stretch.range.start),
+    ].map(record);
+    expect(counted.with(stretch, [{ ...stretch, count: more.length, records: more }]).count).toBe(
+      1_001,
+    );
   });
 
   test("a list without records is whole", () => {
     const empty = Timeline.of(range(0, 10), [], true);
-    expect([empty.count, empty.at(0), empty.uncounted, empty.missing(0, 10)]).toEqual([0, undefined, undefined, []]);
+    expect([empty.count, empty.at(0), empty.uncounted, empty.missing(0, 10)]).toEqual([
+      0,
+      undefined,
+      undefined,
+      [],
+    ]);
   });
 });
 
 test("parts with few records are put together, so that a screen is one request", () => {
   expect(divided(buckets(100)).map((one) => one.count)).toEqual([200, 200, 200, 200, 200]);
-  expect(divided([bucket(0, 10, 5_000), bucket(10, 20, 0)]).map((one) => one.count)).toEqual([0, 5_000]);
+  expect(divided([bucket(0, 10, 5_000), bucket(10, 20, 0)]).map((one) => one.count)).toEqual([
+    0, 5_000,
+  ]);
 });

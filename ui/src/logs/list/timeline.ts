@@ -23,7 +23,10 @@ export class Timeline {
   private readonly firstRows: readonly number[];
 
   /** @param uncounted is older than all stretches, and nobody knows how many records it has */
-  constructor(readonly stretches: readonly Stretch[], readonly uncounted: ResolvedRange | undefined) {
+  constructor(
+    readonly stretches: readonly Stretch[],
+    readonly uncounted: ResolvedRange | undefined,
+  ) {
     let row = 0;
     this.firstRows = stretches.map((one) => (row += one.count) - one.count);
     this.count = row;
@@ -36,7 +39,10 @@ export class Timeline {
     }
     const boundary = unixNanos((newest.at(-1)?.time ?? range.end - 1n) + 1n);
     const records = newest.filter((one) => one.time >= boundary);
-    return new Timeline([{ range: { start: boundary, end: range.end }, count: records.length, records }], { start: range.start, end: boundary });
+    return new Timeline(
+      [{ range: { start: boundary, end: range.end }, count: records.length, records }],
+      { start: range.start, end: boundary },
+    );
   }
 
   /** With what is uncounted divided as the buckets say, which come oldest first. */
@@ -45,15 +51,26 @@ export class Timeline {
     if (uncounted === undefined) {
       return this;
     }
-    const older = buckets.filter((one) => one.start < uncounted.end).reverse().map((one): Stretch => {
-      const loaded = one.end > uncounted.end ? this.countBetween(uncounted.end, one.end) : 0;
-      return { range: { start: one.start, end: one.end > uncounted.end ? uncounted.end : one.end }, count: Math.max(0, total(one) - loaded), records: undefined };
-    });
+    const older = buckets
+      .filter((one) => one.start < uncounted.end)
+      .reverse()
+      .map((one): Stretch => {
+        const loaded = one.end > uncounted.end ? this.countBetween(uncounted.end, one.end) : 0;
+        return {
+          range: { start: one.start, end: one.end > uncounted.end ? uncounted.end : one.end },
+          count: Math.max(0, total(one) - loaded),
+          records: undefined,
+        };
+      });
     return new Timeline([...this.stretches, ...joined(older)], undefined);
   }
 
   private countBetween(start: UnixNanos, end: UnixNanos): number {
-    return this.stretches.reduce((sum, stretch) => sum + (stretch.records ?? []).filter((one) => one.time >= start && one.time < end).length, 0);
+    return this.stretches.reduce(
+      (sum, stretch) =>
+        sum + (stretch.records ?? []).filter((one) => one.time >= start && one.time < end).length,
+      0,
+    );
   }
 
   /** Undefined while it is not loaded. */
@@ -65,7 +82,11 @@ export class Timeline {
   /** What must be loaded so that the rows from `first` to before `end` can be shown. */
   missing(first: number, end: number): Stretch[] {
     const found: Stretch[] = [];
-    for (let index = Math.max(0, this.stretchOf(first)); index < this.stretches.length && this.firstRows[index] < end; index++) {
+    for (
+      let index = Math.max(0, this.stretchOf(first));
+      index < this.stretches.length && this.firstRows[index] < end;
+      index++
+    ) {
       if (this.stretches[index].records === undefined && this.stretches[index].count > 0) {
         found.push(this.stretches[index]);
       }
@@ -76,13 +97,25 @@ export class Timeline {
   /** With a stretch replaced by what is known of it now. */
   with(stretch: Stretch, known: readonly Stretch[]): Timeline {
     const index = this.stretches.indexOf(stretch);
-    return index < 0 ? this : new Timeline([...this.stretches.slice(0, index), ...known, ...this.stretches.slice(index + 1)], this.uncounted);
+    return index < 0
+      ? this
+      : new Timeline(
+          [...this.stretches.slice(0, index), ...known, ...this.stretches.slice(index + 1)],
+          this.uncounted,
+        );
   }
 
   /** Without the records of stretches that are further than `distance` rows from `first` to `end`. */
   trimmed(first: number, end: number, distance: number): Timeline {
-    const isFar = (index: number) => this.firstRows[index] > end + distance || this.firstRows[index] + this.stretches[index].count < first - distance;
-    return new Timeline(this.stretches.map((one, index) => (one.records && isFar(index) ? { ...one, records: undefined } : one)), this.uncounted);
+    const isFar = (index: number) =>
+      this.firstRows[index] > end + distance ||
+      this.firstRows[index] + this.stretches[index].count < first - distance;
+    return new Timeline(
+      this.stretches.map((one, index) =>
+        one.records && isFar(index) ? { ...one, records: undefined } : one,
+      ),
+      this.uncounted,
+    );
   }
 
   /** The first row that is not later than a time; a guess unless the stretch around it is loaded. */
@@ -97,7 +130,12 @@ export class Timeline {
       return { row: this.firstRows[index] + (within < 0 ? count : within), isExact: true };
     }
     const share = Number(range.end - time) / Number(range.end - range.start);
-    return { row: this.firstRows[index] + Math.floor(Math.min(1, Math.max(0, share)) * Math.max(0, count - 1)), isExact: count === 0 };
+    return {
+      row:
+        this.firstRows[index] +
+        Math.floor(Math.min(1, Math.max(0, share)) * Math.max(0, count - 1)),
+      isExact: count === 0,
+    };
   }
 
   private stretchOf(row: number): number {
@@ -125,7 +163,11 @@ function joined(stretches: readonly Stretch[]): Stretch[] {
   for (const one of stretches) {
     const last = all.at(-1);
     if (last && last.count + one.count <= STRETCH_RECORDS) {
-      all[all.length - 1] = { range: { start: one.range.start, end: last.range.end }, count: last.count + one.count, records: undefined };
+      all[all.length - 1] = {
+        range: { start: one.range.start, end: last.range.end },
+        count: last.count + one.count,
+        records: undefined,
+      };
     } else {
       all.push(one);
     }
@@ -135,5 +177,13 @@ function joined(stretches: readonly Stretch[]): Stretch[] {
 
 /** A part of a timeline, divided as its histogram says. */
 export function divided(buckets: readonly LogHistogramBucket[]): Stretch[] {
-  return joined([...buckets].reverse().map((one) => ({ range: { start: one.start, end: one.end }, count: total(one), records: undefined })));
+  return joined(
+    [...buckets]
+      .reverse()
+      .map((one) => ({
+        range: { start: one.start, end: one.end },
+        count: total(one),
+        records: undefined,
+      })),
+  );
 }

@@ -15,8 +15,15 @@ export function useWholeRecord(line: LogRecord): LogRecord {
     structuralSharing: false,
     queryFn: async ({ signal }) => {
       const range = { start: line.time, end: unixNanos(line.time + 1n) };
-      const { records } = await searchLogs(http, { range, query: "", limit: CANDIDATES }, "", signal);
-      const same = records.filter((one) => one.service === line.service && one.spanId === line.spanId);
+      const { records } = await searchLogs(
+        http,
+        { range, query: "", limit: CANDIDATES },
+        "",
+        signal,
+      );
+      const same = records.filter(
+        (one) => one.service === line.service && one.spanId === line.spanId,
+      );
       return same.find((one) => one.body === line.body) ?? (same.length === 1 ? same[0] : line);
     },
   });

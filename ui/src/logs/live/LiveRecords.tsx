@@ -37,14 +37,31 @@ export function LiveRecords({ source, begun, url, stop }: LiveRecordsProps) {
   };
   return (
     <>
-      <LogToolbar view={undefined} setView={url.setView}><LiveBar tail={tail} stop={stop} /></LogToolbar>
+      <LogToolbar view={undefined} setView={url.setView}>
+        <LiveBar tail={tail} stop={stop} />
+      </LogToolbar>
       {tail.waiting > 0 && (
         <button type="button" className={css.waiting} onClick={showAll}>
-          <ChevronUp size={12} aria-hidden="true" />{formatCount(tail.waiting)} new {tail.waiting === 1 ? "record" : "records"}, held back while {url.opened ? "one is open" : "you look further down"} <b className="medium">Show them</b>
+          <ChevronUp size={12} aria-hidden="true" />
+          {formatCount(tail.waiting)} new {tail.waiting === 1 ? "record" : "records"}, held back
+          while {url.opened ? "one is open" : "you look further down"}{" "}
+          <b className="medium">Show them</b>
         </button>
       )}
-      <LogList rows={rows} shared={url.shared} actions={url.actions} opened={url.opened} setOpened={url.setOpened} target={target} onView={onView} />
-      {tail.records.length >= TAIL_RECORDS_MAX && <p className={css.kept}>The latest {formatCount(TAIL_RECORDS_MAX)} are kept here; pause to go through all.</p>}
+      <LogList
+        rows={rows}
+        shared={url.shared}
+        actions={url.actions}
+        opened={url.opened}
+        setOpened={url.setOpened}
+        target={target}
+        onView={onView}
+      />
+      {tail.records.length >= TAIL_RECORDS_MAX && (
+        <p className={css.kept}>
+          The latest {formatCount(TAIL_RECORDS_MAX)} are kept here; pause to go through all.
+        </p>
+      )}
     </>
   );
 }

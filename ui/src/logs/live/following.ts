@@ -14,17 +14,32 @@ function subscribe(listener: () => void): () => void {
 }
 
 /** The session's range; while records are followed the one of the moment when that began, once that is known. */
-export function useHeldRange(isFollowing: boolean): { readonly range: ResolvedRange; readonly isHeld: boolean } {
-  const { range, rangeText: { from, to } } = useSession();
+export function useHeldRange(isFollowing: boolean): {
+  readonly range: ResolvedRange;
+  readonly isHeld: boolean;
+} {
+  const {
+    range,
+    rangeText: { from, to },
+  } = useSession();
   const [held, setHeld] = useState<ResolvedRange>();
   // Only an effect may look at the clock, and this is the moment that counts.
   // oxlint-disable-next-line react/set-state-in-effect
-  useEffect(() => setHeld(isFollowing ? resolveRange({ from, to }, Date.now()) : undefined), [isFollowing, from, to]);
-  return { range: (isFollowing ? held : undefined) ?? range, isHeld: isFollowing && held !== undefined };
+  useEffect(
+    () => setHeld(isFollowing ? resolveRange({ from, to }, Date.now()) : undefined),
+    [isFollowing, from, to],
+  );
+  return {
+    range: (isFollowing ? held : undefined) ?? range,
+    isHeld: isFollowing && held !== undefined,
+  };
 }
 
 /** The search whose records are followed: it stays on the page until what takes its place has come. */
-export function useFollowed(isFollowing: boolean, current: SourceLogs | undefined): SourceLogs | undefined {
+export function useFollowed(
+  isFollowing: boolean,
+  current: SourceLogs | undefined,
+): SourceLogs | undefined {
   const [followed, setFollowed] = useState<SourceLogs>();
   const next = current === undefined ? followed : isFollowing ? current : undefined;
   if (next !== followed) {

@@ -8,7 +8,9 @@ afterEach(() => void vi.useRealTimers());
 const at = (cursor: string): TailPart => ({ records: [], dropped: 0, cursor });
 
 function aborted(signal: AbortSignal): Promise<never> {
-  return new Promise((_, reject) => signal.addEventListener("abort", () => reject(new Error("aborted"))));
+  return new Promise((_, reject) =>
+    signal.addEventListener("abort", () => reject(new Error("aborted"))),
+  );
 }
 
 /** What the tail tells, as it goes on. */
@@ -16,7 +18,13 @@ function follow(open: OpenTail): readonly string[] {
   const told: string[] = [];
   void (async () => {
     for await (const event of resumingTail(open)) {
-      told.push(event.kind === "part" ? event.part.cursor : event.kind === "interrupted" ? event.message : event.kind);
+      told.push(
+        event.kind === "part"
+          ? event.part.cursor
+          : event.kind === "interrupted"
+            ? event.message
+            : event.kind,
+      );
     }
   })();
   return told;
@@ -37,7 +45,14 @@ test("a lost tail is opened again behind its last cursor, also after a refusal",
   });
   await vi.advanceTimersByTimeAsync(2 * RECONNECT_MILLIS);
   expect(asked).toEqual(["", "b", "b"]);
-  expect(told).toEqual(["a", "b", "The server ended the live tail.", "this server is behind", "resumed", "c"]);
+  expect(told).toEqual([
+    "a",
+    "b",
+    "The server ended the live tail.",
+    "this server is behind",
+    "resumed",
+    "c",
+  ]);
 });
 
 test("a server is left when its heartbeats stop, and not before", async () => {

@@ -5,8 +5,10 @@ import { BATCH_RECORDS_MAX, TailBatches } from "./tailBatches";
 import { TAIL_RECORDS_MAX, TailBuffer } from "./tailBuffer";
 
 const SECOND = 1_000_000_000n;
-const record = (id: number) => ({ id: String(id), time: unixNanos(BigInt(id) * SECOND) }) as LogRecord;
-const records = (from: number, count: number) => Array.from({ length: count }, (_, k) => record(from + k));
+const record = (id: number) =>
+  ({ id: String(id), time: unixNanos(BigInt(id) * SECOND) }) as LogRecord;
+const records = (from: number, count: number) =>
+  Array.from({ length: count }, (_, k) => record(from + k));
 const ids = (list: readonly LogRecord[]) => list.map((one) => one.id);
 
 test("a burst costs the oldest records, which are counted", () => {
@@ -14,7 +16,11 @@ test("a burst costs the oldest records, which are counted", () => {
   batches.add({ records: records(0, BATCH_RECORDS_MAX), dropped: 3 });
   batches.add({ records: records(5_000, 20), dropped: 0 });
   const taken = batches.take();
-  expect([taken.records.length, taken.records[0].id, taken.dropped]).toEqual([BATCH_RECORDS_MAX, "20", 23]);
+  expect([taken.records.length, taken.records[0].id, taken.dropped]).toEqual([
+    BATCH_RECORDS_MAX,
+    "20",
+    23,
+  ]);
   expect(batches.isEmpty).toBe(true);
 });
 
@@ -40,13 +46,23 @@ test("while it is held nothing moves and what arrives is counted", () => {
   const buffer = new TailBuffer([record(1)]);
   buffer.hold(true);
   buffer.add({ records: records(2, 5), dropped: 7 }, 0);
-  expect([ids(buffer.snapshot().records), buffer.snapshot().waiting, buffer.snapshot().dropped]).toEqual([["1"], 5, 7]);
+  expect([
+    ids(buffer.snapshot().records),
+    buffer.snapshot().waiting,
+    buffer.snapshot().dropped,
+  ]).toEqual([["1"], 5, 7]);
   buffer.hold(false);
-  expect([ids(buffer.snapshot().records), buffer.snapshot().waiting]).toEqual([["6", "5", "4", "3", "2", "1"], 0]);
+  expect([ids(buffer.snapshot().records), buffer.snapshot().waiting]).toEqual([
+    ["6", "5", "4", "3", "2", "1"],
+    0,
+  ]);
 });
 
 test("only the latest are kept", () => {
   const buffer = new TailBuffer(records(0, TAIL_RECORDS_MAX));
   buffer.add({ records: records(20_000, 5), dropped: 0 }, 0);
-  expect([buffer.snapshot().records.length, buffer.snapshot().records[0].id]).toEqual([TAIL_RECORDS_MAX, "20004"]);
+  expect([buffer.snapshot().records.length, buffer.snapshot().records[0].id]).toEqual([
+    TAIL_RECORDS_MAX,
+    "20004",
+  ]);
 });

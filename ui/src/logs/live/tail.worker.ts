@@ -26,7 +26,11 @@ self.onmessage = (event: MessageEvent<TailRequest>) => {
   }
 };
 
-async function follow({ tenant, language, query }: Extract<TailRequest, { kind: "follow" }>): Promise<void> {
+async function follow({
+  tenant,
+  language,
+  query,
+}: Extract<TailRequest, { kind: "follow" }>): Promise<void> {
   const http = new HttpClient(tenant);
   const tail = language === "logql" ? tailLogLines : tailLogs;
   for await (const event of resumingTail((cursor, signal) => tail(http, query, cursor, signal))) {
@@ -43,7 +47,10 @@ function send(): void {
   if (isTaken && isDue && !batches.isEmpty) {
     isTaken = false;
     isDue = false;
-    setTimeout(() => { isDue = true; send(); }, BATCH_MILLIS);
+    setTimeout(() => {
+      isDue = true;
+      send();
+    }, BATCH_MILLIS);
     reply({ kind: "arrived", batch: batches.take() });
   }
 }

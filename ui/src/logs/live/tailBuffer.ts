@@ -33,7 +33,14 @@ export class TailBuffer {
   /** @param records what is there already, newest first */
   constructor(records: readonly LogRecord[]) {
     this.known = new Set(records.map(keyOf));
-    this.tail = { records, waiting: 0, perSecond: 0, lagNanos: undefined, dropped: 0, warning: undefined };
+    this.tail = {
+      records,
+      waiting: 0,
+      perSecond: 0,
+      lagNanos: undefined,
+      dropped: 0,
+      warning: undefined,
+    };
   }
 
   readonly snapshot = (): Tail => this.tail;
@@ -44,13 +51,21 @@ export class TailBuffer {
   };
 
   add({ records, dropped, warning }: Arrived, nowMillis: number): void {
-    const arrived = records.filter((one) => !this.known.has(keyOf(one))).sort((a, b) => (a.time < b.time ? 1 : a.time > b.time ? -1 : 0));
+    const arrived = records
+      .filter((one) => !this.known.has(keyOf(one)))
+      .sort((a, b) => (a.time < b.time ? 1 : a.time > b.time ? -1 : 0));
     this.waiting = merged(arrived, this.waiting);
-    this.recent = [...this.recent.filter((one) => one.millis > nowMillis - RATE_MILLIS), { millis: nowMillis, count: records.length + dropped }];
+    this.recent = [
+      ...this.recent.filter((one) => one.millis > nowMillis - RATE_MILLIS),
+      { millis: nowMillis, count: records.length + dropped },
+    ];
     const latest = arrived[0]?.time;
     this.change({
       perSecond: this.recent.reduce((sum, one) => sum + one.count, 0) / (RATE_MILLIS / 1_000),
-      lagNanos: latest === undefined ? this.tail.lagNanos : Math.max(0, nanosBetween(latest, unixNanosOfMillis(nowMillis))),
+      lagNanos:
+        latest === undefined
+          ? this.tail.lagNanos
+          : Math.max(0, nanosBetween(latest, unixNanosOfMillis(nowMillis))),
       dropped: this.tail.dropped + dropped,
       warning: warning ?? this.tail.warning,
     });
@@ -59,7 +74,10 @@ export class TailBuffer {
   /** Takes records from just before the tail began, some of which may be here already. */
   fill(records: readonly LogRecord[]): void {
     const here = new Set([...this.tail.records, ...this.waiting].map(keyOf));
-    this.waiting = merged(records.filter((one) => !here.has(keyOf(one))), this.waiting);
+    this.waiting = merged(
+      records.filter((one) => !here.has(keyOf(one))),
+      this.waiting,
+    );
     this.change({});
   }
 

@@ -46,7 +46,10 @@ export function useTail(source: LogSource, begun: readonly LogRecord[]): LiveTai
 }
 
 async function fill(buffer: TailBuffer, source: LogSource, signal: AbortSignal): Promise<void> {
-  const range = { start: unixNanos(source.range.end - BigInt(SECOND)), end: unixNanosOfMillis(Date.now()) };
+  const range = {
+    start: unixNanos(source.range.end - BigInt(SECOND)),
+    end: unixNanosOfMillis(Date.now()),
+  };
   const records = await source.load(range, FILL_RECORDS, signal).catch(() => []);
   if (!signal.aborted) {
     buffer.fill(records);

@@ -9,7 +9,11 @@ import { keyOf, type LogSource } from "../source";
 import css from "./patterns.module.css";
 
 const VALUES = 8;
-const LEVELS: Readonly<Record<string, string>> = { ATTRIBUTE_LEVEL_RESOURCE: "resource", ATTRIBUTE_LEVEL_SCOPE: "scope", ATTRIBUTE_LEVEL_ITEM: "record" };
+const LEVELS: Readonly<Record<string, string>> = {
+  ATTRIBUTE_LEVEL_RESOURCE: "resource",
+  ATTRIBUTE_LEVEL_SCOPE: "scope",
+  ATTRIBUTE_LEVEL_ITEM: "record",
+};
 
 interface LogFieldsProps {
   readonly source: LogSource;
@@ -26,7 +30,13 @@ export function LogFields({ source, choose }: LogFieldsProps) {
     placeholderData: keepPreviousData,
   });
   if (result.error) {
-    return <Failure what="The fields could not be counted" error={result.error} retry={() => void result.refetch()} />;
+    return (
+      <Failure
+        what="The fields could not be counted"
+        error={result.error}
+        retry={() => void result.refetch()}
+      />
+    );
   }
   if (!result.data) {
     return <LoadingBar on />;
@@ -36,23 +46,59 @@ export function LogFields({ source, choose }: LogFieldsProps) {
     <>
       <LoadingBar on={result.isFetching} />
       <PartialStrip statistics={result.data.statistics} />
-      <div className={css.fieldHead}><span>Field</span><span>Of the</span><span className="number">Records</span><span className="number">Values</span><span>Most frequent</span></div>
-      <VirtualRows label="Fields" count={facets.length} renderRow={(index) => <FieldRow key={`${facets[index].level} ${facets[index].field}`} facet={facets[index]} total={total} choose={choose} />} />
+      <div className={css.fieldHead}>
+        <span>Field</span>
+        <span>Of the</span>
+        <span className="number">Records</span>
+        <span className="number">Values</span>
+        <span>Most frequent</span>
+      </div>
+      <VirtualRows
+        label="Fields"
+        count={facets.length}
+        renderRow={(index) => (
+          <FieldRow
+            key={`${facets[index].level} ${facets[index].field}`}
+            facet={facets[index]}
+            total={total}
+            choose={choose}
+          />
+        )}
+      />
     </>
   );
 }
 
-function FieldRow({ facet, total, choose }: { readonly facet: LogFacet; readonly total: number; readonly choose: LogFieldsProps["choose"] }) {
+function FieldRow({
+  facet,
+  total,
+  choose,
+}: {
+  readonly facet: LogFacet;
+  readonly total: number;
+  readonly choose: LogFieldsProps["choose"];
+}) {
   return (
     <div className={css.field}>
-      <span className="cut" title={facet.field}>{facet.field}</span>
+      <span className="cut" title={facet.field}>
+        {facet.field}
+      </span>
       <span className="text3">{LEVELS[facet.level ?? ""] ?? "record"}</span>
       <span className="number text2">{formatPercent(facet.records, total)}</span>
-      <span className="number text2">{formatShort(facet.distinct)}{facet.isAtLeast && "+"}</span>
+      <span className="number text2">
+        {formatShort(facet.distinct)}
+        {facet.isAtLeast && "+"}
+      </span>
       <span className={css.values}>
         {facet.values.map((one) => (
-          <button key={`${one.type} ${one.text}`} type="button" onClick={() => choose(facet.field, one.text)} title="Only records with this value">
-            <span className="cut">{plainText(one.text) || "empty"}</span><small>{formatShort(one.count)}</small>
+          <button
+            key={`${one.type} ${one.text}`}
+            type="button"
+            onClick={() => choose(facet.field, one.text)}
+            title="Only records with this value"
+          >
+            <span className="cut">{plainText(one.text) || "empty"}</span>
+            <small>{formatShort(one.count)}</small>
           </button>
         ))}
       </span>

@@ -27,29 +27,61 @@ export function LogPatterns({ source, choose }: LogPatternsProps) {
   const query = isLogql ? selectorOf(source.query) : source.query;
   const result = useQuery({
     queryKey: ["log patterns", http.tenant, ...keyOf(source)],
-    queryFn: ({ signal }) => getLogPatterns(http, { range: source.range, query, isLogql }, PATTERNS, BUCKETS, signal),
+    queryFn: ({ signal }) =>
+      getLogPatterns(http, { range: source.range, query, isLogql }, PATTERNS, BUCKETS, signal),
     placeholderData: keepPreviousData,
   });
   if (result.error) {
-    return <Failure what="The patterns could not be found" error={result.error} retry={() => void result.refetch()} />;
+    return (
+      <Failure
+        what="The patterns could not be found"
+        error={result.error}
+        retry={() => void result.refetch()}
+      />
+    );
   }
   if (!result.data) {
     return <LoadingBar on />;
   }
   const { patterns, kinds, total } = result.data;
   if (patterns.length === 0) {
-    return <Message title="No patterns"><p>No record with a text matches.</p></Message>;
+    return (
+      <Message title="No patterns">
+        <p>No record with a text matches.</p>
+      </Message>
+    );
   }
   const isComparable = patterns.some(isOfFirstHalf);
   return (
     <>
       <LoadingBar on={result.isFetching} />
       <PartialStrip statistics={result.data.statistics} />
-      <div className={css.head}><span className="number">Records</span><span className="number">Share</span><span>Over time</span><span /><span>Text, {WILDCARD} where it differs</span></div>
-      <VirtualRows label="Patterns" count={patterns.length + (kinds > patterns.length ? 1 : 0)} renderRow={(index) =>
-        index < patterns.length
-          ? <PatternRow key={index} pattern={patterns[index]} total={total} choose={choose} isComparable={isComparable} />
-          : <p key="rest" className={css.rest}>{formatCount(kinds - patterns.length)} rarer kinds are not listed</p>} />
+      <div className={css.head}>
+        <span className="number">Records</span>
+        <span className="number">Share</span>
+        <span>Over time</span>
+        <span />
+        <span>Text, {WILDCARD} where it differs</span>
+      </div>
+      <VirtualRows
+        label="Patterns"
+        count={patterns.length + (kinds > patterns.length ? 1 : 0)}
+        renderRow={(index) =>
+          index < patterns.length ? (
+            <PatternRow
+              key={index}
+              pattern={patterns[index]}
+              total={total}
+              choose={choose}
+              isComparable={isComparable}
+            />
+          ) : (
+            <p key="rest" className={css.rest}>
+              {formatCount(kinds - patterns.length)} rarer kinds are not listed
+            </p>
+          )
+        }
+      />
     </>
   );
 }
@@ -63,20 +95,38 @@ interface PatternRowProps {
 }
 
 function isOfFirstHalf({ timeCounts }: LogPattern): boolean {
-  return timeCounts.length < 2 || timeCounts.slice(0, Math.floor(timeCounts.length / 2)).some((count) => count > 0);
+  return (
+    timeCounts.length < 2 ||
+    timeCounts.slice(0, Math.floor(timeCounts.length / 2)).some((count) => count > 0)
+  );
 }
 
 function PatternRow({ pattern, total, choose, isComparable }: PatternRowProps) {
   const isNew = isComparable && !isOfFirstHalf(pattern);
-  const worst = SEVERITY_RANGES.findLast((_, index) => (pattern.severityCounts[index] ?? 0) > 0) ?? "unspecified";
+  const worst =
+    SEVERITY_RANGES.findLast((_, index) => (pattern.severityCounts[index] ?? 0) > 0) ??
+    "unspecified";
   return (
-    <button type="button" className={css.pattern} data-severity={worst} onClick={() => choose(pattern.template)} title="Show these records">
+    <button
+      type="button"
+      className={css.pattern}
+      data-severity={worst}
+      onClick={() => choose(pattern.template)}
+      title="Show these records"
+    >
       <span className="number">{formatShort(pattern.count)}</span>
       <span className="number text3">{formatPercent(pattern.count, total)}</span>
       <Counts counts={pattern.timeCounts} />
       <span>{isNew && <small className="warnText">new</small>}</span>
       <span className="mono cut">
-        {withoutColours(pattern.template).split(WILDCARD).map((part, index) => <Fragment key={index}>{index > 0 && <i>{WILDCARD}</i>}{plainText(part.replace(/\s+/g, " "))}</Fragment>)}
+        {withoutColours(pattern.template)
+          .split(WILDCARD)
+          .map((part, index) => (
+            <Fragment key={index}>
+              {index > 0 && <i>{WILDCARD}</i>}
+              {plainText(part.replace(/\s+/g, " "))}
+            </Fragment>
+          ))}
       </span>
     </button>
   );
@@ -85,6 +135,19 @@ function PatternRow({ pattern, total, choose, isComparable }: PatternRowProps) {
 /** Counts by time as small bars; the highest one fills the height. */
 function Counts({ counts }: { readonly counts: readonly number[] }) {
   const most = Math.max(1, ...counts);
-  const bars = counts.map((count, index) => (count === 0 ? "" : `M${index * 3} 16v${-Math.max(1, Math.round((14 * count) / most))}`)).join("");
-  return <svg width={counts.length * 3} height={16} viewBox={`-1 0 ${counts.length * 3} 16`} aria-hidden="true"><path d={bars} strokeWidth={2} /></svg>;
+  const bars = counts
+    .map((count, index) =>
+      count === 0 ? "" : `M${index * 3} 16v${-Math.max(1, Math.round((14 * count) / most))}`,
+    )
+    .join("");
+  return (
+    <svg
+      width={counts.length * 3}
+      height={16}
+      viewBox={`-1 0 ${counts.length * 3} 16`}
+      aria-hidden="true"
+    >
+      <path d={bars} strokeWidth={2} />
+    </svg>
+  );
 }

@@ -2,11 +2,15 @@ import { expect, test } from "vitest";
 import { patternCondition, patternLineFilter } from "./patternQuery";
 
 test("a template becomes an expression that its texts match, and no others", () => {
-  expect(patternCondition("GET /orders/<*> took <*> ms (cached)")).toBe("/^GET \\/orders\\/.* took .* ms \\(cached\\)$/");
+  expect(patternCondition("GET /orders/<*> took <*> ms (cached)")).toBe(
+    "/^GET \\/orders\\/.* took .* ms \\(cached\\)$/",
+  );
   expect(new RegExp(patternCondition("a<*>c").slice(1, -1)).test("abc")).toBe(true);
   expect(new RegExp(patternCondition("a<*>c").slice(1, -1)).test("abcd")).toBe(false);
 });
 
-test("a template that was cut off says nothing of the end", () => expect(patternCondition("posting <*> to…")).toBe("/^posting .* to/"));
+test("a template that was cut off says nothing of the end", () =>
+  expect(patternCondition("posting <*> to…")).toBe("/^posting .* to/"));
 
-test("in LogQL it is a text", () => expect(patternLineFilter('say "<*>"')).toBe('|~ "^say \\".*\\"$"'));
+test("in LogQL it is a text", () =>
+  expect(patternLineFilter('say "<*>"')).toBe('|~ "^say \\".*\\"$"'));

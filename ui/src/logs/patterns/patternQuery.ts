@@ -13,6 +13,8 @@ export function patternLineFilter(template: string): string {
 
 function expression(template: string): string {
   const isCut = template.endsWith("…");
-  const parts = (isCut ? template.slice(0, -1) : template).split(WILDCARD).map((part) => part.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"));
+  const parts = (isCut ? template.slice(0, -1) : template)
+    .split(WILDCARD)
+    .map((part) => part.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"));
   return `^${parts.join(".*")}${isCut ? "" : "$"}`;
 }

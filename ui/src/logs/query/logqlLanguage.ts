@@ -7,23 +7,68 @@ import { formatShort } from "../../time/format";
 import type { ResolvedRange } from "../../time/range";
 
 const STAGES: readonly (readonly [string, string])[] = [
-  ["json", "fields of a JSON line"], ["logfmt", "fields of key=value"], ["pattern", "fields by their place"], ["regexp", "fields by named groups"], ["unpack", "what promtail packed"],
-  ["line_format", "writes the line anew"], ["label_format", "renames and makes labels"], ["decolorize", "without colours of terminals"], ["drop", "without labels"], ["keep", "only these labels"],
+  ["json", "fields of a JSON line"],
+  ["logfmt", "fields of key=value"],
+  ["pattern", "fields by their place"],
+  ["regexp", "fields by named groups"],
+  ["unpack", "what promtail packed"],
+  ["line_format", "writes the line anew"],
+  ["label_format", "renames and makes labels"],
+  ["decolorize", "without colours of terminals"],
+  ["drop", "without labels"],
+  ["keep", "only these labels"],
   ["unwrap", "a label's number, for ranges"],
 ];
 const FUNCTIONS: readonly (readonly [string, string])[] = [
-  ["count_over_time", "lines of a range"], ["rate", "lines a second"], ["bytes_over_time", "bytes of a range"], ["bytes_rate", "bytes a second"], ["absent_over_time", "1 where there are none"],
-  ["sum_over_time", "of unwrapped numbers"], ["avg_over_time", "of unwrapped numbers"], ["max_over_time", "of unwrapped numbers"], ["min_over_time", "of unwrapped numbers"], ["quantile_over_time", "of unwrapped numbers"],
-  ["first_over_time", "of unwrapped numbers"], ["last_over_time", "of unwrapped numbers"], ["stddev_over_time", "of unwrapped numbers"],
-  ["sum", "over series"], ["avg", "over series"], ["max", "over series"], ["min", "over series"], ["count", "over series"], ["topk", "the greatest series"], ["bottomk", "the least series"],
+  ["count_over_time", "lines of a range"],
+  ["rate", "lines a second"],
+  ["bytes_over_time", "bytes of a range"],
+  ["bytes_rate", "bytes a second"],
+  ["absent_over_time", "1 where there are none"],
+  ["sum_over_time", "of unwrapped numbers"],
+  ["avg_over_time", "of unwrapped numbers"],
+  ["max_over_time", "of unwrapped numbers"],
+  ["min_over_time", "of unwrapped numbers"],
+  ["quantile_over_time", "of unwrapped numbers"],
+  ["first_over_time", "of unwrapped numbers"],
+  ["last_over_time", "of unwrapped numbers"],
+  ["stddev_over_time", "of unwrapped numbers"],
+  ["sum", "over series"],
+  ["avg", "over series"],
+  ["max", "over series"],
+  ["min", "over series"],
+  ["count", "over series"],
+  ["topk", "the greatest series"],
+  ["bottomk", "the least series"],
 ];
-const WORDS = new Set([...STAGES, ...FUNCTIONS].map(([name]) => name).concat("by", "without", "on", "ignoring", "group_left", "group_right", "offset", "bool", "and", "or", "unless"));
+const WORDS = new Set(
+  [...STAGES, ...FUNCTIONS]
+    .map(([name]) => name)
+    .concat(
+      "by",
+      "without",
+      "on",
+      "ignoring",
+      "group_left",
+      "group_right",
+      "offset",
+      "bool",
+      "and",
+      "or",
+      "unless",
+    ),
+);
 
 /** LogQL, completed with the labels of the streams of a range. */
 export function logqlLanguage(http: HttpClient, range: ResolvedRange): EditorLanguage {
   let streams: Promise<LogStream[]> | undefined;
   const known = () => (streams ??= listLogStreams(http, "", range));
-  return { load: async () => (await import("../../editor/ownLanguage")).ownLanguage(marksOf, (context) => complete(context, known)) };
+  return {
+    load: async () =>
+      (await import("../../editor/ownLanguage")).ownLanguage(marksOf, (context) =>
+        complete(context, known),
+      ),
+  };
 }
 
 const TOKEN = /"(?:\\.|[^"\\])*"?|`[^`]*`?|#.*|[A-Za-z_]\w*(?=\s*(?:=~|!~|!=|=))|[A-Za-z_]\w*/g;
@@ -32,7 +77,11 @@ function marksOf(text: string): Mark[] {
   return [...text.matchAll(TOKEN)].flatMap((match): Mark[] => {
     const place = { start: match.index, end: match.index + match[0].length };
     const isLabel = /^\s*(?:=~|!~|!=|=)/.test(text.slice(place.end));
-    return match[0].startsWith("#") || (isLabel && /^\w/.test(match[0])) ? [{ ...place, kind: "key" }] : WORDS.has(match[0]) ? [{ ...place, kind: "word" }] : [];
+    return match[0].startsWith("#") || (isLabel && /^\w/.test(match[0]))
+      ? [{ ...place, kind: "key" }]
+      : WORDS.has(match[0])
+        ? [{ ...place, kind: "word" }]
+        : [];
   });
 }
 
@@ -40,11 +89,18 @@ function marksOf(text: string): Mark[] {
 const LABEL_VALUE = /\{[^{}]*?([A-Za-z_]\w*)\s*(?:=~|!~|!=|=)\s*"([^"{}]*)$/;
 const LABEL_NAME = /\{(?:[^{}"]|"(?:\\.|[^"\\])*")*$/;
 
-async function complete(context: CompletionContext, known: () => Promise<LogStream[]>): Promise<CompletionResult | null> {
+async function complete(
+  context: CompletionContext,
+  known: () => Promise<LogStream[]>,
+): Promise<CompletionResult | null> {
   const before = context.state.doc.sliceString(0, context.pos);
   const value = LABEL_VALUE.exec(before);
   if (value) {
-    return { from: context.pos - value[2].length, options: countedValues(await known(), value[1]), validFor: /^[^"]*$/ };
+    return {
+      from: context.pos - value[2].length,
+      options: countedValues(await known(), value[1]),
+      validFor: /^[^"]*$/,
+    };
   }
   const word = /[A-Za-z_]\w*$/.exec(before)?.[0] ?? "";
   const from = context.pos - word.length;
@@ -52,12 +108,18 @@ async function complete(context: CompletionContext, known: () => Promise<LogStre
     return { from, options: labelNames(await known()), validFor: /^\w*$/ };
   }
   const options = /\|\s*\w*$/.test(before) ? STAGES : FUNCTIONS;
-  return word === "" && !context.explicit && options === FUNCTIONS ? null : { from, options: options.map(([label, detail]) => ({ label, detail })), validFor: /^\w*$/ };
+  return word === "" && !context.explicit && options === FUNCTIONS
+    ? null
+    : { from, options: options.map(([label, detail]) => ({ label, detail })), validFor: /^\w*$/ };
 }
 
 function labelNames(streams: readonly LogStream[]): Completion[] {
   const names = [...new Set(streams.flatMap((one) => Object.keys(one.labels)))].sort();
-  return names.map((label) => ({ label, apply: `${label}=`, detail: `${new Set(streams.map((one) => one.labels[label])).size} values` }));
+  return names.map((label) => ({
+    label,
+    apply: `${label}=`,
+    detail: `${new Set(streams.map((one) => one.labels[label])).size} values`,
+  }));
 }
 
 function countedValues(streams: readonly LogStream[], label: string): Completion[] {
@@ -68,7 +130,12 @@ function countedValues(streams: readonly LogStream[], label: string): Completion
       counts.set(value, (counts.get(value) ?? 0) + stream.lineCount);
     }
   }
-  return [...counts].sort((a, b) => b[1] - a[1]).map(([text, count], index) => ({
-    label: text, apply: JSON.stringify(text).slice(1, -1), detail: `${formatShort(count)} lines`, boost: Math.max(-99, -index),
-  }));
+  return [...counts]
+    .sort((a, b) => b[1] - a[1])
+    .map(([text, count], index) => ({
+      label: text,
+      apply: JSON.stringify(text).slice(1, -1),
+      detail: `${formatShort(count)} lines`,
+      boost: Math.max(-99, -index),
+    }));
 }

@@ -13,6 +13,8 @@ test("the selector is found inside an expression, braces in its texts included",
 test("a label's value replaces another, and is taken away again", () => {
   const kafka = toggleMatcher(QUERY, "service_name", "kafka");
   expect(kafka).toBe('sum by (level) (rate({path=~"/a}.*", service_name="kafka"} |= "x" [1m]))');
-  expect(toggleMatcher('{service_name="kafka"}', "service_name", "kafka")).toBe('{service_name=~".+"}');
+  expect(toggleMatcher('{service_name="kafka"}', "service_name", "kafka")).toBe(
+    '{service_name=~".+"}',
+  );
   expect(toggleMatcher("", "host", 'a"b')).toBe('{host="a\\"b"}');
 });

@@ -13,17 +13,28 @@ const MATCHER = /([A-Za-z_]\w*)\s*(=~|!~|!=|=)\s*("(?:\\.|[^"\\])*"|`[^`]*`)/g;
 
 /** The value that the selector asks a label to equal. */
 export function matchedValue(query: string, label: string): string | undefined {
-  const found = [...selectorOf(query).matchAll(MATCHER)].find((one) => one[1] === label && one[2] === "=");
-  return found && (found[3].startsWith("`") ? found[3].slice(1, -1) : (JSON.parse(found[3]) as string));
+  const found = [...selectorOf(query).matchAll(MATCHER)].find(
+    (one) => one[1] === label && one[2] === "=",
+  );
+  return (
+    found && (found[3].startsWith("`") ? found[3].slice(1, -1) : (JSON.parse(found[3]) as string))
+  );
 }
 
 /** The query with its selector narrowed to a label's value, or widened where it asked for just that. */
 export function toggleMatcher(query: string, label: string, value: string): string {
   const place = selectorAt(query) ?? { start: 0, end: 0 };
-  const matchers = [...query.slice(place.start, place.end).matchAll(MATCHER)].map((one) => ({ label: one[1], operator: one[2], text: one[0] }));
+  const matchers = [...query.slice(place.start, place.end).matchAll(MATCHER)].map((one) => ({
+    label: one[1],
+    operator: one[2],
+    text: one[0],
+  }));
   const isAsked = matchedValue(query, label) === value;
   const others = matchers.filter((one) => one.label !== label || one.operator.startsWith("!"));
-  const wanted = [...others.map((one) => one.text), ...(isAsked ? [] : [`${label}=${JSON.stringify(value)}`])];
+  const wanted = [
+    ...others.map((one) => one.text),
+    ...(isAsked ? [] : [`${label}=${JSON.stringify(value)}`]),
+  ];
   // A selector must ask for something.
   const selector = `{${wanted.length === 0 ? 'service_name=~".+"' : wanted.join(", ")}}`;
   return query.slice(0, place.start) + selector + query.slice(place.end);

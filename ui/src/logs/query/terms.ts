@@ -34,12 +34,22 @@ function tokenAt(text: string, start: number): Token {
     pattern.lastIndex = start;
     return pattern.exec(text)?.[0].length ?? 0;
   };
-  const make = (kind: Token["kind"], length: number): Token => ({ kind, start, end: start + Math.max(1, length) });
+  const make = (kind: Token["kind"], length: number): Token => ({
+    kind,
+    start,
+    end: start + Math.max(1, length),
+  });
   switch (text[start]) {
-    case "(": return make("open", 1);
-    case ")": return make("close", 1);
-    case "/": return make("regex", match(REGEX));
-    case "-": if (/\S/.test(text[start + 1] ?? "")) { return make("not", 1); }
+    case "(":
+      return make("open", 1);
+    case ")":
+      return make("close", 1);
+    case "/":
+      return make("regex", match(REGEX));
+    case "-":
+      if (/\S/.test(text[start + 1] ?? "")) {
+        return make("not", 1);
+      }
   }
   const field = match(FIELD);
   if (field > 0) {
@@ -47,7 +57,10 @@ function tokenAt(text: string, start: number): Token {
   }
   const length = match(STRING) || match(WORD);
   const word = text.slice(start, start + length);
-  return make(word === "OR" || word === "AND" ? "keyword" : word === "NOT" ? "not" : "text", length);
+  return make(
+    word === "OR" || word === "AND" ? "keyword" : word === "NOT" ? "not" : "text",
+    length,
+  );
 }
 
 /** A part of a query between AND, OR and blanks. */
@@ -101,20 +114,29 @@ function closing(tokens: readonly Token[], open: number): number {
 
 function termOf(text: string, tokens: readonly Token[]): Term {
   const head = tokens.find((one) => one.kind !== "not");
-  const values = tokens.filter((one) => one.kind === "text" || one.kind === "regex").map((one) => text.slice(one.start, one.end));
+  const values = tokens
+    .filter((one) => one.kind === "text" || one.kind === "regex")
+    .map((one) => text.slice(one.start, one.end));
   const isPlain = values.every((one) => one.startsWith('"') || !/^[<>=!/]|\*/.test(one));
   return {
     start: tokens[0].start,
     end: tokens[tokens.length - 1].end,
     isNegated: tokens[0].kind === "not",
     isText: head?.kind === "text" && isPlain,
-    field: head?.kind === "field" && isPlain ? unquoted(text.slice(head.start, head.end - 1)) : undefined,
+    field:
+      head?.kind === "field" && isPlain
+        ? unquoted(text.slice(head.start, head.end - 1))
+        : undefined,
     values: values.map(unquoted),
   };
 }
 
 function unquoted(text: string): string {
-  return text.startsWith('"') ? text.replace(/^"|"$/g, "").replace(/\\(.)/g, (_, one: string) => (one === "n" ? "\n" : one === "t" ? "\t" : one)) : text;
+  return text.startsWith('"')
+    ? text
+        .replace(/^"|"$/g, "")
+        .replace(/\\(.)/g, (_, one: string) => (one === "n" ? "\n" : one === "t" ? "\t" : one))
+    : text;
 }
 
 function quoted(text: string): string {
@@ -123,7 +145,9 @@ function quoted(text: string): string {
 
 /** A value as it is written behind a field: bare where that means the same. */
 export function valueText(value: string): string {
-  return /^[^\s()"*/<>=!][^\s()"*]*$/.test(value) && !/^(OR|AND|NOT)$/.test(value) ? value : quoted(value);
+  return /^[^\s()"*/<>=!][^\s()"*]*$/.test(value) && !/^(OR|AND|NOT)$/.test(value)
+    ? value
+    : quoted(value);
 }
 
 export function fieldText(field: string): string {
@@ -133,10 +157,19 @@ export function fieldText(field: string): string {
 /** The query with one more condition that must hold. */
 export function withTerm(text: string, term: string): string {
   const before = text.trim();
-  return before === "" ? term : termsOf(before).hasAlternatives ? `(${before}) ${term}` : `${before} ${term}`;
+  return before === ""
+    ? term
+    : termsOf(before).hasAlternatives
+      ? `(${before}) ${term}`
+      : `${before} ${term}`;
 }
 
-export function withCondition(text: string, field: string, value: string, isNegated: boolean): string {
+export function withCondition(
+  text: string,
+  field: string,
+  value: string,
+  isNegated: boolean,
+): string {
   return withTerm(text, `${isNegated ? "-" : ""}${fieldText(field)}:${valueText(value)}`);
 }
 
@@ -151,15 +184,21 @@ export function valuesOf(text: string, field: string): readonly string[] {
 }
 
 /** What a single part of a query asks for; undefined where that is more than words, or one field's values. */
-export function plainTermOf(part: string): Pick<Term, "isNegated" | "isText" | "field" | "values"> | undefined {
+export function plainTermOf(
+  part: string,
+): Pick<Term, "isNegated" | "isText" | "field" | "values"> | undefined {
   const { terms } = termsOf(part);
-  return terms.length === 1 && (terms[0].isText || terms[0].field !== undefined) ? terms[0] : undefined;
+  return terms.length === 1 && (terms[0].isText || terms[0].field !== undefined)
+    ? terms[0]
+    : undefined;
 }
 
 /** Each part of a query that narrows it by itself, with the query as it is without that part; none where they are alternatives. */
 export function partsOf(text: string): readonly { readonly part: string; readonly rest: string }[] {
   const { terms, hasAlternatives } = termsOf(text);
-  return hasAlternatives ? [] : terms.map((one) => ({ part: text.slice(one.start, one.end), rest: without(text, one) }));
+  return hasAlternatives
+    ? []
+    : terms.map((one) => ({ part: text.slice(one.start, one.end), rest: without(text, one) }));
 }
 
 function without(text: string, { start, end }: Pick<Term, "start" | "end">): string {
@@ -181,5 +220,8 @@ export function toggleValue(text: string, field: string, value: string): string 
     return rest;
   }
   const values = after.map(valueText);
-  return withTerm(rest, `${fieldText(field)}:${values.length === 1 ? values[0] : `(${values.join(" OR ")})`}`);
+  return withTerm(
+    rest,
+    `${fieldText(field)}:${values.length === 1 ? values[0] : `(${values.join(" OR ")})`}`,
+  );
 }

@@ -10,16 +10,29 @@ const LEVELS = ["trace", "debug", "info", "warn", "error", "fatal"];
 /** Conditions that compare, such as `level:>=warn`. */
 const COMPARISON = /^([A-Za-z_@][\w.\-/@]*):(>=|<=|>|<)([\w.-]+)$/;
 /** What a field is called where LogQL has a name of its own for it. */
-const NAMES: Readonly<Record<string, string>> = { service: "service_name", trace: "trace_id", span: "span_id" };
-const NOT_LABELS = /^body$|^body\.|^(event|event_name|scope|scope_name|scope_version|severity_text)$/;
+const NAMES: Readonly<Record<string, string>> = {
+  service: "service_name",
+  trace: "trace_id",
+  span: "span_id",
+};
+const NOT_LABELS =
+  /^body$|^body\.|^(event|event_name|scope|scope_name|scope_version|severity_text)$/;
 
 /** A LogQL query that asks for what the search box does: its services, words, levels and attributes. */
 export function translate(search: string): Translation {
   const parts = search.trim() === "" ? [] : partsOf(search).map((one) => one.part);
   const stages = parts.map((part) => ({ part, ...stageOf(part) }));
   const matchers = stages.flatMap((one) => one.matcher ?? []);
-  const all = [`{${matchers.join(", ") || 'service_name=~".+"'}}`, ...stages.flatMap((one) => one.stage ?? [])];
-  const leftOut = parts.length === 0 && search.trim() !== "" ? [search.trim()] : stages.filter((one) => one.matcher === undefined && one.stage === undefined).map((one) => one.part);
+  const all = [
+    `{${matchers.join(", ") || 'service_name=~".+"'}}`,
+    ...stages.flatMap((one) => one.stage ?? []),
+  ];
+  const leftOut =
+    parts.length === 0 && search.trim() !== ""
+      ? [search.trim()]
+      : stages
+          .filter((one) => one.matcher === undefined && one.stage === undefined)
+          .map((one) => one.part);
   return { query: all.join(" "), leftOut };
 }
 
@@ -32,20 +45,32 @@ function stageOf(part: string): { readonly matcher?: string; readonly stage?: st
   const [, name = "", operator = "", value = ""] = COMPARISON.exec(part) ?? [];
   const term = plainTermOf(part);
   if (operator !== "") {
-    return isLevel(name) ? levelStage(levelsBeside(operator, value.toLowerCase()), false)
-      : NOT_LABELS.test(name) || !Number.isFinite(Number(value)) ? {} : { stage: `| ${labelOf(name)} ${operator} ${value}` };
+    return isLevel(name)
+      ? levelStage(levelsBeside(operator, value.toLowerCase()), false)
+      : NOT_LABELS.test(name) || !Number.isFinite(Number(value))
+        ? {}
+        : { stage: `| ${labelOf(name)} ${operator} ${value}` };
   }
   if (term?.isText) {
-    return { stage: term.values.map((word) => `${term.isNegated ? "!~" : "|~"} ${JSON.stringify(`(?i)${escaped(word)}`)}`).join(" ") };
+    return {
+      stage: term.values
+        .map((word) => `${term.isNegated ? "!~" : "|~"} ${JSON.stringify(`(?i)${escaped(word)}`)}`)
+        .join(" "),
+    };
   }
   if (term?.field === undefined || NOT_LABELS.test(term.field)) {
     return {};
   }
   if (isLevel(term.field)) {
-    return levelStage(term.values.map((one) => one.toLowerCase()), term.isNegated);
+    return levelStage(
+      term.values.map((one) => one.toLowerCase()),
+      term.isNegated,
+    );
   }
   const condition = `${labelOf(term.field)}${comparisonWith(term.values, term.isNegated)}`;
-  return term.field === "service" && !term.isNegated ? { matcher: condition } : { stage: `| ${condition}` };
+  return term.field === "service" && !term.isNegated
+    ? { matcher: condition }
+    : { stage: `| ${condition}` };
 }
 
 function isLevel(field: string): boolean {
@@ -54,16 +79,27 @@ function isLevel(field: string): boolean {
 
 function levelsBeside(operator: string, level: string): readonly string[] {
   const place = LEVELS.indexOf(level);
-  const [from, to] = operator === ">=" ? [place, LEVELS.length] : operator === ">" ? [place + 1, LEVELS.length] : operator === "<" ? [0, place] : [0, place + 1];
+  const [from, to] =
+    operator === ">="
+      ? [place, LEVELS.length]
+      : operator === ">"
+        ? [place + 1, LEVELS.length]
+        : operator === "<"
+          ? [0, place]
+          : [0, place + 1];
   return place === -1 ? [] : LEVELS.slice(from, to);
 }
 
 function levelStage(levels: readonly string[], isNegated: boolean): { readonly stage?: string } {
-  return levels.length > 0 && levels.every((one) => LEVELS.includes(one)) ? { stage: `| detected_level${comparisonWith(levels, isNegated)}` } : {};
+  return levels.length > 0 && levels.every((one) => LEVELS.includes(one))
+    ? { stage: `| detected_level${comparisonWith(levels, isNegated)}` }
+    : {};
 }
 
 function comparisonWith(values: readonly string[], isNegated: boolean): string {
-  return values.length === 1 ? `${isNegated ? "!=" : "="}${JSON.stringify(values[0])}` : `${isNegated ? "!~" : "=~"}${JSON.stringify(values.map(escaped).join("|"))}`;
+  return values.length === 1
+    ? `${isNegated ? "!=" : "="}${JSON.stringify(values[0])}`
+    : `${isNegated ? "!~" : "=~"}${JSON.stringify(values.map(escaped).join("|"))}`;
 }
 
 /** An attribute as LogQL names it: without its level, and with underscores. */

@@ -2,7 +2,12 @@ import { Link, useNavigate, useParams, useSearch } from "@tanstack/react-router"
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { useMemo, useRef } from "react";
 import type { ComparedCall } from "../../api/comparison";
-import { keepShared, type CompareSearch, type SharedSearch, type TraceSearch } from "../../app/search";
+import {
+  keepShared,
+  type CompareSearch,
+  type SharedSearch,
+  type TraceSearch,
+} from "../../app/search";
 import controls from "../../controls/controls.module.css";
 import { plainText } from "../../controls/plainText";
 import { Failure, LoadingBar, Message, PartialStrip } from "../../controls/states";
@@ -23,42 +28,83 @@ export function ComparePage() {
   const search = useSearch({ from: "/compare/$traceId" });
   const query = useComparison(traceId, search.with);
   if (query.error) {
-    return <Failure what="The traces could not be compared" error={query.error} retry={() => void query.refetch()} />;
+    return (
+      <Failure
+        what="The traces could not be compared"
+        error={query.error}
+        retry={() => void query.refetch()}
+      />
+    );
   }
   return query.data ? <Compared compared={query.data} search={search} /> : <LoadingBar on />;
 }
 
-function Compared({ compared, search }: { readonly compared: ComparedTraces; readonly search: CompareSearch }) {
+function Compared({
+  compared,
+  search,
+}: {
+  readonly compared: ComparedTraces;
+  readonly search: CompareSearch;
+}) {
   const { trace, other, traceCount, calls } = compared;
   const navigate = useNavigate();
   const shared = keepShared(search);
   const sorted = search.sort === "difference";
   const shown = useMemo(() => (sorted ? byDifference(calls) : calls), [calls, sorted]);
-  const sort = (next: CompareSearch["sort"]) => void navigate({ to: ".", search: (before: object) => ({ ...before, sort: next }) });
+  const sort = (next: CompareSearch["sort"]) =>
+    void navigate({ to: ".", search: (before: object) => ({ ...before, sort: next }) });
   if (other === undefined && traceCount === 0) {
-    return <Message title="There is nothing to compare with"><p>No other trace with this root is here within an hour of this one.</p></Message>;
+    return (
+      <Message title="There is nothing to compare with">
+        <p>No other trace with this root is here within an hour of this one.</p>
+      </Message>
+    );
   }
   return (
     <>
       <div className={css.title}>
-        <Link to="/traces" search={shared} className="text3">Traces</Link><span className="text3">/</span><h1>Compare</h1>
+        <Link to="/traces" search={shared} className="text3">
+          Traces
+        </Link>
+        <span className="text3">/</span>
+        <h1>Compare</h1>
         <Headline compared={compared} />
         <span className="grow" />
         <div className={controls.segments}>
-          <button type="button" aria-pressed={!sorted} onClick={() => sort(undefined)}>As called</button>
-          <button type="button" aria-pressed={sorted} onClick={() => sort("difference")}>Largest difference first</button>
+          <button type="button" aria-pressed={!sorted} onClick={() => sort(undefined)}>
+            As called
+          </button>
+          <button type="button" aria-pressed={sorted} onClick={() => sort("difference")}>
+            Largest difference first
+          </button>
         </div>
       </div>
       <PartialStrip statistics={compared.statistics} />
       <div className={css.sides}>
         <Side name="This trace" trace={trace} shared={shared} />
-        {other ? <Side name="The other" trace={other} shared={shared} /> : <div><span>The others</span><b>{formatCount(traceCount)} traces of the same kind</b><span>means; a trace without a call counts as 0</span></div>}
+        {other ? (
+          <Side name="The other" trace={other} shared={shared} />
+        ) : (
+          <div>
+            <span>The others</span>
+            <b>{formatCount(traceCount)} traces of the same kind</b>
+            <span>means; a trace without a call counts as 0</span>
+          </div>
+        )}
       </div>
       <CallTable compared={compared} calls={shown} asTree={!sorted} shared={shared} />
       <StatusBar>
-        <span><b>{formatCount(calls.length)}</b> {calls.length === 1 ? "call" : "calls"}</span>
-        <span><b>{formatCount(calls.filter((one) => one.others === undefined).length)}</b> only in this trace</span>
-        <span><b>{formatCount(calls.filter((one) => one.trace === undefined).length)}</b> missing from it</span>
+        <span>
+          <b>{formatCount(calls.length)}</b> {calls.length === 1 ? "call" : "calls"}
+        </span>
+        <span>
+          <b>{formatCount(calls.filter((one) => one.others === undefined).length)}</b> only in this
+          trace
+        </span>
+        <span>
+          <b>{formatCount(calls.filter((one) => one.trace === undefined).length)}</b> missing from
+          it
+        </span>
       </StatusBar>
     </>
   );
@@ -66,24 +112,48 @@ function Compared({ compared, search }: { readonly compared: ComparedTraces; rea
 
 /** The difference in a sentence, with the call that has most of it. Typical traces are known by their roots alone. */
 function Headline({ compared: { calls, trace, other } }: { readonly compared: ComparedTraces }) {
-  const difference = other ? trace.duration - other.duration : calls.filter((call) => call.depth === 0).reduce((sum, call) => sum + totalDifference(call), 0);
+  const difference = other
+    ? trace.duration - other.duration
+    : calls
+        .filter((call) => call.depth === 0)
+        .reduce((sum, call) => sum + totalDifference(call), 0);
   const most = byDifference(calls).find((call) => selfDifference(call) * difference > 0);
   if (Math.round(difference) === 0) {
     return <span className="text2">equally long</span>;
   }
   return (
     <span className={css.headline}>
-      <b>{formatDuration(Math.abs(difference))} {difference > 0 ? "longer" : "shorter"}</b>{!other && " in the root span"}
-      {most && <>, {formatDuration(Math.abs(selfDifference(most)))} of work in <b>{plainText(most.service)} {plainText(most.name)}</b></>}
+      <b>
+        {formatDuration(Math.abs(difference))} {difference > 0 ? "longer" : "shorter"}
+      </b>
+      {!other && " in the root span"}
+      {most && (
+        <>
+          , {formatDuration(Math.abs(selfDifference(most)))} of work in{" "}
+          <b>
+            {plainText(most.service)} {plainText(most.name)}
+          </b>
+        </>
+      )}
     </span>
   );
 }
 
-function Side({ name, trace, shared }: { readonly name: string; readonly trace: Skeleton; readonly shared: SharedSearch }) {
+function Side({
+  name,
+  trace,
+  shared,
+}: {
+  readonly name: string;
+  readonly trace: Skeleton;
+  readonly shared: SharedSearch;
+}) {
   return (
     <div>
       <span>{name}</span>
-      <TraceLink traceId={trace.traceId} search={shared} className="mono accentText">{trace.traceId}</TraceLink>
+      <TraceLink traceId={trace.traceId} search={shared} className="mono accentText">
+        {trace.traceId}
+      </TraceLink>
       <Timestamp time={trace.start} withDate />
       <b>{formatDuration(trace.duration)}</b>
       <span>{formatCount(trace.spanCount)} spans</span>
@@ -101,9 +171,15 @@ interface TraceLinkProps {
 
 /** To a trace on the server, or in a file that is open. */
 function TraceLink({ traceId, search, className, children }: TraceLinkProps) {
-  return isOpened(traceId)
-    ? <Link to="/file" search={{ ...search, trace: traceId }} className={className}>{children}</Link>
-    : <Link to="/trace/$traceId" params={{ traceId }} search={search} className={className}>{children}</Link>;
+  return isOpened(traceId) ? (
+    <Link to="/file" search={{ ...search, trace: traceId }} className={className}>
+      {children}
+    </Link>
+  ) : (
+    <Link to="/trace/$traceId" params={{ traceId }} search={search} className={className}>
+      {children}
+    </Link>
+  );
 }
 
 interface CallTableProps {
@@ -115,15 +191,53 @@ interface CallTableProps {
 
 function CallTable({ compared, calls, asTree, shared }: CallTableProps) {
   const scroller = useRef<HTMLDivElement>(null);
-  const virtual = useVirtualizer({ count: calls.length, getScrollElement: () => scroller.current, estimateSize: () => ROW_HEIGHT, overscan: 10 });
-  const greatest = useMemo(() => calls.reduce((most, call) => Math.max(most, Math.abs(selfDifference(call))), 1), [calls]);
-  const heads = ["Service · operation", "Spans", compared.other ? "other" : "mean", "Total", compared.other ? "other" : "mean", "Difference of own time"];
+  const virtual = useVirtualizer({
+    count: calls.length,
+    getScrollElement: () => scroller.current,
+    estimateSize: () => ROW_HEIGHT,
+    overscan: 10,
+  });
+  const greatest = useMemo(
+    () => calls.reduce((most, call) => Math.max(most, Math.abs(selfDifference(call))), 1),
+    [calls],
+  );
+  const heads = [
+    "Service · operation",
+    "Spans",
+    compared.other ? "other" : "mean",
+    "Total",
+    compared.other ? "other" : "mean",
+    "Difference of own time",
+  ];
   return (
-    <div ref={scroller} className={css.table} role="table" aria-label="Calls" aria-rowcount={calls.length + 1} tabIndex={0}>
-      <div className={css.head} role="row">{heads.map((name, index) => <span key={index} role="columnheader">{name}</span>)}<span aria-hidden="true" /></div>
+    <div
+      ref={scroller}
+      className={css.table}
+      role="table"
+      aria-label="Calls"
+      aria-rowcount={calls.length + 1}
+      tabIndex={0}
+    >
+      <div className={css.head} role="row">
+        {heads.map((name, index) => (
+          <span key={index} role="columnheader">
+            {name}
+          </span>
+        ))}
+        <span aria-hidden="true" />
+      </div>
       <div role="rowgroup" style={{ height: virtual.getTotalSize(), position: "relative" }}>
         {virtual.getVirtualItems().map((item) => (
-          <CallRow key={item.key} compared={compared} call={calls[item.index]} place={item.index + 2} top={item.start} indent={asTree} greatest={greatest} shared={shared} />
+          <CallRow
+            key={item.key}
+            compared={compared}
+            call={calls[item.index]}
+            place={item.index + 2}
+            top={item.start}
+            indent={asTree}
+            greatest={greatest}
+            shared={shared}
+          />
         ))}
       </div>
     </div>
@@ -147,22 +261,42 @@ function CallRow({ compared, call, place, top, indent, greatest, shared }: CallR
   const difference = selfDifference(call);
   const holder = trace || !compared.other ? compared.trace : compared.other;
   return (
-    <div className={css.row} role="row" aria-rowindex={place} style={{ transform: `translateY(${top}px)` }} data-missing={trace === undefined || undefined}>
-      <span role="cell" style={{ paddingLeft: indent ? Math.min(depth, INDENT_LEVELS_MAX) * 10 : 0 }}>
+    <div
+      className={css.row}
+      role="row"
+      aria-rowindex={place}
+      style={{ transform: `translateY(${top}px)` }}
+      data-missing={trace === undefined || undefined}
+    >
+      <span
+        role="cell"
+        style={{ paddingLeft: indent ? Math.min(depth, INDENT_LEVELS_MAX) * 10 : 0 }}
+      >
         <ServiceSquare service={service} />
         <span className="text3">{plainText(service)}</span>
-        <TraceLink traceId={holder.traceId} search={{ ...shared, find: name }} className="cut">{plainText(name)}</TraceLink>
+        <TraceLink traceId={holder.traceId} search={{ ...shared, find: name }} className="cut">
+          {plainText(name)}
+        </TraceLink>
         {others === undefined && <small>only here</small>}
         {trace === undefined && <small>not here</small>}
-        {!compared.other && others && othersCount < compared.traceCount && <small>in {formatPercent(othersCount, compared.traceCount)}</small>}
+        {!compared.other && others && othersCount < compared.traceCount && (
+          <small>in {formatPercent(othersCount, compared.traceCount)}</small>
+        )}
         <ErrorCount count={trace?.errorCount ?? 0} />
       </span>
       <span role="cell">{spanCountText(trace)}</span>
       <span role="cell">{spanCountText(others)}</span>
       <span role="cell">{trace ? formatDuration(trace.duration) : "–"}</span>
       <span role="cell">{others ? formatDuration(others.duration) : "–"}</span>
-      <span role="cell" className={css.difference} data-more={difference > 0 || undefined}>{difference === 0 ? "0" : `${difference > 0 ? "+" : ""}${formatDuration(difference)}`}</span>
-      <span role="cell" className={css.bar} aria-hidden="true"><i data-more={difference > 0 || undefined} style={{ width: `${(50 * Math.abs(difference)) / greatest}%` }} /></span>
+      <span role="cell" className={css.difference} data-more={difference > 0 || undefined}>
+        {difference === 0 ? "0" : `${difference > 0 ? "+" : ""}${formatDuration(difference)}`}
+      </span>
+      <span role="cell" className={css.bar} aria-hidden="true">
+        <i
+          data-more={difference > 0 || undefined}
+          style={{ width: `${(50 * Math.abs(difference)) / greatest}%` }}
+        />
+      </span>
     </div>
   );
 }

@@ -38,7 +38,8 @@ function pairsBelow(left: TraceCalls, right: TraceCalls, above: Pair): Pair[] {
     const key = keyOf(right, call);
     pairs.set(key, { left: pairs.get(key)?.left ?? -1, right: call, depth });
   }
-  const offset = (pair: Pair) => (pair.left >= 0 ? left.calls.offset[pair.left] : right.calls.offset[pair.right]);
+  const offset = (pair: Pair) =>
+    pair.left >= 0 ? left.calls.offset[pair.left] : right.calls.offset[pair.right];
   return [...pairs.values()].sort((a, b) => offset(a) - offset(b)).reverse();
 }
 
@@ -52,10 +53,18 @@ function childrenOf(calls: CallTree, parent: number): number[] {
 }
 
 function keyOf({ calls, skeleton }: TraceCalls, call: number): string {
-  return JSON.stringify([skeleton.services[calls.service[call]], skeleton.names[calls.name[call]], calls.kind[call]]);
+  return JSON.stringify([
+    skeleton.services[calls.service[call]],
+    skeleton.names[calls.name[call]],
+    calls.kind[call],
+  ]);
 }
 
-function comparedOf(left: TraceCalls, right: TraceCalls, { left: inLeft, right: inRight, depth }: Pair): ComparedCall {
+function comparedOf(
+  left: TraceCalls,
+  right: TraceCalls,
+  { left: inLeft, right: inRight, depth }: Pair,
+): ComparedCall {
   const [side, call] = inLeft >= 0 ? [left, inLeft] : [right, inRight];
   return {
     depth,
@@ -69,11 +78,13 @@ function comparedOf(left: TraceCalls, right: TraceCalls, { left: inLeft, right: 
 }
 
 function totalsOf(calls: CallTree, call: number): CallTotals | undefined {
-  return call < 0 ? undefined : {
-    spanCount: calls.spanCount[call],
-    errorCount: calls.errorCount[call],
-    duration: calls.duration[call],
-    self: calls.self[call],
-    offset: calls.offset[call],
-  };
+  return call < 0
+    ? undefined
+    : {
+        spanCount: calls.spanCount[call],
+        errorCount: calls.errorCount[call],
+        duration: calls.duration[call],
+        self: calls.self[call],
+        offset: calls.offset[call],
+      };
 }

@@ -11,7 +11,9 @@ export function totalDifference({ trace, others }: ComparedCall): number {
 
 /** The calls by how much their own time differs, the greatest difference first; those that don't differ are left out. */
 export function byDifference(calls: readonly ComparedCall[]): ComparedCall[] {
-  return calls.filter((call) => selfDifference(call) !== 0).sort((a, b) => Math.abs(selfDifference(b)) - Math.abs(selfDifference(a)));
+  return calls
+    .filter((call) => selfDifference(call) !== 0)
+    .sort((a, b) => Math.abs(selfDifference(b)) - Math.abs(selfDifference(a)));
 }
 
 /** How many spans a call has: `×48`, nothing for one, and a mean with one digit. */
@@ -19,5 +21,7 @@ export function spanCountText(totals: CallTotals | undefined): string {
   if (totals === undefined) {
     return "–";
   }
-  return Number.isInteger(totals.spanCount) ? String(totals.spanCount) : totals.spanCount.toFixed(1);
+  return Number.isInteger(totals.spanCount)
+    ? String(totals.spanCount)
+    : totals.spanCount.toFixed(1);
 }

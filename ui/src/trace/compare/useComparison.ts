@@ -16,9 +16,13 @@ export interface ComparedTraces extends Comparison {
 }
 
 /** Two traces are compared here, so that those of files can be too; with the typical ones the server compares. */
-export function useComparison(traceId: string, otherId: string | undefined): UseQueryResult<ComparedTraces> {
+export function useComparison(
+  traceId: string,
+  otherId: string | undefined,
+): UseQueryResult<ComparedTraces> {
   const { http } = useSession();
-  const load = (id: string): Promise<LoadedTrace> => (isOpened(id) ? askWorker("loadFromFile", { traceId: id }) : loadTrace(http.tenant, id));
+  const load = (id: string): Promise<LoadedTrace> =>
+    isOpened(id) ? askWorker("loadFromFile", { traceId: id }) : loadTrace(http.tenant, id);
   return useQuery({
     queryKey: ["comparison", http.tenant, traceId, otherId],
     structuralSharing: false,
@@ -26,11 +30,23 @@ export function useComparison(traceId: string, otherId: string | undefined): Use
     queryFn: async ({ signal }): Promise<ComparedTraces> => {
       const trace = await load(traceId);
       if (otherId === undefined) {
-        return { ...(await compareWithTypical(http, traceId, signal)), trace: trace.skeleton, other: undefined };
+        return {
+          ...(await compareWithTypical(http, traceId, signal)),
+          trace: trace.skeleton,
+          other: undefined,
+        };
       }
       const other = await load(otherId);
       const [left, right] = [await callsOf(trace), await callsOf(other)];
-      return { calls: compareCalls(left, right), traceCount: 1, statistics: readStatistics({ complete: trace.skeleton.complete && other.skeleton.complete }), trace: trace.skeleton, other: other.skeleton };
+      return {
+        calls: compareCalls(left, right),
+        traceCount: 1,
+        statistics: readStatistics({
+          complete: trace.skeleton.complete && other.skeleton.complete,
+        }),
+        trace: trace.skeleton,
+        other: other.skeleton,
+      };
     },
   });
 }

@@ -19,7 +19,11 @@ import css from "./file.module.css";
 /** Looks at a trace of a file. The file stays in the browser; no server is asked. */
 export function FilePage() {
   const search = useSearch({ from: "/file" });
-  return search.trace !== undefined && isOpened(search.trace) ? <OpenTrace key={search.trace} traceId={search.trace} search={search} /> : <Chooser search={search} />;
+  return search.trace !== undefined && isOpened(search.trace) ? (
+    <OpenTrace key={search.trace} traceId={search.trace} search={search} />
+  ) : (
+    <Chooser search={search} />
+  );
 }
 
 function OpenTrace({ traceId, search }: { readonly traceId: string; readonly search: FileSearch }) {
@@ -31,9 +35,21 @@ function OpenTrace({ traceId, search }: { readonly traceId: string; readonly sea
     gcTime: 0,
   });
   if (query.error) {
-    return <Failure what="The trace could not be read" error={query.error} retry={() => void query.refetch()} />;
+    return (
+      <Failure
+        what="The trace could not be read"
+        error={query.error}
+        retry={() => void query.refetch()}
+      />
+    );
   }
-  return query.data ? <SourceContext value={fileSource}><TraceView trace={query.data} search={search} /></SourceContext> : <LoadingBar on />;
+  return query.data ? (
+    <SourceContext value={fileSource}>
+      <TraceView trace={query.data} search={search} />
+    </SourceContext>
+  ) : (
+    <LoadingBar on />
+  );
 }
 
 function Chooser({ search }: { readonly search: FileSearch }) {
@@ -41,7 +57,8 @@ function Chooser({ search }: { readonly search: FileSearch }) {
   const input = useRef<HTMLInputElement>(null);
   const [state, setState] = useState<{ readonly reading?: string; readonly failure?: string }>({});
   const [over, setOver] = useState(false);
-  const show = (traceId: string) => void navigate({ to: "/file", search: (before: object) => ({ ...before, trace: traceId }) });
+  const show = (traceId: string) =>
+    void navigate({ to: "/file", search: (before: object) => ({ ...before, trace: traceId }) });
   const read = async (files: FileList | null) => {
     const found = new Set<string>();
     const failures: string[] = [];
@@ -55,7 +72,12 @@ function Chooser({ search }: { readonly search: FileSearch }) {
     }
     setState({ failure: failures.join(" ") });
     // A link into a file opens where it points as soon as the file is there.
-    const [only] = search.trace !== undefined && found.has(search.trace) ? [search.trace] : found.size === 1 ? found : [];
+    const [only] =
+      search.trace !== undefined && found.has(search.trace)
+        ? [search.trace]
+        : found.size === 1
+          ? found
+          : [];
     if (only !== undefined && failures.length === 0) {
       show(only);
     }
@@ -66,35 +88,78 @@ function Chooser({ search }: { readonly search: FileSearch }) {
     void read(event.dataTransfer.files);
   };
   return (
-    <div className={css.page} data-over={over || undefined} onDrop={drop} onDragOver={(event) => { event.preventDefault(); setOver(true); }} onDragLeave={() => setOver(false)}>
+    <div
+      className={css.page}
+      data-over={over || undefined}
+      onDrop={drop}
+      onDragOver={(event) => {
+        event.preventDefault();
+        setOver(true);
+      }}
+      onDragLeave={() => setOver(false)}
+    >
       <h1 className="hidden">Trace file</h1>
       <LoadingBar on={state.reading !== undefined} />
       <Message
         title={search.trace === undefined ? "Look at a trace file" : "This link leads into a file"}
-        actions={<Button look="primary" onClick={() => input.current?.click()}><FileUp size={14} aria-hidden="true" />Choose files</Button>}
+        actions={
+          <Button look="primary" onClick={() => input.current?.click()}>
+            <FileUp size={14} aria-hidden="true" />
+            Choose files
+          </Button>
+        }
       >
-        {search.trace !== undefined && <p>It shows trace <span className="mono">{search.trace}</span> of a file. Files stay in the browser: choose it again, and the same view opens.</p>}
-        <p>OTLP, Jaeger or Zipkin JSON, also in the lines of a log, or OTLP protobuf; plain or packed with gzip. Drop one file or several parts of a trace here. Nothing is sent anywhere.</p>
+        {search.trace !== undefined && (
+          <p>
+            It shows trace <span className="mono">{search.trace}</span> of a file. Files stay in the
+            browser: choose it again, and the same view opens.
+          </p>
+        )}
+        <p>
+          OTLP, Jaeger or Zipkin JSON, also in the lines of a log, or OTLP protobuf; plain or packed
+          with gzip. Drop one file or several parts of a trace here. Nothing is sent anywhere.
+        </p>
         {state.reading && <p role="status">Reading {plainText(state.reading)}</p>}
-        {state.failure && <p role="alert" className="errorText">{plainText(state.failure)}</p>}
+        {state.failure && (
+          <p role="alert" className="errorText">
+            {plainText(state.failure)}
+          </p>
+        )}
       </Message>
-      <input ref={input} type="file" multiple hidden data-file onChange={(event) => void read(event.target.files)} />
+      <input
+        ref={input}
+        type="file"
+        multiple
+        hidden
+        data-file
+        onChange={(event) => void read(event.target.files)}
+      />
       <OpenedTraces traces={openedTraces()} show={show} />
     </div>
   );
 }
 
-function OpenedTraces({ traces, show }: { readonly traces: readonly FileTrace[]; readonly show: (traceId: string) => void }) {
+function OpenedTraces({
+  traces,
+  show,
+}: {
+  readonly traces: readonly FileTrace[];
+  readonly show: (traceId: string) => void;
+}) {
   if (traces.length === 0) {
     return null;
   }
   return (
     <section className={css.traces}>
-      <h2>{formatCount(traces.length)} {traces.length === 1 ? "trace" : "traces"} of opened files</h2>
+      <h2>
+        {formatCount(traces.length)} {traces.length === 1 ? "trace" : "traces"} of opened files
+      </h2>
       {traces.map((one) => (
         <button key={one.traceId} type="button" onClick={() => show(one.traceId)}>
           <span className="mono text3">{one.traceId.slice(0, 8)}</span>
-          <span className="cut"><span className="text3">{plainText(one.service)}</span> {plainText(one.name)}</span>
+          <span className="cut">
+            <span className="text3">{plainText(one.service)}</span> {plainText(one.name)}
+          </span>
           <span className="number">{formatCount(one.spanCount)} spans</span>
           <span className="mono text3">{formatWall(unixNanos(BigInt(one.startUnixNano)))}</span>
         </button>

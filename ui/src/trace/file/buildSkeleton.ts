@@ -1,5 +1,15 @@
 import { nanos, unixNanos } from "../../time/units";
-import { FLAG_CYCLE, FLAG_ENDS_LATE, FLAG_ERROR, FLAG_EVENTS, FLAG_LINKS, FLAG_ORPHAN, FLAG_PLACEHOLDER, FLAG_STARTS_EARLY, type Skeleton } from "../skeleton";
+import {
+  FLAG_CYCLE,
+  FLAG_ENDS_LATE,
+  FLAG_ERROR,
+  FLAG_EVENTS,
+  FLAG_LINKS,
+  FLAG_ORPHAN,
+  FLAG_PLACEHOLDER,
+  FLAG_STARTS_EARLY,
+  type Skeleton,
+} from "../skeleton";
 import { serviceOf, STATUS_ERROR, type FileSpan } from "./fileSpan";
 import { parentsOf } from "./parents";
 
@@ -25,14 +35,28 @@ interface Node {
  *
  * @param warnings why spans may be missing
  */
-export function buildSkeleton(traceId: string, all: readonly FileSpan[], warnings: readonly string[] = []): Skeleton {
+export function buildSkeleton(
+  traceId: string,
+  all: readonly FileSpan[],
+  warnings: readonly string[] = [],
+): Skeleton {
   const spans = withoutCopies(all);
-  const start = spans.reduce((least, { span }) => (BigInt(span.startTimeUnixNano) < least ? BigInt(span.startTimeUnixNano) : least), BigInt(spans[0].span.startTimeUnixNano));
+  const start = spans.reduce(
+    (least, { span }) =>
+      BigInt(span.startTimeUnixNano) < least ? BigInt(span.startTimeUnixNano) : least,
+    BigInt(spans[0].span.startTimeUnixNano),
+  );
   const nodes = spans.map((one) => nodeOf(one, start));
   const placeholders = connect(nodes);
   cutCycles(nodes);
-  const roots = [...nodes.filter((node) => node.parent === undefined), ...placeholders].sort(byStart);
-  return { ...skeletonOf(traceId, start, nodes, placeholders.length, roots), complete: warnings.length === 0, warnings };
+  const roots = [...nodes.filter((node) => node.parent === undefined), ...placeholders].sort(
+    byStart,
+  );
+  return {
+    ...skeletonOf(traceId, start, nodes, placeholders.length, roots),
+    complete: warnings.length === 0,
+    warnings,
+  };
 }
 
 /** A client that sent a request again sent identical spans. */
@@ -50,11 +74,23 @@ function nodeOf(one: FileSpan, traceStart: bigint): Node {
   const { span } = one;
   const start = BigInt(span.startTimeUnixNano);
   const end = BigInt(span.endTimeUnixNano) > start ? BigInt(span.endTimeUnixNano) : start;
-  const flags = (span.status.code === STATUS_ERROR ? FLAG_ERROR : 0) | (span.kind << 1) |
-    (span.events.length > 0 ? FLAG_EVENTS : 0) | (span.links.length > 0 ? FLAG_LINKS : 0);
+  const flags =
+    (span.status.code === STATUS_ERROR ? FLAG_ERROR : 0) |
+    (span.kind << 1) |
+    (span.events.length > 0 ? FLAG_EVENTS : 0) |
+    (span.links.length > 0 ? FLAG_LINKS : 0);
   return {
-    id: span.spanId, parentId: span.parentSpanId, service: serviceOf(one), name: span.name, kind: span.kind,
-    start: Number(start - traceStart), end: Number(end - traceStart), duration: Number(end - start), flags, parent: undefined, children: [],
+    id: span.spanId,
+    parentId: span.parentSpanId,
+    service: serviceOf(one),
+    name: span.name,
+    kind: span.kind,
+    start: Number(start - traceStart),
+    end: Number(end - traceStart),
+    duration: Number(end - start),
+    flags,
+    parent: undefined,
+    children: [],
   };
 }
 
@@ -81,7 +117,19 @@ function adopt(parent: Node, child: Node): void {
 function placeholderOf(id: string, children: readonly Node[]): Node {
   const start = children.reduce((first, child) => Math.min(first, child.start), Infinity);
   const end = children.reduce((last, child) => Math.max(last, child.end), 0);
-  const node: Node = { id, parentId: "", service: "", name: "", kind: 0, start, end, duration: end - start, flags: FLAG_PLACEHOLDER, parent: undefined, children: [] };
+  const node: Node = {
+    id,
+    parentId: "",
+    service: "",
+    name: "",
+    kind: 0,
+    start,
+    end,
+    duration: end - start,
+    flags: FLAG_PLACEHOLDER,
+    parent: undefined,
+    children: [],
+  };
   for (const child of children) {
     child.flags |= FLAG_ORPHAN;
     adopt(node, child);
@@ -114,15 +162,26 @@ function byStart(a: Node, b: Node): number {
   return a.start - b.start || (a.id < b.id ? -1 : a.id > b.id ? 1 : 0);
 }
 
-function skeletonOf(traceId: string, start: bigint, nodes: readonly Node[], missingParentCount: number, roots: readonly Node[]): Omit<Skeleton, "complete" | "warnings"> {
+function skeletonOf(
+  traceId: string,
+  start: bigint,
+  nodes: readonly Node[],
+  missingParentCount: number,
+  roots: readonly Node[],
+): Omit<Skeleton, "complete" | "warnings"> {
   const rowCount = nodes.length + missingParentCount;
   const services = byTotalDuration(nodes);
   const names = [...new Set(nodes.map((node) => node.name))];
   const serviceIndex = new Map(services.map((service, index) => [service, index]));
   const nameIndex = new Map(names.map((name, index) => [name, index]));
   const columns = {
-    depth: new Uint16Array(rowCount), start: new Float64Array(rowCount), duration: new Float64Array(rowCount), name: new Uint32Array(rowCount),
-    service: new Uint32Array(rowCount), flags: new Uint16Array(rowCount), spanId: new Uint32Array(2 * rowCount),
+    depth: new Uint16Array(rowCount),
+    start: new Float64Array(rowCount),
+    duration: new Float64Array(rowCount),
+    name: new Uint32Array(rowCount),
+    service: new Uint32Array(rowCount),
+    flags: new Uint16Array(rowCount),
+    spanId: new Uint32Array(2 * rowCount),
   };
   let row = 0;
   let maxDepth = 0;
@@ -143,9 +202,18 @@ function skeletonOf(traceId: string, start: bigint, nodes: readonly Node[], miss
     }
   }
   return {
-    traceId, start: unixNanos(start), duration: nanos(nodes.reduce((last, { end }) => Math.max(last, end), 0)),
-    spanCount: nodes.length, rowCount, errorCount: counted(columns.flags, FLAG_ERROR), orphanCount: counted(columns.flags, FLAG_ORPHAN),
-    missingParentCount, maxDepth, services, names, columns,
+    traceId,
+    start: unixNanos(start),
+    duration: nanos(nodes.reduce((last, { end }) => Math.max(last, end), 0)),
+    spanCount: nodes.length,
+    rowCount,
+    errorCount: counted(columns.flags, FLAG_ERROR),
+    orphanCount: counted(columns.flags, FLAG_ORPHAN),
+    missingParentCount,
+    maxDepth,
+    services,
+    names,
+    columns,
   };
 }
 
@@ -158,8 +226,12 @@ function timeFlags({ parent, start, end }: Node): number {
 
 function byTotalDuration(nodes: readonly Node[]): string[] {
   const totals = new Map<string, number>();
-  nodes.forEach((node) => totals.set(node.service, (totals.get(node.service) ?? 0) + node.duration));
-  return [...totals].sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1)).map(([service]) => service);
+  nodes.forEach((node) =>
+    totals.set(node.service, (totals.get(node.service) ?? 0) + node.duration),
+  );
+  return [...totals]
+    .sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1))
+    .map(([service]) => service);
 }
 
 function counted(flags: Uint16Array, flag: number): number {

@@ -14,7 +14,8 @@ export function closed(text: string): string | undefined {
   let ends = "";
   for (const { 0: token, index } of text.matchAll(TOKEN)) {
     if (token === "{" || token === "[") {
-      const isList = token === "[" && LIST.test(text.slice(Math.max(0, index - BEFORE_LIST_MAX), index));
+      const isList =
+        token === "[" && LIST.test(text.slice(Math.max(0, index - BEFORE_LIST_MAX), index));
       open.push({ end: token === "{" ? "}" : "]", isList });
     } else if (token === "}" || token === "]") {
       open.pop();
@@ -23,7 +24,10 @@ export function closed(text: string): string | undefined {
       }
       if (open[open.length - 1].isList) {
         end = index + 1;
-        ends = open.map((one) => one.end).reverse().join("");
+        ends = open
+          .map((one) => one.end)
+          .reverse()
+          .join("");
       }
     }
   }

@@ -15,7 +15,9 @@ export async function contentOf(file: Blob): Promise<FileContent> {
     throw new Error(`The file has ${file.size} bytes (expected: at most ${BYTES_MAX}).`);
   }
   const bytes = new Uint8Array(await file.arrayBuffer());
-  return GZIP_MAGIC.every((byte, index) => bytes[index] === byte) ? unpack(bytes) : { bytes, isCut: false };
+  return GZIP_MAGIC.every((byte, index) => bytes[index] === byte)
+    ? unpack(bytes)
+    : { bytes, isCut: false };
 }
 
 /** Of packed data that ends in the middle, as while somebody still writes it, all that there is. */
@@ -35,7 +37,10 @@ async function unpack(packed: Uint8Array<ArrayBuffer>): Promise<FileContent> {
   return { bytes: new Uint8Array(await new Blob(parts).arrayBuffer()), isCut };
 }
 
-async function feed(packed: Uint8Array<ArrayBuffer>, writable: WritableStream<BufferSource>): Promise<void> {
+async function feed(
+  packed: Uint8Array<ArrayBuffer>,
+  writable: WritableStream<BufferSource>,
+): Promise<void> {
   const writer = writable.getWriter();
   await writer.write(packed);
   // Taken only when everything before it has been read: the error of a cut end would throw that away.
@@ -45,11 +50,18 @@ async function feed(packed: Uint8Array<ArrayBuffer>, writable: WritableStream<Bu
 
 /** Whether bytes are protobuf, whose first field's tag is a line break in a text. */
 export function isProtobuf(bytes: Uint8Array): boolean {
-  return bytes[0] === 0x0a && bytes.subarray(0, 64).some((byte) => byte < 0x20 && byte !== 0x09 && byte !== 0x0a && byte !== 0x0d);
+  return (
+    bytes[0] === 0x0a &&
+    bytes
+      .subarray(0, 64)
+      .some((byte) => byte < 0x20 && byte !== 0x09 && byte !== 0x0a && byte !== 0x0d)
+  );
 }
 
 /** Bytes as text. One in UTF-16, as Windows PowerShell saves it, says so at its start. */
 export function textOfBytes(bytes: Uint8Array): string {
   const mark = (bytes[0] << 8) | bytes[1];
-  return new TextDecoder(mark === 0xfffe ? "utf-16le" : mark === 0xfeff ? "utf-16be" : "utf-8").decode(bytes);
+  return new TextDecoder(
+    mark === 0xfffe ? "utf-16le" : mark === 0xfeff ? "utf-16be" : "utf-8",
+  ).decode(bytes);
 }

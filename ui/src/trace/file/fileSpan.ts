@@ -13,9 +13,17 @@ export interface OtlpSpan {
   readonly endTimeUnixNano: string;
   readonly attributes: readonly KeyValueJson[];
   readonly droppedAttributesCount?: number;
-  readonly events: readonly { readonly timeUnixNano: string; readonly name: string; readonly attributes: readonly KeyValueJson[] }[];
+  readonly events: readonly {
+    readonly timeUnixNano: string;
+    readonly name: string;
+    readonly attributes: readonly KeyValueJson[];
+  }[];
   readonly droppedEventsCount?: number;
-  readonly links: readonly { readonly traceId: string; readonly spanId: string; readonly attributes: readonly KeyValueJson[] }[];
+  readonly links: readonly {
+    readonly traceId: string;
+    readonly spanId: string;
+    readonly attributes: readonly KeyValueJson[];
+  }[];
   readonly droppedLinksCount?: number;
   readonly status: { readonly code: number; readonly message?: string };
 }
@@ -33,7 +41,14 @@ export interface FileSpan {
   readonly span: OtlpSpan;
 }
 
-export const KINDS = ["UNSPECIFIED", "INTERNAL", "SERVER", "CLIENT", "PRODUCER", "CONSUMER"] as const;
+export const KINDS = [
+  "UNSPECIFIED",
+  "INTERNAL",
+  "SERVER",
+  "CLIENT",
+  "PRODUCER",
+  "CONSUMER",
+] as const;
 export const STATUS_ERROR = 2;
 
 /** Hands out one object for a scope, however many spans name it. */
@@ -56,7 +71,9 @@ export function serviceOf({ resource }: FileSpan): string {
 }
 
 /** OTLP JSON of spans, those of one resource and scope together. */
-export function tracesDataOf(spans: readonly FileSpan[]): { readonly resourceSpans: readonly object[] } {
+export function tracesDataOf(spans: readonly FileSpan[]): {
+  readonly resourceSpans: readonly object[];
+} {
   const resources = new Map<readonly KeyValueJson[], Map<Scope, OtlpSpan[]>>();
   for (const { resource, scope, span } of spans) {
     const scopes = resources.get(resource) ?? new Map<Scope, OtlpSpan[]>();
@@ -82,15 +99,23 @@ function anyValueOf(value: unknown): KeyValueJson["value"] {
   if (!isObject(value)) {
     return {};
   }
-  const { stringValue, boolValue, intValue, doubleValue, arrayValue, kvlistValue, bytesValue } = value;
-  return stringValue !== undefined ? { stringValue: textOf(stringValue) }
-    : boolValue !== undefined ? { boolValue: boolValue === true }
-    : intValue !== undefined ? { intValue: integerOf(intValue) }
-    : doubleValue !== undefined ? { doubleValue: Number(textOf(doubleValue)) }
-    : isObject(arrayValue) ? { arrayValue: { values: listOf(arrayValue).map((one) => anyValueOf(one) ?? {}) } }
-    : isObject(kvlistValue) ? { kvlistValue: { values: keyValuesOf(kvlistValue.values) } }
-    : bytesValue !== undefined ? { bytesValue: textOf(bytesValue) }
-    : {};
+  const { stringValue, boolValue, intValue, doubleValue, arrayValue, kvlistValue, bytesValue } =
+    value;
+  return stringValue !== undefined
+    ? { stringValue: textOf(stringValue) }
+    : boolValue !== undefined
+      ? { boolValue: boolValue === true }
+      : intValue !== undefined
+        ? { intValue: integerOf(intValue) }
+        : doubleValue !== undefined
+          ? { doubleValue: Number(textOf(doubleValue)) }
+          : isObject(arrayValue)
+            ? { arrayValue: { values: listOf(arrayValue).map((one) => anyValueOf(one) ?? {}) } }
+            : isObject(kvlistValue)
+              ? { kvlistValue: { values: keyValuesOf(kvlistValue.values) } }
+              : bytesValue !== undefined
+                ? { bytesValue: textOf(bytesValue) }
+                : {};
 }
 
 function listOf({ values }: JsonObject): readonly unknown[] {

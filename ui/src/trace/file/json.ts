@@ -17,18 +17,30 @@ export function objectsOf(value: unknown): JsonObject[] {
 
 /** With the names that protobuf's JSON form has, for those who write the names of the .proto files. */
 export function camelCased(value: unknown): unknown {
-  return Array.isArray(value) ? value.map(camelCased)
-    : isObject(value) ? Object.fromEntries(Object.entries(value).map(([key, member]) => [key.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase()), camelCased(member)]))
-    : value;
+  return Array.isArray(value)
+    ? value.map(camelCased)
+    : isObject(value)
+      ? Object.fromEntries(
+          Object.entries(value).map(([key, member]) => [
+            key.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase()),
+            camelCased(member),
+          ]),
+        )
+      : value;
 }
 
 export function textOf(value: unknown): string {
-  return typeof value === "string" ? value : typeof value === "number" || typeof value === "boolean" ? String(value) : "";
+  return typeof value === "string"
+    ? value
+    : typeof value === "number" || typeof value === "boolean"
+      ? String(value)
+      : "";
 }
 
 /** An integer in decimal digits. */
 export function integerOf(value: unknown): string {
-  const text = typeof value === "number" && Number.isInteger(value) ? BigInt(value).toString() : textOf(value);
+  const text =
+    typeof value === "number" && Number.isInteger(value) ? BigInt(value).toString() : textOf(value);
   return /^-?\d{1,19}$/.test(text) ? text : "0";
 }
 
@@ -45,5 +57,7 @@ export function nanosOfMicros(value: unknown): bigint {
 /** Hexadecimal digits, with zeros before them where there are too few; empty where it is no ID. */
 export function hexOf(value: unknown, digits: number): string {
   const text = textOf(value).toLowerCase();
-  return /^[0-9a-f]+$/.test(text) && text.length <= digits && !/^0+$/.test(text) ? text.padStart(digits, "0") : "";
+  return /^[0-9a-f]+$/.test(text) && text.length <= digits && !/^0+$/.test(text)
+    ? text.padStart(digits, "0")
+    : "";
 }

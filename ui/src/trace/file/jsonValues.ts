@@ -21,7 +21,9 @@ export function jsonValuesOf(text: string): JsonValues {
     return { values, problem };
   }
   const pieces = exact.split(/\n(?=[{[])/);
-  const cut = pieces.filter((piece) => add(piece, values) !== undefined && !addLines(piece, values));
+  const cut = pieces.filter(
+    (piece) => add(piece, values) !== undefined && !addLines(piece, values),
+  );
   return { values, problem: cut.length > 0 || values.length === 0 ? problem : undefined };
 }
 
@@ -45,7 +47,9 @@ function addLines(text: string, values: unknown[]): boolean {
   const unread = text.split("\n").filter((line) => {
     // Loggers write words before what they are given.
     const start = line.indexOf("{");
-    return add(line, values) !== undefined && (start < 0 || add(line.slice(start), values) !== undefined);
+    return (
+      add(line, values) !== undefined && (start < 0 || add(line.slice(start), values) !== undefined)
+    );
   });
   return !unread.some((line) => /^\{"|":/.test(line));
 }

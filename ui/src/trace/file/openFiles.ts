@@ -11,7 +11,8 @@ interface OpenTrace {
   readonly isCut: boolean;
 }
 
-const CUT = "Not all of the file could be read, as it begins or ends in the middle: spans may be missing.";
+const CUT =
+  "Not all of the file could be read, as it begins or ends in the middle: spans may be missing.";
 
 /** The traces of the files that were opened, by trace ID. */
 const traces = new Map<string, OpenTrace>();
@@ -30,7 +31,9 @@ export async function openFile(file: Blob): Promise<FileTrace[]> {
 
 async function read(bytes: Uint8Array): Promise<TraceFile> {
   // Few files need what reads protobuf.
-  return isProtobuf(bytes) ? (await import("./protobuf")).readProtobufFile(bytes) : readTraceFile(textOfBytes(bytes));
+  return isProtobuf(bytes)
+    ? (await import("./protobuf")).readProtobufFile(bytes)
+    : readTraceFile(textOfBytes(bytes));
 }
 
 /** Spans that are in a later file again, such as in one that has grown, are taken from there. */
@@ -47,9 +50,14 @@ export function loadFromFile(traceId: string): LoadedTrace {
 }
 
 /** OTLP JSON of chosen spans; of all where none are named. */
-export function spansFromFile(traceId: string, spanIds: readonly string[]): { readonly resourceSpans: readonly object[] } {
+export function spansFromFile(
+  traceId: string,
+  spanIds: readonly string[],
+): { readonly resourceSpans: readonly object[] } {
   const wanted = new Set(spanIds);
-  return tracesDataOf(traceOf(traceId).spans.filter(({ span }) => wanted.size === 0 || wanted.has(span.spanId)));
+  return tracesDataOf(
+    traceOf(traceId).spans.filter(({ span }) => wanted.size === 0 || wanted.has(span.spanId)),
+  );
 }
 
 function traceOf(traceId: string): OpenTrace {

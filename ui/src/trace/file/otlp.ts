@@ -5,16 +5,27 @@ const STATUS_CODES = ["UNSET", "OK", "ERROR"];
 
 /** Whether this is OTLP's TracesData, or the ResourceSpans that OpenTelemetry's Java exporter `logging-otlp` writes one a line. */
 export function isOtlp(value: unknown): value is JsonObject {
-  return isObject(value) && [value.resourceSpans, value.batches, value.scopeSpans, value.instrumentationLibrarySpans].some(Array.isArray);
+  return (
+    isObject(value) &&
+    [value.resourceSpans, value.batches, value.scopeSpans, value.instrumentationLibrarySpans].some(
+      Array.isArray,
+    )
+  );
 }
 
 export function readOtlp(value: JsonObject): FileSpan[] {
   return objectsOf(value.resourceSpans ?? value.batches ?? [value]).flatMap((resourceSpans) => {
     const resource = keyValuesOf(objectOf(resourceSpans.resource).attributes);
-    return objectsOf(resourceSpans.scopeSpans ?? resourceSpans.instrumentationLibrarySpans).flatMap((scopeSpans) => {
-      const scope = readScope(scopeSpans.scope ?? scopeSpans.instrumentationLibrary);
-      return objectsOf(scopeSpans.spans).map((span) => ({ resource, scope, span: readSpan(span) }));
-    });
+    return objectsOf(resourceSpans.scopeSpans ?? resourceSpans.instrumentationLibrarySpans).flatMap(
+      (scopeSpans) => {
+        const scope = readScope(scopeSpans.scope ?? scopeSpans.instrumentationLibrary);
+        return objectsOf(scopeSpans.spans).map((span) => ({
+          resource,
+          scope,
+          span: readSpan(span),
+        }));
+      },
+    );
   });
 }
 
@@ -36,16 +47,29 @@ function readSpan(json: JsonObject): OtlpSpan {
     endTimeUnixNano: integerOf(json.endTimeUnixNano),
     attributes: keyValuesOf(json.attributes),
     droppedAttributesCount: Number(integerOf(json.droppedAttributesCount)),
-    events: objectsOf(json.events).map((one) => ({ timeUnixNano: integerOf(one.timeUnixNano), name: textOf(one.name), attributes: keyValuesOf(one.attributes) })),
+    events: objectsOf(json.events).map((one) => ({
+      timeUnixNano: integerOf(one.timeUnixNano),
+      name: textOf(one.name),
+      attributes: keyValuesOf(one.attributes),
+    })),
     droppedEventsCount: Number(integerOf(json.droppedEventsCount)),
-    links: objectsOf(json.links).map((one) => ({ traceId: traceIdOf(hexadecimal(one.traceId)), spanId: spanIdOf(hexadecimal(one.spanId)), attributes: keyValuesOf(one.attributes) })),
+    links: objectsOf(json.links).map((one) => ({
+      traceId: traceIdOf(hexadecimal(one.traceId)),
+      spanId: spanIdOf(hexadecimal(one.spanId)),
+      attributes: keyValuesOf(one.attributes),
+    })),
     droppedLinksCount: Number(integerOf(json.droppedLinksCount)),
-    status: { code: enumOf(status.code, STATUS_CODES, "STATUS_CODE_"), message: textOf(status.message) },
+    status: {
+      code: enumOf(status.code, STATUS_CODES, "STATUS_CODE_"),
+      message: textOf(status.message),
+    },
   };
 }
 
 function enumOf(value: unknown, names: readonly string[], prefix: string): number {
-  return typeof value === "number" ? value & 7 : Math.max(0, names.indexOf(textOf(value).slice(prefix.length)));
+  return typeof value === "number"
+    ? value & 7
+    : Math.max(0, names.indexOf(textOf(value).slice(prefix.length)));
 }
 
 /** Protobuf's own JSON form, which some servers answer, has IDs in base64: 12 characters for a span, 24 for a trace. */

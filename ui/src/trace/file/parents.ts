@@ -17,7 +17,9 @@ const CLIENT = 3;
  *
  * @param byStart all spans, the first to start first
  */
-export function parentsOf<T extends Relative>(byStart: readonly T[]): ReadonlyMap<T, T | undefined> {
+export function parentsOf<T extends Relative>(
+  byStart: readonly T[],
+): ReadonlyMap<T, T | undefined> {
   const first = new Map<string, T>();
   const clients = new Map<string, T>();
   for (const span of byStart) {

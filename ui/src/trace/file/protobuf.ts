@@ -11,7 +11,9 @@ export function readProtobufFile(bytes: Uint8Array): TraceFile {
   const spans = readTracesData(bytes);
   const traces = tracesOf(spans.length > 0 ? spans : readTracesData(firstFieldsOf(bytes)));
   if (traces.size === 0) {
-    throw new Error("The file is no text, and no protobuf with spans (expected: OTLP's TracesData).");
+    throw new Error(
+      "The file is no text, and no protobuf with spans (expected: OTLP's TracesData).",
+    );
   }
   return { traces, isCut: false };
 }

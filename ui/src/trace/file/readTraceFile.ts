@@ -21,7 +21,9 @@ export function readTraceFile(text: string): TraceFile {
   const { values, problem } = jsonValuesOf(text);
   const traces = tracesOf(values.flatMap(spansOf));
   if (traces.size === 0) {
-    throw new Error(`${problem === undefined ? "The file has no span with a trace ID and a span ID" : `The file is not JSON: ${problem}`} (expected: ${FORMATS}).`);
+    throw new Error(
+      `${problem === undefined ? "The file has no span with a trace ID and a span ID" : `The file is not JSON: ${problem}`} (expected: ${FORMATS}).`,
+    );
   }
   return { traces, isCut: problem !== undefined };
 }
@@ -41,13 +43,19 @@ export function tracesOf(spans: readonly FileSpan[]): Map<string, readonly FileS
 }
 
 function spansOf(value: unknown): FileSpan[] {
-  return isOtlp(value) ? readOtlp(value)
-    : isJaeger(value) ? readJaeger(value)
-    : isZipkin(value) ? readZipkin(value)
-    : isZipkinSpan(value) ? readZipkin([value])
-    : Array.isArray(value) ? value.flatMap(spansOf)
-    : isObject(value) ? spansInside(value)
-    : [];
+  return isOtlp(value)
+    ? readOtlp(value)
+    : isJaeger(value)
+      ? readJaeger(value)
+      : isZipkin(value)
+        ? readZipkin(value)
+        : isZipkinSpan(value)
+          ? readZipkin([value])
+          : Array.isArray(value)
+            ? value.flatMap(spansOf)
+            : isObject(value)
+              ? spansInside(value)
+              : [];
 }
 
 /** Members in which APIs wrap traces: Tempo's, Jaeger's, and Heliograph's own for all signals. */
@@ -63,7 +71,9 @@ function spansInside(value: JsonObject): FileSpan[] {
 
 /** Loggers whose lines are JSON have what they were given as a text. */
 function spansInText(text: unknown): FileSpan[] {
-  return typeof text === "string" && text.startsWith('{"resource') ? jsonValuesOf(text).values.flatMap(spansOf) : [];
+  return typeof text === "string" && text.startsWith('{"resource')
+    ? jsonValuesOf(text).values.flatMap(spansOf)
+    : [];
 }
 
 /** What a trace of a file is called in a list. */
@@ -77,8 +87,15 @@ export interface FileTrace {
 
 export function describeTrace(traceId: string, spans: readonly FileSpan[]): FileTrace {
   const ids = new Set(spans.map(({ span }) => span.spanId));
-  const earlier = (a: FileSpan, b: FileSpan) => (BigInt(b.span.startTimeUnixNano) < BigInt(a.span.startTimeUnixNano) ? b : a);
+  const earlier = (a: FileSpan, b: FileSpan) =>
+    BigInt(b.span.startTimeUnixNano) < BigInt(a.span.startTimeUnixNano) ? b : a;
   const roots = spans.filter(({ span }) => !ids.has(span.parentSpanId));
   const root = (roots.length > 0 ? roots : spans).reduce(earlier);
-  return { traceId, service: serviceOf(root), name: root.span.name, spanCount: spans.length, startUnixNano: root.span.startTimeUnixNano };
+  return {
+    traceId,
+    service: serviceOf(root),
+    name: root.span.name,
+    spanCount: spans.length,
+    startUnixNano: root.span.startTimeUnixNano,
+  };
 }

@@ -24,10 +24,20 @@ export function timed(spans: readonly FileSpan[]): readonly FileSpan[] {
   };
   return spans.map((one) => {
     const { span } = one;
-    if (span.startTimeUnixNano !== NO_TIME || !span.attributes.some(({ key }) => key === TIMESTAMP_MISSING)) {
+    if (
+      span.startTimeUnixNano !== NO_TIME ||
+      !span.attributes.some(({ key }) => key === TIMESTAMP_MISSING)
+    ) {
       return one;
     }
     const start = startOf(span.spanId);
-    return { ...one, span: { ...span, startTimeUnixNano: String(start), endTimeUnixNano: String(start + BigInt(span.endTimeUnixNano)) } };
+    return {
+      ...one,
+      span: {
+        ...span,
+        startTimeUnixNano: String(start),
+        endTimeUnixNano: String(start + BigInt(span.endTimeUnixNano)),
+      },
+    };
   });
 }

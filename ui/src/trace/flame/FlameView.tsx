@@ -1,5 +1,13 @@
 import { Maximize2 } from "lucide-react";
-import { useEffect, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent } from "react";
+import {
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type MouseEvent,
+} from "react";
 import type { TraceSearch } from "../../app/search";
 import { Button } from "../../controls/Button";
 import { plainText } from "../../controls/plainText";
@@ -28,7 +36,13 @@ export function FlameView({ view, search, change }: FlameViewProps) {
   const calls = useCalls(view.trace);
   const flame = useMemo(() => calls.data && flameOf(calls.data), [calls.data]);
   if (calls.error) {
-    return <Failure what="The flame graph could not be made" error={calls.error} retry={() => void calls.refetch()} />;
+    return (
+      <Failure
+        what="The flame graph could not be made"
+        error={calls.error}
+        retry={() => void calls.refetch()}
+      />
+    );
   }
   if (flame === undefined) {
     return <LoadingBar on />;
@@ -42,7 +56,13 @@ export function FlameView({ view, search, change }: FlameViewProps) {
 function Graph({ view, flame, search, change }: FlameViewProps & { readonly flame: Flame }) {
   const { skeleton } = view.trace;
   // Both look through the trace, and the graph is drawn again whenever the pointer moves.
-  const focus = useMemo(() => (search.frame === undefined ? -1 : flame.calls.longest.indexOf(rowOfSpan(skeleton, search.frame))), [search.frame, flame, skeleton]);
+  const focus = useMemo(
+    () =>
+      search.frame === undefined
+        ? -1
+        : flame.calls.longest.indexOf(rowOfSpan(skeleton, search.frame)),
+    [search.frame, flame, skeleton],
+  );
   const [current, setCurrent] = useState(Math.max(0, focus));
   const [pointed, setPointed] = useState(-1);
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -50,9 +70,16 @@ function Graph({ view, flame, search, change }: FlameViewProps & { readonly flam
   const { width, height } = useSize(scroller);
   const [scrollTop, setScrollTop] = useState(0);
   const palette = useTracePalette(skeleton);
-  const levels = useMemo(() => flame.calls.depth.reduce((most, depth) => Math.max(most, depth), 0) + 1, [flame]);
+  const levels = useMemo(
+    () => flame.calls.depth.reduce((most, depth) => Math.max(most, depth), 0) + 1,
+    [flame],
+  );
   const frames = useMemo(
-    () => framesOf(flame, focus, width, { first: Math.floor(scrollTop / FRAME_HEIGHT), last: Math.ceil((scrollTop + height) / FRAME_HEIGHT) }),
+    () =>
+      framesOf(flame, focus, width, {
+        first: Math.floor(scrollTop / FRAME_HEIGHT),
+        last: Math.ceil((scrollTop + height) / FRAME_HEIGHT),
+      }),
     [flame, focus, width, height, scrollTop],
   );
   useLayoutEffect(() => {
@@ -66,7 +93,10 @@ function Graph({ view, flame, search, change }: FlameViewProps & { readonly flam
   useEffect(() => {
     const top = flame.calls.depth[current] * FRAME_HEIGHT;
     const element = scroller.current;
-    if (element && (top < element.scrollTop || top + FRAME_HEIGHT > element.scrollTop + element.clientHeight)) {
+    if (
+      element &&
+      (top < element.scrollTop || top + FRAME_HEIGHT > element.scrollTop + element.clientHeight)
+    ) {
       element.scrollTop = top - element.clientHeight / 2;
     }
   }, [flame, current]);
@@ -75,12 +105,20 @@ function Graph({ view, flame, search, change }: FlameViewProps & { readonly flam
     setCurrent(call);
     view.jumpTo(flame.calls.longest[call]);
   };
-  const zoom = (call: number) => change({ frame: call < 0 ? undefined : spanIdOf(skeleton.columns.spanId, flame.calls.longest[call]) }, false);
+  const zoom = (call: number) =>
+    change(
+      {
+        frame: call < 0 ? undefined : spanIdOf(skeleton.columns.spanId, flame.calls.longest[call]),
+      },
+      false,
+    );
   const frameAt = (event: MouseEvent) => {
     const box = event.currentTarget.getBoundingClientRect();
     const level = Math.floor((event.clientY - box.top + scrollTop) / FRAME_HEIGHT);
     const x = event.clientX - box.left;
-    return frames.find((one) => one.level === level && x >= one.x && x < one.x + one.width)?.call ?? -1;
+    return (
+      frames.find((one) => one.level === level && x >= one.x && x < one.x + one.width)?.call ?? -1
+    );
   };
   const onClick = (event: MouseEvent) => {
     const call = frameAt(event);
@@ -91,10 +129,21 @@ function Graph({ view, flame, search, change }: FlameViewProps & { readonly flam
   };
   const onKeyDown = (event: KeyboardEvent) => {
     switch (event.key) {
-      case "ArrowUp": case "ArrowDown": case "ArrowLeft": case "ArrowRight": choose(neighbourOf(flame, current, event.key)); break;
-      case "Enter": zoom(current === focus ? -1 : current); break;
-      case "Escape": case "0": zoom(-1); break;
-      default: return;
+      case "ArrowUp":
+      case "ArrowDown":
+      case "ArrowLeft":
+      case "ArrowRight":
+        choose(neighbourOf(flame, current, event.key));
+        break;
+      case "Enter":
+        zoom(current === focus ? -1 : current);
+        break;
+      case "Escape":
+      case "0":
+        zoom(-1);
+        break;
+      default:
+        return;
     }
     event.preventDefault();
   };
@@ -103,7 +152,12 @@ function Graph({ view, flame, search, change }: FlameViewProps & { readonly flam
       <div className={css.info} role="status">
         <CallFacts flame={flame} skeleton={skeleton} call={pointed >= 0 ? pointed : current} />
         <span className="grow" />
-        {focus >= 0 && <Button look="ghost" onClick={() => zoom(-1)} title="Show all calls (0)"><Maximize2 size={13} aria-hidden="true" />All calls</Button>}
+        {focus >= 0 && (
+          <Button look="ghost" onClick={() => zoom(-1)} title="Show all calls (0)">
+            <Maximize2 size={13} aria-hidden="true" />
+            All calls
+          </Button>
+        )}
       </div>
       <div className={css.graph}>
         <canvas ref={canvas} aria-hidden="true" data-frames={frames.length} />
@@ -126,7 +180,15 @@ function Graph({ view, flame, search, change }: FlameViewProps & { readonly flam
 }
 
 /** What the call under the pointer, or else the current one, adds up to. */
-function CallFacts({ flame, skeleton, call }: { readonly flame: Flame; readonly skeleton: Skeleton; readonly call: number }) {
+function CallFacts({
+  flame,
+  skeleton,
+  call,
+}: {
+  readonly flame: Flame;
+  readonly skeleton: Skeleton;
+  readonly call: number;
+}) {
   const { calls, width, total } = flame;
   return (
     <>
@@ -134,8 +196,12 @@ function CallFacts({ flame, skeleton, call }: { readonly flame: Flame; readonly 
       <span className="text3">{plainText(skeleton.services[calls.service[call]])}</span>
       <b className="cut">{plainText(skeleton.names[calls.name[call]])}</b>
       {calls.spanCount[call] > 1 && <span>×{formatCount(calls.spanCount[call])}</span>}
-      <span title="What ran at once adds up, so there may be more work than the trace took">work <b>{formatDuration(width[call])}</b> {formatPercent(width[call], total)}</span>
-      <span>self <b>{formatDuration(calls.self[call])}</b></span>
+      <span title="What ran at once adds up, so there may be more work than the trace took">
+        work <b>{formatDuration(width[call])}</b> {formatPercent(width[call], total)}
+      </span>
+      <span>
+        self <b>{formatDuration(calls.self[call])}</b>
+      </span>
       <ErrorCount count={calls.errorCount[call]} />
     </>
   );

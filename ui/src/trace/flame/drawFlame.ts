@@ -28,7 +28,11 @@ export function drawFlame(context: CanvasRenderingContext2D, input: FlameInput):
   }
 }
 
-function drawFrame(context: CanvasRenderingContext2D, { flame, skeleton, current, focus, scrollTop, palette }: FlameInput, { call, level, x, width }: Frame): void {
+function drawFrame(
+  context: CanvasRenderingContext2D,
+  { flame, skeleton, current, focus, scrollTop, palette }: FlameInput,
+  { call, level, x, width }: Frame,
+): void {
   const { calls } = flame;
   const y = level * FRAME_HEIGHT - scrollTop;
   const inner = Math.max(0.5, width - 1);
@@ -56,7 +60,14 @@ function drawFrame(context: CanvasRenderingContext2D, { flame, skeleton, current
   }
 }
 
-function drawName(context: CanvasRenderingContext2D, name: string, x: number, y: number, room: number, palette: Palette): void {
+function drawName(
+  context: CanvasRenderingContext2D,
+  name: string,
+  x: number,
+  y: number,
+  room: number,
+  palette: Palette,
+): void {
   context.save();
   context.beginPath();
   context.rect(x, y, room, FRAME_HEIGHT);

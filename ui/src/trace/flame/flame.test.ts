@@ -8,7 +8,13 @@ import { traceFrom } from "../testRows";
 import { flameOf, framesOf, neighbourOf } from "./flame";
 
 const ALL = { first: 0, last: 99 };
-const { skeleton, structure } = traceFrom([[0, 0, 100], [1, 0, 40, { name: 1 }], [2, 0, 10, { name: 2 }], [1, 20, 60, { name: 3 }], [0, 0, 50, { name: 4 }]]);
+const { skeleton, structure } = traceFrom([
+  [0, 0, 100],
+  [1, 0, 40, { name: 1 }],
+  [2, 0, 10, { name: 2 }],
+  [1, 20, 60, { name: 3 }],
+  [0, 0, 50, { name: 4 }],
+]);
 const flame = flameOf(callsOf(skeleton, structure));
 
 test("a call is as wide as its own time and that of the calls below it", () => {
@@ -20,10 +26,15 @@ test("a call is as wide as its own time and that of the calls below it", () => {
 
 test("zoomed to a call, it and its callers take the whole width", () => {
   const frames = framesOf(flame, 1, 80, ALL).map((one) => [one.call, one.x, one.width]);
-  expect(frames).toEqual([[0, 0, 80], [1, 0, 80], [2, 0, 20]]);
+  expect(frames).toEqual([
+    [0, 0, 80],
+    [1, 0, 80],
+    [2, 0, 20],
+  ]);
 });
 
-test("only the levels in view are laid out", () => expect(framesOf(flame, -1, 170, { first: 1, last: 1 }).map((one) => one.call)).toEqual([1, 3]));
+test("only the levels in view are laid out", () =>
+  expect(framesOf(flame, -1, 170, { first: 1, last: 1 }).map((one) => one.call)).toEqual([1, 3]));
 
 test("a wide graph of many calls has no more frames than pixels on a level", () => {
   const big = prepareTrace(readSkeleton(writeSkeleton(generateTrace(2, 8_000)).buffer));
@@ -37,6 +48,14 @@ test("a wide graph of many calls has no more frames than pixels on a level", () 
 test("arrows go to callers, calls and neighbours", () => {
   expect([neighbourOf(flame, 2, "ArrowUp"), neighbourOf(flame, 0, "ArrowUp")]).toEqual([1, 0]);
   expect([neighbourOf(flame, 0, "ArrowDown"), neighbourOf(flame, 2, "ArrowDown")]).toEqual([1, 2]);
-  expect([neighbourOf(flame, 1, "ArrowRight"), neighbourOf(flame, 3, "ArrowRight"), neighbourOf(flame, 0, "ArrowRight")]).toEqual([3, 3, 4]);
-  expect([neighbourOf(flame, 3, "ArrowLeft"), neighbourOf(flame, 1, "ArrowLeft"), neighbourOf(flame, 4, "ArrowLeft")]).toEqual([1, 1, 0]);
+  expect([
+    neighbourOf(flame, 1, "ArrowRight"),
+    neighbourOf(flame, 3, "ArrowRight"),
+    neighbourOf(flame, 0, "ArrowRight"),
+  ]).toEqual([3, 3, 4]);
+  expect([
+    neighbourOf(flame, 3, "ArrowLeft"),
+    neighbourOf(flame, 1, "ArrowLeft"),
+    neighbourOf(flame, 4, "ArrowLeft"),
+  ]).toEqual([1, 1, 0]);
 });

@@ -60,7 +60,12 @@ const FRAME_PIXELS_MIN = 1;
  * The frames of some levels when the graph is zoomed to a call (-1: to none). Callers of that call take the whole width.
  * What is too narrow is left out with all that is below it, but for one frame a pixel.
  */
-export function framesOf(flame: Flame, focus: number, pixels: number, levels: { readonly first: number; readonly last: number }): Frame[] {
+export function framesOf(
+  flame: Flame,
+  focus: number,
+  pixels: number,
+  levels: { readonly first: number; readonly last: number },
+): Frame[] {
   const { calls, parent, width, left, total } = flame;
   const frames: Frame[] = [];
   for (let above = focus < 0 ? -1 : parent[focus]; above >= 0; above = parent[above]) {
@@ -70,7 +75,7 @@ export function framesOf(flame: Flame, focus: number, pixels: number, levels: { 
   const scale = pixels / Math.max(Number.MIN_VALUE, focus < 0 ? total : width[focus]);
   const painted: number[] = [];
   const end = focus < 0 ? calls.size.length : focus + calls.size[focus];
-  for (let call = Math.max(0, focus); call < end; ) {
+  for (let call = Math.max(0, focus); call < end;) {
     const level = calls.depth[call];
     const x = (left[call] - start) * scale;
     const wide = width[call] * scale;
@@ -85,10 +90,16 @@ export function framesOf(flame: Flame, focus: number, pixels: number, levels: { 
 }
 
 /** The call that an arrow key leads to; the same one where there is none. */
-export function neighbourOf({ calls, parent }: Flame, call: number, key: "ArrowUp" | "ArrowDown" | "ArrowLeft" | "ArrowRight"): number {
+export function neighbourOf(
+  { calls, parent }: Flame,
+  call: number,
+  key: "ArrowUp" | "ArrowDown" | "ArrowLeft" | "ArrowRight",
+): number {
   switch (key) {
-    case "ArrowUp": return parent[call] >= 0 ? parent[call] : call;
-    case "ArrowDown": return calls.size[call] > 1 ? call + 1 : call;
+    case "ArrowUp":
+      return parent[call] >= 0 ? parent[call] : call;
+    case "ArrowDown":
+      return calls.size[call] > 1 ? call + 1 : call;
     case "ArrowRight": {
       const next = call + calls.size[call];
       return next < parent.length && parent[next] === parent[call] ? next : call;

@@ -30,9 +30,18 @@ export function TraceLogs({ view, correlated }: TraceLogsProps) {
     enabled: wanted.ids.length > 0,
     staleTime: Infinity,
   });
-  const moments = useMemo(() => timelineOf(view.trace, correlated.data?.logs ?? [], events.data ?? []), [view, correlated.data, events.data]);
+  const moments = useMemo(
+    () => timelineOf(view.trace, correlated.data?.logs ?? [], events.data ?? []),
+    [view, correlated.data, events.data],
+  );
   if (correlated.error) {
-    return <Failure what="The trace's logs could not be loaded" error={correlated.error} retry={() => void correlated.refetch()} />;
+    return (
+      <Failure
+        what="The trace's logs could not be loaded"
+        error={correlated.error}
+        retry={() => void correlated.refetch()}
+      />
+    );
   }
   if (correlated.isLoading || events.isLoading) {
     return <LoadingBar on />;
@@ -42,26 +51,62 @@ export function TraceLogs({ view, correlated }: TraceLogsProps) {
       <PartialStrip statistics={correlated.data?.statistics} />
       {wanted.more && <Strip>Events of the first {wanted.ids.length} spans that have any.</Strip>}
       {events.error && <Strip>The spans' events could not be loaded: {events.error.message}</Strip>}
-      {moments.length > 0 ? <MomentList view={view} moments={moments} /> : <Empty isFile={source.http === undefined} />}
+      {moments.length > 0 ? (
+        <MomentList view={view} moments={moments} />
+      ) : (
+        <Empty isFile={source.http === undefined} />
+      )}
     </>
   );
 }
 
 function Empty({ isFile }: { readonly isFile: boolean }) {
-  return isFile
-    ? <Message title="The spans of this file have no events"><p>A trace file has no log records.</p></Message>
-    : <Message title="No log record carries this trace's ID"><p>Records get it from the SDK or a logging bridge when they are written inside a span. Its spans have no events either.</p></Message>;
+  return isFile ? (
+    <Message title="The spans of this file have no events">
+      <p>A trace file has no log records.</p>
+    </Message>
+  ) : (
+    <Message title="No log record carries this trace's ID">
+      <p>
+        Records get it from the SDK or a logging bridge when they are written inside a span. Its
+        spans have no events either.
+      </p>
+    </Message>
+  );
 }
 
-function MomentList({ view, moments }: { readonly view: WaterfallView; readonly moments: readonly Moment[] }) {
+function MomentList({
+  view,
+  moments,
+}: {
+  readonly view: WaterfallView;
+  readonly moments: readonly Moment[];
+}) {
   const scroller = useRef<HTMLDivElement>(null);
   const { selected } = useParts(view, ["selected"]);
-  const virtual = useVirtualizer({ count: moments.length, getScrollElement: () => scroller.current, estimateSize: () => ROW_HEIGHT, overscan: 10 });
+  const virtual = useVirtualizer({
+    count: moments.length,
+    getScrollElement: () => scroller.current,
+    estimateSize: () => ROW_HEIGHT,
+    overscan: 10,
+  });
   return (
-    <div ref={scroller} className={css.logs} tabIndex={0} role="region" aria-label="Log records and events of the trace">
+    <div
+      ref={scroller}
+      className={css.logs}
+      tabIndex={0}
+      role="region"
+      aria-label="Log records and events of the trace"
+    >
       <div style={{ height: virtual.getTotalSize(), position: "relative" }}>
         {virtual.getVirtualItems().map((item) => (
-          <Line key={item.key} view={view} moment={moments[item.index]} selected={selected} top={item.start} />
+          <Line
+            key={item.key}
+            view={view}
+            moment={moments[item.index]}
+            selected={selected}
+            top={item.start}
+          />
         ))}
       </div>
     </div>
@@ -78,10 +123,25 @@ interface LineProps {
 function Line({ view, moment, selected, top }: LineProps) {
   const { time, row, service, text, record, isError } = moment;
   return (
-    <button type="button" className={css.log} style={{ transform: `translateY(${top}px)` }} aria-current={row >= 0 && row === selected} onClick={() => row >= 0 && view.jumpTo(row)}>
+    <button
+      type="button"
+      className={css.log}
+      style={{ transform: `translateY(${top}px)` }}
+      aria-current={row >= 0 && row === selected}
+      onClick={() => row >= 0 && view.jumpTo(row)}
+    >
       <span className="mono text3 number">{formatOffset(time)}</span>
-      {record ? <Severity record={record} /> : <span className={isError ? "errorText" : "text3"} title="Event of a span">◆</span>}
-      <span className={css.service}><ServiceSquare service={service} /><span className="cut">{plainText(service)}</span></span>
+      {record ? (
+        <Severity record={record} />
+      ) : (
+        <span className={isError ? "errorText" : "text3"} title="Event of a span">
+          ◆
+        </span>
+      )}
+      <span className={css.service}>
+        <ServiceSquare service={service} />
+        <span className="cut">{plainText(service)}</span>
+      </span>
       <span className={`mono cut ${isError ? "errorText" : ""}`}>{plainText(text)}</span>
     </button>
   );

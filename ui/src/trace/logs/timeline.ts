@@ -24,7 +24,10 @@ export interface Moment {
 }
 
 /** IDs of the first spans that have events, and whether there are more. */
-export function spansWithEvents({ skeleton }: LoadedTrace): { readonly ids: string[]; readonly more: boolean } {
+export function spansWithEvents({ skeleton }: LoadedTrace): {
+  readonly ids: string[];
+  readonly more: boolean;
+} {
   const { flags, spanId } = skeleton.columns;
   const ids: string[] = [];
   for (let row = 0; row < skeleton.rowCount; row++) {
@@ -40,26 +43,50 @@ export function spansWithEvents({ skeleton }: LoadedTrace): { readonly ids: stri
 
 function textOf({ name, attributes }: SpanEvent): string {
   const message = attributeText(attributes, "exception.message");
-  const exception = [attributeText(attributes, "exception.type"), message].filter((one) => one !== undefined).join(": ");
-  const rest = attributes.filter((one) => !one.key.startsWith("exception.")).map((one) => `${one.key}=${one.text}`);
+  const exception = [attributeText(attributes, "exception.type"), message]
+    .filter((one) => one !== undefined)
+    .join(": ");
+  const rest = attributes
+    .filter((one) => !one.key.startsWith("exception."))
+    .map((one) => `${one.key}=${one.text}`);
   return [name, exception, ...rest].filter((one) => one !== "").join(" ");
 }
 
 /** Records and events in order of time. */
-export function timelineOf(trace: LoadedTrace, logs: readonly LogRecord[], spans: readonly SpanDetails[]): Moment[] {
+export function timelineOf(
+  trace: LoadedTrace,
+  logs: readonly LogRecord[],
+  spans: readonly SpanDetails[],
+): Moment[] {
   const { skeleton } = trace;
-  const rows = rowsOfSpans(skeleton, [...logs, ...spans].map((one) => one.spanId));
+  const rows = rowsOfSpans(
+    skeleton,
+    [...logs, ...spans].map((one) => one.spanId),
+  );
   const rowOf = (spanId: string) => rows.get(spanId) ?? -1;
   const moments = [
     ...logs.map((record): Moment => {
       const severity = severityRange(record.severityNumber);
-      return { kind: "log", time: nanosBetween(skeleton.start, record.time), row: rowOf(record.spanId), service: record.service, text: record.body, record, isError: severity === "error" || severity === "fatal" };
+      return {
+        kind: "log",
+        time: nanosBetween(skeleton.start, record.time),
+        row: rowOf(record.spanId),
+        service: record.service,
+        text: record.body,
+        record,
+        isError: severity === "error" || severity === "fatal",
+      };
     }),
     ...spans.flatMap((span) => {
       const row = rowOf(span.spanId);
       const service = skeleton.services[skeleton.columns.service[row]] ?? "";
       return span.events.map((event): Moment => ({
-        kind: "event", time: nanosBetween(skeleton.start, event.time), row, service, record: undefined, isError: event.name === "exception",
+        kind: "event",
+        time: nanosBetween(skeleton.start, event.time),
+        row,
+        service,
+        record: undefined,
+        isError: event.name === "exception",
         text: textOf(event),
       }));
     }),

@@ -26,23 +26,56 @@ export function MapView({ view }: { readonly view: WaterfallView }) {
   const scroller = useRef<HTMLDivElement>(null);
   const { width } = useSize(scroller);
   // The last services are seen without scrolling as long as their names can be read.
-  const zoom = width === 0 ? 1 : Math.min(1, Math.max(ZOOM_MIN, (width - 2 * MARGIN_PIXELS) / layout.width));
+  const zoom =
+    width === 0 ? 1 : Math.min(1, Math.max(ZOOM_MIN, (width - 2 * MARGIN_PIXELS) / layout.width));
   const place = (service: number): Place => layout.places.get(service) ?? { x: 0, y: 0 };
   const touches = ({ from, to }: MapEdge) => pointed === from || pointed === to;
   if (map.nodes.length === 0) {
     return <Message title="This trace has no spans" />;
   }
   return (
-    <div ref={scroller} className={css.scroller} tabIndex={0} role="region" aria-label="Services of the trace">
+    <div
+      ref={scroller}
+      className={css.scroller}
+      tabIndex={0}
+      role="region"
+      aria-label="Services of the trace"
+    >
       <div className={css.map} style={{ width: layout.width, height: layout.height, zoom }}>
         <svg width={layout.width} height={layout.height} aria-hidden="true">
-          {map.edges.map((edge) => <path key={`${edge.from} ${edge.to}`} d={line(place(edge.from), place(edge.to))} data-on={touches(edge) || undefined} data-error={edge.errorCount > 0 || undefined} strokeWidth={1 + Math.min(3, Math.log10(edge.callCount))} />)}
+          {map.edges.map((edge) => (
+            <path
+              key={`${edge.from} ${edge.to}`}
+              d={line(place(edge.from), place(edge.to))}
+              data-on={touches(edge) || undefined}
+              data-error={edge.errorCount > 0 || undefined}
+              strokeWidth={1 + Math.min(3, Math.log10(edge.callCount))}
+            />
+          ))}
         </svg>
-        {map.edges.filter((edge) => touches(edge) || (pointed === undefined && map.edges.length <= LABELS_MAX)).map((edge) => (
-          <EdgeLabel key={`${edge.from} ${edge.to}`} edge={edge} from={place(edge.from)} to={place(edge.to)} choose={() => view.jumpTo(edge.longest)} name={`${nameOf(view, edge.from)} to ${nameOf(view, edge.to)}`} />
-        ))}
+        {map.edges
+          .filter(
+            (edge) => touches(edge) || (pointed === undefined && map.edges.length <= LABELS_MAX),
+          )
+          .map((edge) => (
+            <EdgeLabel
+              key={`${edge.from} ${edge.to}`}
+              edge={edge}
+              from={place(edge.from)}
+              to={place(edge.to)}
+              choose={() => view.jumpTo(edge.longest)}
+              name={`${nameOf(view, edge.from)} to ${nameOf(view, edge.to)}`}
+            />
+          ))}
         {map.nodes.map((node) => (
-          <ServiceNode key={node.service} view={view} node={node} place={place(node.service)} selected={selected} point={setPointed} />
+          <ServiceNode
+            key={node.service}
+            view={view}
+            node={node}
+            place={place(node.service)}
+            selected={selected}
+            point={setPointed}
+          />
         ))}
       </div>
     </div>
@@ -50,7 +83,9 @@ export function MapView({ view }: { readonly view: WaterfallView }) {
 }
 
 function nameOf(view: WaterfallView, service: number): string {
-  return service === NOT_RECEIVED ? "not received" : plainText(view.trace.skeleton.services[service]);
+  return service === NOT_RECEIVED
+    ? "not received"
+    : plainText(view.trace.skeleton.services[service]);
 }
 
 /** From the right edge of the caller to the left edge of the called; a call back goes the other way round. */
@@ -78,10 +113,23 @@ function EdgeLabel({ edge, from, to, name, choose }: EdgeLabelProps) {
   const x = isBack ? to.x + NODE_WIDTH + 6 : to.x - 8;
   const y = to.y + NODE_HEIGHT / 2 + (from.y < to.y ? -9 : from.y > to.y ? 9 : -9);
   return (
-    <button type="button" className={css.edge} style={{ left: x, top: y }} data-back={isBack || undefined} onClick={choose} title="Select the longest call">
+    <button
+      type="button"
+      className={css.edge}
+      style={{ left: x, top: y }}
+      data-back={isBack || undefined}
+      onClick={choose}
+      title="Select the longest call"
+    >
       <span className="hidden">{name}: </span>
-      {edge.callCount > 1 && <>×{formatCount(edge.callCount)} </>}{formatDuration(edge.total)}
-      {edge.errorCount > 0 && <span className="errorText"><CircleAlert size={10} aria-hidden="true" />{formatCount(edge.errorCount)}</span>}
+      {edge.callCount > 1 && <>×{formatCount(edge.callCount)} </>}
+      {formatDuration(edge.total)}
+      {edge.errorCount > 0 && (
+        <span className="errorText">
+          <CircleAlert size={10} aria-hidden="true" />
+          {formatCount(edge.errorCount)}
+        </span>
+      )}
     </button>
   );
 }
@@ -99,7 +147,12 @@ function ServiceNode({ view, node, place, selected, point }: ServiceNodeProps) {
   const { service, spanCount, errorCount, waited, longest } = node;
   const style = { left: place.x, top: place.y, width: NODE_WIDTH, height: NODE_HEIGHT };
   if (service === NOT_RECEIVED) {
-    return <div className={`${css.node} ${css.missing}`} style={style}><b>not received</b><span>missing parents</span></div>;
+    return (
+      <div className={`${css.node} ${css.missing}`} style={style}>
+        <b>not received</b>
+        <span>missing parents</span>
+      </div>
+    );
   }
   const isSelected = selected >= 0 && columns.service[selected] === service;
   return (
@@ -118,10 +171,20 @@ function ServiceNode({ view, node, place, selected, point }: ServiceNodeProps) {
       <b className="cut">{nameOf(view, service) || "(no name)"}</b>
       <span>
         {formatCount(spanCount)} {spanCount === 1 ? "span" : "spans"}
-        {errorCount > 0 && <span className="errorText"><CircleAlert size={11} aria-label="errors" />{formatCount(errorCount)}</span>}
+        {errorCount > 0 && (
+          <span className="errorText">
+            <CircleAlert size={11} aria-label="errors" />
+            {formatCount(errorCount)}
+          </span>
+        )}
         <span title="Of the critical path">{formatPercent(waited, duration)}</span>
       </span>
-      <i style={{ width: `${(100 * waited) / Math.max(1, duration)}%`, background: serviceColour(view.trace.skeleton.services[service]) }} />
+      <i
+        style={{
+          width: `${(100 * waited) / Math.max(1, duration)}%`,
+          background: serviceColour(view.trace.skeleton.services[service]),
+        }}
+      />
     </button>
   );
 }

@@ -39,9 +39,18 @@ export function layoutMap(map: ServiceMap): MapLayout {
   const places = new Map<number, Place>();
   columns.forEach((column, at) => {
     const top = (height - (column.length * (NODE_HEIGHT + ROW_GAP) - ROW_GAP)) / 2;
-    column.forEach((service, index) => places.set(service, { x: at * (NODE_WIDTH + COLUMN_GAP), y: top + index * (NODE_HEIGHT + ROW_GAP) }));
+    column.forEach((service, index) =>
+      places.set(service, {
+        x: at * (NODE_WIDTH + COLUMN_GAP),
+        y: top + index * (NODE_HEIGHT + ROW_GAP),
+      }),
+    );
   });
-  return { places, width: Math.max(0, columns.length * (NODE_WIDTH + COLUMN_GAP) - COLUMN_GAP), height: Math.max(0, height) };
+  return {
+    places,
+    width: Math.max(0, columns.length * (NODE_WIDTH + COLUMN_GAP) - COLUMN_GAP),
+    height: Math.max(0, height),
+  };
 }
 
 /** Each service one column right of the last of its callers. */
@@ -90,18 +99,33 @@ function withoutWayBack({ edges }: ServiceMap): { from: number; to: number }[] {
   });
 }
 
-function neighbours({ edges }: ServiceMap, of: "from" | "to", other: "from" | "to"): Map<number, number[]> {
+function neighbours(
+  { edges }: ServiceMap,
+  of: "from" | "to",
+  other: "from" | "to",
+): Map<number, number[]> {
   const found = new Map<number, number[]>();
   edges.forEach((edge) => found.set(edge[of], [...(found.get(edge[of]) ?? []), edge[other]]));
   return found;
 }
 
 /** Sorts a column by the mean place of each service's neighbours in the column beside it. */
-function arrange(column: number[], beside: readonly number[], neighboursOf: ReadonlyMap<number, readonly number[]>): void {
+function arrange(
+  column: number[],
+  beside: readonly number[],
+  neighboursOf: ReadonlyMap<number, readonly number[]>,
+): void {
   const place = new Map(beside.map((service, index) => [service, index]));
-  const mean = new Map(column.map((service, index) => {
-    const places = (neighboursOf.get(service) ?? []).map((one) => place.get(one)).filter((one) => one !== undefined);
-    return [service, places.length === 0 ? index : places.reduce((sum, one) => sum + one, 0) / places.length];
-  }));
+  const mean = new Map(
+    column.map((service, index) => {
+      const places = (neighboursOf.get(service) ?? [])
+        .map((one) => place.get(one))
+        .filter((one) => one !== undefined);
+      return [
+        service,
+        places.length === 0 ? index : places.reduce((sum, one) => sum + one, 0) / places.length,
+      ];
+    }),
+  );
   column.sort((a, b) => (mean.get(a) ?? 0) - (mean.get(b) ?? 0));
 }

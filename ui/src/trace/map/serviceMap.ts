@@ -41,7 +41,13 @@ export function serviceMapOf(trace: LoadedTrace): ServiceMap {
   for (let row = 0; row < rowCount; row++) {
     const service = serviceAt(trace, row);
     const error = columns.flags[row] & FLAG_ERROR ? 1 : 0;
-    const node = nodes.get(service) ?? { service, spanCount: 0, errorCount: 0, waited: path.waitedByService[service] ?? 0, longest: -1 };
+    const node = nodes.get(service) ?? {
+      service,
+      spanCount: 0,
+      errorCount: 0,
+      waited: path.waitedByService[service] ?? 0,
+      longest: -1,
+    };
     nodes.set(service, node);
     if (service !== NOT_RECEIVED) {
       node.spanCount++;
@@ -51,7 +57,14 @@ export function serviceMapOf(trace: LoadedTrace): ServiceMap {
     const from = structure.parent[row] < 0 ? service : serviceAt(trace, structure.parent[row]);
     if (from !== service) {
       const key = (from + 1) * (skeleton.services.length + 1) + service;
-      const edge = edges.get(key) ?? { from, to: service, callCount: 0, errorCount: 0, total: 0, longest: -1 };
+      const edge = edges.get(key) ?? {
+        from,
+        to: service,
+        callCount: 0,
+        errorCount: 0,
+        total: 0,
+        longest: -1,
+      };
       edges.set(key, edge);
       edge.callCount++;
       edge.errorCount += error;
@@ -59,7 +72,10 @@ export function serviceMapOf(trace: LoadedTrace): ServiceMap {
       edge.longest = longer(trace, edge.longest, row);
     }
   }
-  return { nodes: [...nodes.values()], edges: [...edges.values()].sort((a, b) => b.total - a.total) };
+  return {
+    nodes: [...nodes.values()],
+    edges: [...edges.values()].sort((a, b) => b.total - a.total),
+  };
 }
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
@@ -70,6 +86,14 @@ function serviceAt({ skeleton: { columns } }: LoadedTrace, row: number): number 
   return columns.flags[row] & FLAG_PLACEHOLDER ? NOT_RECEIVED : columns.service[row];
 }
 
-function longer({ skeleton: { columns: { duration } } }: LoadedTrace, known: number, row: number): number {
+function longer(
+  {
+    skeleton: {
+      columns: { duration },
+    },
+  }: LoadedTrace,
+  known: number,
+  row: number,
+): number {
   return known < 0 || duration[row] > duration[known] ? row : known;
 }

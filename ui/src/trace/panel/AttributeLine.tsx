@@ -21,11 +21,16 @@ export function AttributeLine({ attribute, level }: AttributeLineProps) {
   const long = text.length > LONG_CHARACTERS ? css.long : "";
   return (
     <div className={css.attribute}>
-      <dt title={key}><span>{plainText(key)}</span><small className={css.type}>{type}</small></dt>
+      <dt title={key}>
+        <span>{plainText(key)}</span>
+        <small className={css.type}>{type}</small>
+      </dt>
       <dd>
         <div className={`${css.value} ${long}`}>{plainText(text)}</div>
         <span className={css.acts}>
-          {level !== undefined && isScalar(type) && <FilterLinks query={`${level}.${key}`} text={text} />}
+          {level !== undefined && isScalar(type) && (
+            <FilterLinks query={`${level}.${key}`} text={text} />
+          )}
           <CopyValue what={key} text={text} />
         </span>
       </dd>
@@ -41,8 +46,22 @@ function FilterLinks({ query, text }: { readonly query: string; readonly text: s
   const shared = keepShared(useSearch({ strict: false }) as SharedSearch);
   return (
     <>
-      <Link to="/traces" search={{ ...shared, q: conditionText(query, text, false) }} aria-label={`Traces with ${query} = ${text}`} title="Traces with this"><Plus size={12} aria-hidden="true" /></Link>
-      <Link to="/traces" search={{ ...shared, q: conditionText(query, text, true) }} aria-label={`Traces with another ${query}`} title="Traces with another value"><Minus size={12} aria-hidden="true" /></Link>
+      <Link
+        to="/traces"
+        search={{ ...shared, q: conditionText(query, text, false) }}
+        aria-label={`Traces with ${query} = ${text}`}
+        title="Traces with this"
+      >
+        <Plus size={12} aria-hidden="true" />
+      </Link>
+      <Link
+        to="/traces"
+        search={{ ...shared, q: conditionText(query, text, true) }}
+        aria-label={`Traces with another ${query}`}
+        title="Traces with another value"
+      >
+        <Minus size={12} aria-hidden="true" />
+      </Link>
     </>
   );
 }
@@ -56,5 +75,9 @@ function CopyValue({ what, text }: { readonly what: string; readonly text: strin
     });
   };
   const Icon = copied ? Check : Copy;
-  return <button type="button" onClick={copy} aria-label={`Copy ${what}`} title="Copy"><Icon size={12} aria-hidden="true" /></button>;
+  return (
+    <button type="button" onClick={copy} aria-label={`Copy ${what}`} title="Copy">
+      <Icon size={12} aria-hidden="true" />
+    </button>
+  );
 }

@@ -16,17 +16,33 @@ export function Attributes({ span }: { readonly span: SpanDetails }) {
     { key: "version", type: "str", text: span.scopeVersion },
   ];
   const wanted = filter.trim().toLowerCase();
-  const matching = (list: readonly Attribute[]) => list.filter((one) => `${one.key}=${one.text}`.toLowerCase().includes(wanted));
+  const matching = (list: readonly Attribute[]) =>
+    list.filter((one) => `${one.key}=${one.text}`.toLowerCase().includes(wanted));
   return (
     <section className={css.section}>
       <h3>
         Attributes <small>{count}</small>
-        {span.droppedAttributes > 0 && <span className="warnText">dropped {span.droppedAttributes}</span>}
-        {count >= FILTER_MIN && <input className={css.filter} value={filter} onChange={(event) => setFilter(event.target.value)} placeholder="Filter" aria-label="Filter attributes" spellCheck={false} />}
+        {span.droppedAttributes > 0 && (
+          <span className="warnText">dropped {span.droppedAttributes}</span>
+        )}
+        {count >= FILTER_MIN && (
+          <input
+            className={css.filter}
+            value={filter}
+            onChange={(event) => setFilter(event.target.value)}
+            placeholder="Filter"
+            aria-label="Filter attributes"
+            spellCheck={false}
+          />
+        )}
       </h3>
       <Group name="Span" level="span" list={matching(span.attributes)} />
       <Group name="Resource" level="resource" list={matching(span.resource)} />
-      <Group name="Scope" level={undefined} list={matching(scope.filter(({ text }) => text !== ""))} />
+      <Group
+        name="Scope"
+        level={undefined}
+        list={matching(scope.filter(({ text }) => text !== ""))}
+      />
       <Group name="Scope attributes" level="scope" list={matching(span.scope)} />
     </section>
   );
@@ -46,7 +62,11 @@ function Group({ name, level, list }: GroupProps) {
   return (
     <>
       <div className={css.group}>{name}</div>
-      <dl>{list.map((one, index) => <AttributeLine key={`${one.key} ${index}`} attribute={one} level={level} />)}</dl>
+      <dl>
+        {list.map((one, index) => (
+          <AttributeLine key={`${one.key} ${index}`} attribute={one} level={level} />
+        ))}
+      </dl>
     </>
   );
 }

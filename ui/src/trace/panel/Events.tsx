@@ -21,9 +21,18 @@ export function Events({ span }: { readonly span: SpanDetails }) {
   const left = span.events.length - count;
   return (
     <section className={css.section}>
-      <h3>Events <small>{formatCount(span.events.length)}</small><span>dropped {formatCount(span.droppedEvents)}</span></h3>
-      {span.events.slice(0, count).map((event, index) => <Event key={index} event={event} spanStart={span.start} />)}
-      {left > 0 && <button type="button" className={css.more} onClick={() => setCount(count + MORE)}>Show {formatCount(Math.min(MORE, left))} more{left > MORE && ` of ${formatCount(left)}`}</button>}
+      <h3>
+        Events <small>{formatCount(span.events.length)}</small>
+        <span>dropped {formatCount(span.droppedEvents)}</span>
+      </h3>
+      {span.events.slice(0, count).map((event, index) => (
+        <Event key={index} event={event} spanStart={span.start} />
+      ))}
+      {left > 0 && (
+        <button type="button" className={css.more} onClick={() => setCount(count + MORE)}>
+          Show {formatCount(Math.min(MORE, left))} more{left > MORE && ` of ${formatCount(left)}`}
+        </button>
+      )}
     </section>
   );
 }
@@ -36,10 +45,17 @@ function Event({ event, spanStart }: { readonly event: SpanEvent; readonly spanS
     <>
       <div className={css.line}>
         <span className="text3">{formatOffset(nanosBetween(spanStart, event.time))}</span>
-        <span className="errorText">{isException && <CircleAlert size={12} aria-label="exception" />}</span>
+        <span className="errorText">
+          {isException && <CircleAlert size={12} aria-label="exception" />}
+        </span>
         <span className={isException ? "errorText" : "text2"}>
           {plainText(event.name)} {type && plainText(type)}
-          {rest.map((one, index) => <span key={index} className="text3"> {plainText(one.key)}={plainText(one.text)}</span>)}
+          {rest.map((one, index) => (
+            <span key={index} className="text3">
+              {" "}
+              {plainText(one.key)}={plainText(one.text)}
+            </span>
+          ))}
         </span>
       </div>
       {isException && <Exception event={event} />}

@@ -18,15 +18,25 @@ export function Exception({ event }: { readonly event: SpanEvent }) {
   }
   const lines = stackLines(plainText(stack ?? ""));
   // Most stacks begin with the type and the message again.
-  const frames = message !== undefined && type !== "" && lines[0]?.text.includes(plainText(type)) ? lines.slice(1) : lines;
+  const frames =
+    message !== undefined && type !== "" && lines[0]?.text.includes(plainText(type))
+      ? lines.slice(1)
+      : lines;
   const shown = all ? frames : frames.slice(0, SHOWN_AT_FIRST);
   return (
     <div className={css.stack} tabIndex={0} role="region" aria-label="Exception">
       {message && <p>{plainText(message)}</p>}
       {shown.map((line, index) => (
-        <div key={index} data-library={line.isLibrary || undefined}><span>{line.text}</span><span>{line.location}</span></div>
+        <div key={index} data-library={line.isLibrary || undefined}>
+          <span>{line.text}</span>
+          <span>{line.location}</span>
+        </div>
       ))}
-      {shown.length < frames.length && <button type="button" onClick={() => setAll(true)}>{frames.length - shown.length} more lines</button>}
+      {shown.length < frames.length && (
+        <button type="button" onClick={() => setAll(true)}>
+          {frames.length - shown.length} more lines
+        </button>
+      )}
     </div>
   );
 }

@@ -19,18 +19,38 @@ export function Links({ view, span }: LinksProps) {
     return null;
   }
   const { skeleton } = view.trace;
-  const rows = rowsOfSpans(skeleton, span.links.map((link) => link.spanId));
+  const rows = rowsOfSpans(
+    skeleton,
+    span.links.map((link) => link.spanId),
+  );
   return (
     <section className={css.section}>
-      <h3>Links <small>{formatCount(span.links.length)}</small>{span.droppedLinks > 0 && <span>dropped {formatCount(span.droppedLinks)}</span>}</h3>
+      <h3>
+        Links <small>{formatCount(span.links.length)}</small>
+        {span.droppedLinks > 0 && <span>dropped {formatCount(span.droppedLinks)}</span>}
+      </h3>
       {span.links.map((link, index) => {
         const row = link.traceId === skeleton.traceId ? (rows.get(link.spanId) ?? -1) : -1;
         const text = `span ${link.spanId}${link.attributes.map((one) => ` ${one.key}=${one.text}`).join("")}`;
         const className = `${css.line} ${css.linkLine}`;
         return row >= 0 ? (
-          <button key={index} type="button" className={className} onClick={() => view.jumpTo(row)}><span className="accentText">this trace</span><span /><span className="text2">{plainText(text)}</span></button>
+          <button key={index} type="button" className={className} onClick={() => view.jumpTo(row)}>
+            <span className="accentText">this trace</span>
+            <span />
+            <span className="text2">{plainText(text)}</span>
+          </button>
         ) : (
-          <Link key={index} to="/trace/$traceId" params={{ traceId: link.traceId }} search={{ ...shared, span: link.spanId }} className={className}><span className="accentText">{link.traceId.slice(0, 8)}</span><span /><span className="text2">{plainText(text)}</span></Link>
+          <Link
+            key={index}
+            to="/trace/$traceId"
+            params={{ traceId: link.traceId }}
+            search={{ ...shared, span: link.spanId }}
+            className={className}
+          >
+            <span className="accentText">{link.traceId.slice(0, 8)}</span>
+            <span />
+            <span className="text2">{plainText(text)}</span>
+          </Link>
         );
       })}
     </section>

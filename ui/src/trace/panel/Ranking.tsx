@@ -15,7 +15,8 @@ export function Ranking({ traceId, spanId }: RankingProps) {
   const { http, key } = useSource();
   const query = useQuery({
     queryKey: ["rank", key, traceId, spanId],
-    queryFn: async ({ signal }) => (http && (await rankSpans(http, traceId, [spanId], signal))[0]) ?? null,
+    queryFn: async ({ signal }) =>
+      (http && (await rankSpans(http, traceId, [spanId], signal))[0]) ?? null,
     enabled: http !== undefined,
     // While a huge trace is being read there may be no memory for this.
     retry: 3,
@@ -23,10 +24,16 @@ export function Ranking({ traceId, spanId }: RankingProps) {
     staleTime: Infinity,
   });
   // One span is no distribution. A failure costs this section and nothing else.
-  return query.data && query.data.operation.spanCount > 1 ? <Distribution ranked={query.data} /> : null;
+  return query.data && query.data.operation.spanCount > 1 ? (
+    <Distribution ranked={query.data} />
+  ) : null;
 }
 
-function Distribution({ ranked: { shareBelow, durationNanos, operation } }: { readonly ranked: RankedSpan }) {
+function Distribution({
+  ranked: { shareBelow, durationNanos, operation },
+}: {
+  readonly ranked: RankedSpan;
+}) {
   const { spanCount, p50Nanos, p99Nanos, durations } = operation;
   return (
     <section className={css.section}>
@@ -34,7 +41,9 @@ function Distribution({ ranked: { shareBelow, durationNanos, operation } }: { re
         {percentileName(shareBelow)} of this operation
         <small>{formatCount(spanCount)} spans within an hour</small>
       </h3>
-      {durations && <Bars durations={durations} own={durationNanos} p50={p50Nanos} p99={p99Nanos} />}
+      {durations && (
+        <Bars durations={durations} own={durationNanos} p50={p50Nanos} p99={p99Nanos} />
+      )}
     </section>
   );
 }
@@ -54,18 +63,41 @@ function Bars({ durations, own, p50, p99 }: BarsProps) {
   const at = (nanos: number) => histogram.place(nanos);
   // The span's own duration is always named, the others where there is room.
   const named = [{ text: formatDuration(own), place: at(own), own: true }];
-  for (const [name, nanos] of [["p99", p99], ["p50", p50]] as const) {
+  for (const [name, nanos] of [
+    ["p99", p99],
+    ["p50", p50],
+  ] as const) {
     if (named.every((one) => Math.abs(one.place - at(nanos)) > LABEL_SHARE)) {
       named.push({ text: `${name} ${formatDuration(nanos)}`, place: at(nanos), own: false });
     }
   }
   return (
-    <div className={css.histogram} role="img" aria-label={`p50 ${formatDuration(p50)}, p99 ${formatDuration(p99)}, this span ${formatDuration(own)}`}>
+    <div
+      className={css.histogram}
+      role="img"
+      aria-label={`p50 ${formatDuration(p50)}, p99 ${formatDuration(p99)}, this span ${formatDuration(own)}`}
+    >
       <div>
-        {histogram.bars.map((bar) => <i key={bar.left} data-own={bar.holdsOwn || undefined} style={{ height: `${100 * Math.max(bar.height, bar.holdsOwn ? 0.08 : 0)}%` }} />)}
-        {[p50, p99].map((nanos, index) => <u key={index} style={{ left: `${100 * at(nanos)}%` }} />)}
+        {histogram.bars.map((bar) => (
+          <i
+            key={bar.left}
+            data-own={bar.holdsOwn || undefined}
+            style={{ height: `${100 * Math.max(bar.height, bar.holdsOwn ? 0.08 : 0)}%` }}
+          />
+        ))}
+        {[p50, p99].map((nanos, index) => (
+          <u key={index} style={{ left: `${100 * at(nanos)}%` }} />
+        ))}
       </div>
-      {named.map((one) => <span key={one.text} data-own={one.own || undefined} style={{ left: `${100 * Math.min(0.88, Math.max(0.1, one.place))}%` }}>{one.text}</span>)}
+      {named.map((one) => (
+        <span
+          key={one.text}
+          data-own={one.own || undefined}
+          style={{ left: `${100 * Math.min(0.88, Math.max(0.1, one.place))}%` }}
+        >
+          {one.text}
+        </span>
+      ))}
     </div>
   );
 }

@@ -20,34 +20,79 @@ interface RunPanelProps {
 /** What repeats add up to, and those that took longest. */
 export function RunPanel({ view, row, run, close }: RunPanelProps) {
   const { services, names, columns, duration } = view.trace.skeleton;
-  const slowest = Array.from(run.members).sort((a, b) => columns.duration[b] - columns.duration[a]).slice(0, SHOWN);
+  const slowest = Array.from(run.members)
+    .sort((a, b) => columns.duration[b] - columns.duration[a])
+    .slice(0, SHOWN);
   return (
     <>
       <header className={css.head}>
         <div>
           <ServiceSquare service={services[columns.service[row]]} size={10} />
-          <h2>×{formatCount(run.members.length)} {plainText(names[columns.name[row]])}</h2>
-          {run.errorCount > 0 && <Chip tone="error"><CircleAlert size={12} aria-hidden="true" />{formatCount(run.errorCount)}</Chip>}
+          <h2>
+            ×{formatCount(run.members.length)} {plainText(names[columns.name[row]])}
+          </h2>
+          {run.errorCount > 0 && (
+            <Chip tone="error">
+              <CircleAlert size={12} aria-hidden="true" />
+              {formatCount(run.errorCount)}
+            </Chip>
+          )}
           <span className="grow" />
-          <Button look="ghost" icon onClick={close} aria-label="Close" title="Close (i)"><X size={14} aria-hidden="true" /></Button>
+          <Button look="ghost" icon onClick={close} aria-label="Close" title="Close (i)">
+            <X size={14} aria-hidden="true" />
+          </Button>
         </div>
-        <div className={css.ids}><span className="text2">{plainText(services[columns.service[row]])}</span><span className="text3">calls of the same kind, one after the other</span></div>
+        <div className={css.ids}>
+          <span className="text2">{plainText(services[columns.service[row]])}</span>
+          <span className="text3">calls of the same kind, one after the other</span>
+        </div>
       </header>
       <dl className={css.facts}>
-        <div><dt>Starts at</dt><dd>{formatOffset(run.start)}</dd></div>
-        <div><dt>Sum</dt><dd title={`${formatCount(run.sum)} ns`}>{formatDuration(run.sum)}</dd></div>
-        <div><dt>Of trace</dt><dd>{formatPercent(run.sum, duration)}</dd></div>
-        <div><dt>p50</dt><dd>{formatDuration(run.p50)}</dd></div>
-        <div><dt>p99</dt><dd>{formatDuration(run.p99)}</dd></div>
+        <div>
+          <dt>Starts at</dt>
+          <dd>{formatOffset(run.start)}</dd>
+        </div>
+        <div>
+          <dt>Sum</dt>
+          <dd title={`${formatCount(run.sum)} ns`}>{formatDuration(run.sum)}</dd>
+        </div>
+        <div>
+          <dt>Of trace</dt>
+          <dd>{formatPercent(run.sum, duration)}</dd>
+        </div>
+        <div>
+          <dt>p50</dt>
+          <dd>{formatDuration(run.p50)}</dd>
+        </div>
+        <div>
+          <dt>p99</dt>
+          <dd>{formatDuration(run.p99)}</dd>
+        </div>
       </dl>
       <section className={css.section}>
-        <h3>The longest <Button look="ghost" onClick={() => view.toggle(row)} title="Show them one by one (→)">Show all in rows</Button></h3>
+        <h3>
+          The longest{" "}
+          <Button look="ghost" onClick={() => view.toggle(row)} title="Show them one by one (→)">
+            Show all in rows
+          </Button>
+        </h3>
         {slowest.map((member) => (
-          <button key={member} type="button" className={`${css.neighbour} ${css.member}`} onClick={() => view.jumpTo(member)}>
+          <button
+            key={member}
+            type="button"
+            className={`${css.neighbour} ${css.member}`}
+            onClick={() => view.jumpTo(member)}
+          >
             <span className="mono text3">{formatOffset(columns.start[member])}</span>
-            <i style={{ width: `${(100 * columns.duration[member]) / Math.max(1, run.longest)}%` }} />
+            <i
+              style={{ width: `${(100 * columns.duration[member]) / Math.max(1, run.longest)}%` }}
+            />
             <span className="number">{formatDuration(columns.duration[member])}</span>
-            <span className="errorText">{(columns.flags[member] & FLAG_ERROR) !== 0 && <CircleAlert size={12} aria-label="error" />}</span>
+            <span className="errorText">
+              {(columns.flags[member] & FLAG_ERROR) !== 0 && (
+                <CircleAlert size={12} aria-label="error" />
+              )}
+            </span>
           </button>
         ))}
       </section>

@@ -19,7 +19,8 @@ export function SameOperation({ span, service }: SameOperationProps) {
   const shared = keepShared(useSearch({ strict: false }) as SharedSearch);
   const query = useQuery({
     queryKey: ["same operation", key, span.traceId, span.spanId],
-    queryFn: ({ signal }) => (http ? lastOfOperation(http, { service, name: span.name }, span.start, signal) : []),
+    queryFn: ({ signal }) =>
+      http ? lastOfOperation(http, { service, name: span.name }, span.start, signal) : [],
     enabled: http !== undefined,
     retry: false,
     staleTime: Infinity,
@@ -31,13 +32,23 @@ export function SameOperation({ span, service }: SameOperationProps) {
   const longest = others.reduce((most, one) => Math.max(most, one.durationNanos), 1);
   return (
     <section className={css.section}>
-      <h3>The same in other traces <small>just before</small></h3>
+      <h3>
+        The same in other traces <small>just before</small>
+      </h3>
       {others.map((one) => (
-        <Link key={one.spanId} to="/trace/$traceId" params={{ traceId: one.traceId }} search={{ ...shared, span: one.spanId }} className={css.neighbour}>
+        <Link
+          key={one.spanId}
+          to="/trace/$traceId"
+          params={{ traceId: one.traceId }}
+          search={{ ...shared, span: one.spanId }}
+          className={css.neighbour}
+        >
           <span className="mono accentText">{one.traceId.slice(0, 8)}</span>
           <i style={{ width: `${(100 * one.durationNanos) / longest}%` }} />
           <span className="number">{formatDuration(one.durationNanos)}</span>
-          <span className="number text3">−{formatDuration(nanosBetween(one.start, span.start))}</span>
+          <span className="number text3">
+            −{formatDuration(nanosBetween(one.start, span.start))}
+          </span>
         </Link>
       ))}
     </section>

@@ -7,10 +7,24 @@ import { Button } from "../../controls/Button";
 import { CopyButton } from "../../controls/CopyButton";
 import { plainText } from "../../controls/plainText";
 import { Chip, ServiceSquare } from "../../controls/text";
-import { formatCount, formatDuration, formatExact, formatOffset, formatPercent } from "../../time/format";
+import {
+  formatCount,
+  formatDuration,
+  formatExact,
+  formatOffset,
+  formatPercent,
+} from "../../time/format";
 import { nanosBetween } from "../../time/units";
 import { waitedWithin } from "../criticalPath";
-import { FLAG_ENDS_LATE, FLAG_ERROR, FLAG_PLACEHOLDER, FLAG_STARTS_EARLY, kindOf, spanIdOf, type Skeleton } from "../skeleton";
+import {
+  FLAG_ENDS_LATE,
+  FLAG_ERROR,
+  FLAG_PLACEHOLDER,
+  FLAG_STARTS_EARLY,
+  kindOf,
+  spanIdOf,
+  type Skeleton,
+} from "../skeleton";
 import { useSource } from "../source";
 import { useView } from "../waterfall/useView";
 import type { WaterfallView } from "../waterfall/view";
@@ -42,7 +56,9 @@ export function SidePanel({ view, row: selected, correlated, close }: SidePanelP
   return (
     <aside className={css.panel} aria-label="Span details" tabIndex={0}>
       {run >= 0 && <RunPanel view={view} row={row} run={view.summaryOf(run)} close={close} />}
-      {run < 0 && row !== NOTHING_YET && <SpanPanel key={row} view={view} row={row} correlated={correlated} close={close} />}
+      {run < 0 && row !== NOTHING_YET && (
+        <SpanPanel key={row} view={view} row={row} correlated={correlated} close={close} />
+      )}
     </aside>
   );
 }
@@ -54,12 +70,22 @@ function SpanPanel({ view, row, correlated, close }: SidePanelProps) {
   const span = useSpan(skeleton, row, !isGap);
   return (
     <>
-      {isGap ? <GapHead spanId={spanId} close={close} /> : <Head view={view} row={row} spanId={spanId} span={span.data} close={close} />}
+      {isGap ? (
+        <GapHead spanId={spanId} close={close} />
+      ) : (
+        <Head view={view} row={row} spanId={spanId} span={span.data} close={close} />
+      )}
       <Facts view={view} row={row} isGap={isGap} />
       {!isGap && <Timing view={view} row={row} />}
-      {span.error && <p className={css.wait} role="alert">Details could not be loaded: {span.error.message}</p>}
+      {span.error && (
+        <p className={css.wait} role="alert">
+          Details could not be loaded: {span.error.message}
+        </p>
+      )}
       {span.data && <Details view={view} row={row} span={span.data} correlated={correlated} />}
-      {!isGap && span.isSuccess && span.data === undefined && <p className={css.wait}>The server no longer has this span.</p>}
+      {!isGap && span.isSuccess && span.data === undefined && (
+        <p className={css.wait}>The server no longer has this span.</p>
+      )}
     </>
   );
 }
@@ -78,9 +104,17 @@ function useSpan(skeleton: Skeleton, row: number, enabled: boolean) {
 }
 
 /** Where tracing comes from Zipkin, a server's span has the ID of the client's that called it. */
-function spanOfRow(spans: readonly SpanDetails[], { start, columns }: Skeleton, row: number): SpanDetails | undefined {
+function spanOfRow(
+  spans: readonly SpanDetails[],
+  { start, columns }: Skeleton,
+  row: number,
+): SpanDetails | undefined {
   const kind = kindOf(columns.flags[row]) || "UNSPECIFIED";
-  return spans.find((one) => one.kind === kind && nanosBetween(start, one.start) === columns.start[row]) ?? spans[0];
+  return (
+    spans.find(
+      (one) => one.kind === kind && nanosBetween(start, one.start) === columns.start[row],
+    ) ?? spans[0]
+  );
 }
 
 interface HeadProps extends Pick<SidePanelProps, "view" | "row" | "close"> {
@@ -96,9 +130,16 @@ function Head({ view, row, spanId, span, close }: HeadProps) {
       <div>
         <ServiceSquare service={services[columns.service[row]]} size={10} />
         <h2>{plainText(names[columns.name[row]])}</h2>
-        {(columns.flags[row] & FLAG_ERROR) !== 0 && <Chip tone="error"><CircleAlert size={12} aria-hidden="true" />Error</Chip>}
+        {(columns.flags[row] & FLAG_ERROR) !== 0 && (
+          <Chip tone="error">
+            <CircleAlert size={12} aria-hidden="true" />
+            Error
+          </Chip>
+        )}
         <span className="grow" />
-        <Button look="ghost" icon onClick={close} aria-label="Close" title="Close (i)"><X size={14} aria-hidden="true" /></Button>
+        <Button look="ghost" icon onClick={close} aria-label="Close" title="Close (i)">
+          <X size={14} aria-hidden="true" />
+        </Button>
       </div>
       <div className={css.ids}>
         <span className="text2">{plainText(services[columns.service[row]])}</span>
@@ -106,9 +147,27 @@ function Head({ view, row, spanId, span, close }: HeadProps) {
         <span className="text3">span</span>
         <span className="mono text2">{spanId}</span>
         <CopyButton text={spanId} what="span ID" />
-        {parent >= 0 && <span className="text3">parent <button type="button" className="mono accentText" title="Select the parent" onClick={() => view.jumpTo(parent)}>{spanIdOf(columns.spanId, parent).slice(0, 8)}</button></span>}
+        {parent >= 0 && (
+          <span className="text3">
+            parent{" "}
+            <button
+              type="button"
+              className="mono accentText"
+              title="Select the parent"
+              onClick={() => view.jumpTo(parent)}
+            >
+              {spanIdOf(columns.spanId, parent).slice(0, 8)}
+            </button>
+          </span>
+        )}
       </div>
-      {span?.statusMessage && <div className={css.ids}><span className={span.status === "ERROR" ? "errorText" : "text2"}>{plainText(span.statusMessage)}</span></div>}
+      {span?.statusMessage && (
+        <div className={css.ids}>
+          <span className={span.status === "ERROR" ? "errorText" : "text2"}>
+            {plainText(span.statusMessage)}
+          </span>
+        </div>
+      )}
     </header>
   );
 }
@@ -119,37 +178,77 @@ function GapHead({ spanId, close }: { readonly spanId: string; readonly close: (
       <div>
         <h2>Parent not received</h2>
         <span className="grow" />
-        <Button look="ghost" icon onClick={close} aria-label="Close"><X size={14} aria-hidden="true" /></Button>
+        <Button look="ghost" icon onClick={close} aria-label="Close">
+          <X size={14} aria-hidden="true" />
+        </Button>
       </div>
       <div className={css.ids}>
-        <span className="text3">span</span><span className="mono text2">{spanId}</span><CopyButton text={spanId} what="span ID" />
+        <span className="text3">span</span>
+        <span className="mono text2">{spanId}</span>
+        <CopyButton text={spanId} what="span ID" />
       </div>
-      <div className={css.ids}><span className="text3">The spans below name it as their parent, but it has not arrived: it is still open, was not sampled, or was lost by its sender.</span></div>
+      <div className={css.ids}>
+        <span className="text3">
+          The spans below name it as their parent, but it has not arrived: it is still open, was not
+          sampled, or was lost by its sender.
+        </span>
+      </div>
     </header>
   );
 }
 
-function Facts({ view, row, isGap }: { readonly view: WaterfallView; readonly row: number; readonly isGap: boolean }) {
+function Facts({
+  view,
+  row,
+  isGap,
+}: {
+  readonly view: WaterfallView;
+  readonly row: number;
+  readonly isGap: boolean;
+}) {
   const { skeleton, structure, path } = view.trace;
   const { columns, duration } = skeleton;
   return (
     <dl className={css.facts}>
-      <div><dt>Starts at</dt><dd>{formatOffset(columns.start[row])}</dd></div>
-      <div><dt>{isGap ? "Seen" : "Duration"}</dt><dd title={`${formatCount(columns.duration[row])} ns`}>{formatExact(columns.duration[row])}</dd></div>
-      <div><dt>Self</dt><dd>{isGap ? "unknown" : formatDuration(structure.self[row])}</dd></div>
-      <div><dt>Of trace</dt><dd>{formatPercent(columns.duration[row], duration)}</dd></div>
-      <div><dt title="The part of the trace that waited for this span or what is below it">Critical</dt><dd>{formatPercent(waitedWithin(structure, path, row), duration)}</dd></div>
+      <div>
+        <dt>Starts at</dt>
+        <dd>{formatOffset(columns.start[row])}</dd>
+      </div>
+      <div>
+        <dt>{isGap ? "Seen" : "Duration"}</dt>
+        <dd title={`${formatCount(columns.duration[row])} ns`}>
+          {formatExact(columns.duration[row])}
+        </dd>
+      </div>
+      <div>
+        <dt>Self</dt>
+        <dd>{isGap ? "unknown" : formatDuration(structure.self[row])}</dd>
+      </div>
+      <div>
+        <dt>Of trace</dt>
+        <dd>{formatPercent(columns.duration[row], duration)}</dd>
+      </div>
+      <div>
+        <dt title="The part of the trace that waited for this span or what is below it">
+          Critical
+        </dt>
+        <dd>{formatPercent(waitedWithin(structure, path, row), duration)}</dd>
+      </div>
     </dl>
   );
 }
 
 /** Where the span's times don't fit those of its parent, and what that may mean. */
 function Timing({ view, row }: Pick<SidePanelProps, "view" | "row">) {
-  const { skeleton: { columns }, structure } = view.trace;
+  const {
+    skeleton: { columns },
+    structure,
+  } = view.trace;
   const { start, duration, flags, service } = columns;
   const parent = structure.parent[row];
   const early = flags[row] & FLAG_STARTS_EARLY ? start[parent] - start[row] : 0;
-  const late = flags[row] & FLAG_ENDS_LATE ? start[row] + duration[row] - start[parent] - duration[parent] : 0;
+  const late =
+    flags[row] & FLAG_ENDS_LATE ? start[row] + duration[row] - start[parent] - duration[parent] : 0;
   if (parent < 0 || (early <= 0 && late <= 0)) {
     return null;
   }
@@ -158,8 +257,21 @@ function Timing({ view, row }: Pick<SidePanelProps, "view" | "row">) {
   const waitedFor = duration[row] - late >= late;
   return (
     <p className={css.timing}>
-      {early > 0 && <>Starts {formatDuration(early)} before its parent{sameService ? "" : ": the clocks of the two differ, or it began ahead"}. </>}
-      {late > 0 && <>Ends {formatDuration(late)} after its parent{waitedFor ? ": the clocks of the two differ, or its end was not waited for" : ", which did not wait for it"}.</>}
+      {early > 0 && (
+        <>
+          Starts {formatDuration(early)} before its parent
+          {sameService ? "" : ": the clocks of the two differ, or it began ahead"}.{" "}
+        </>
+      )}
+      {late > 0 && (
+        <>
+          Ends {formatDuration(late)} after its parent
+          {waitedFor
+            ? ": the clocks of the two differ, or its end was not waited for"
+            : ", which did not wait for it"}
+          .
+        </>
+      )}
     </p>
   );
 }
@@ -179,7 +291,11 @@ function Details({ view, row, span, correlated }: DetailsProps) {
       <Links view={view} span={span} />
       <SpanExemplars exemplars={correlated?.exemplars ?? []} span={span} />
       <SameOperation span={span} service={services[columns.service[row]]} />
-      <SpanMetrics series={correlated?.series ?? []} leftOut={correlated?.seriesLeftOut ?? 0} span={span} />
+      <SpanMetrics
+        series={correlated?.series ?? []}
+        leftOut={correlated?.seriesLeftOut ?? 0}
+        span={span}
+      />
     </>
   );
 }

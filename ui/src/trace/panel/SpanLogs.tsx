@@ -32,16 +32,26 @@ export function SpanLogs({ view, row, logs, spanId }: SpanLogsProps) {
     <section className={css.section}>
       <h3>
         Logs of this span <small>{formatCount(own.length)}</small>
-        <Link to="/logs" search={{ ...shared, q: `span_id:${spanId}` }}>Open in Logs</Link>
+        <Link to="/logs" search={{ ...shared, q: `span_id:${spanId}` }}>
+          Open in Logs
+        </Link>
       </h3>
       {shown.map((log) => (
         <div key={log.id} className={css.line}>
-          <span className="text3">{formatOffset(nanosBetween(start, log.time) - columns.start[row])}</span>
+          <span className="text3">
+            {formatOffset(nanosBetween(start, log.time) - columns.start[row])}
+          </span>
           <Severity record={log} />
-          <span className={log.severityNumber >= 17 ? "errorText" : "text2"}>{plainText(log.body)}</span>
+          <span className={log.severityNumber >= 17 ? "errorText" : "text2"}>
+            {plainText(log.body)}
+          </span>
         </div>
       ))}
-      {shown.length < own.length && <button type="button" className={css.more} onClick={() => setAll(true)}>Show {formatCount(own.length - shown.length)} more</button>}
+      {shown.length < own.length && (
+        <button type="button" className={css.more} onClick={() => setAll(true)}>
+          Show {formatCount(own.length - shown.length)} more
+        </button>
+      )}
     </section>
   );
 }

@@ -22,19 +22,31 @@ export function SpanMetrics({ series, leftOut, span }: SpanMetricsProps) {
   if (own.length === 0) {
     return null;
   }
-  const instance = attributeText(span.resource, "service.instance.id") ?? attributeText(span.resource, "host.name") ?? "";
+  const instance =
+    attributeText(span.resource, "service.instance.id") ??
+    attributeText(span.resource, "host.name") ??
+    "";
   return (
     <section className={css.section}>
-      <h3>Metrics of this resource <small>{instance}</small>{leftOut > 0 && <span>{formatCount(leftOut)} more series</span>}</h3>
+      <h3>
+        Metrics of this resource <small>{instance}</small>
+        {leftOut > 0 && <span>{formatCount(leftOut)} more series</span>}
+      </h3>
       <div className={css.charts}>
-        {chartsOf(own).slice(0, CHARTS_MAX).map((chart, index) => <SeriesChart key={index} chart={chart} span={span} />)}
+        {chartsOf(own)
+          .slice(0, CHARTS_MAX)
+          .map((chart, index) => (
+            <SeriesChart key={index} chart={chart} span={span} />
+          ))}
       </div>
     </section>
   );
 }
 
 function isSameResource(series: Series, span: SpanDetails): boolean {
-  return IDENTITY.every((key) => attributeText(series.resource, key) === attributeText(span.resource, key));
+  return IDENTITY.every(
+    (key) => attributeText(series.resource, key) === attributeText(span.resource, key),
+  );
 }
 
 function SeriesChart({ chart, span }: { readonly chart: Chart; readonly span: SpanDetails }) {
@@ -45,7 +57,10 @@ function SeriesChart({ chart, span }: { readonly chart: Chart; readonly span: Sp
   const text = `${series.metric}, ${series.shown}${labels === "" ? "" : `, ${labels}`}`;
   return (
     <div className={css.chart} title={text}>
-      <div><span className="cut">{shortName(series.metric)}</span><b>{formatValue(last.value, unit)}</b></div>
+      <div>
+        <span className="cut">{shortName(series.metric)}</span>
+        <b>{formatValue(last.value, unit)}</b>
+      </div>
       {distinction !== "" && <small className="cut">{distinction}</small>}
       <Sparkline points={series.points} moment={span.start} label={text} />
     </div>

@@ -26,10 +26,20 @@ export function Sparkline({ points, moment, label }: SparklineProps) {
       draw(context, points, moment, width, palette);
     }
   }, [points, moment, width, palette]);
-  return <div ref={box} role="img" aria-label={label}><canvas ref={canvas} /></div>;
+  return (
+    <div ref={box} role="img" aria-label={label}>
+      <canvas ref={canvas} />
+    </div>
+  );
 }
 
-function draw(context: CanvasRenderingContext2D, points: readonly Point[], moment: UnixNanos, width: number, palette: Palette): void {
+function draw(
+  context: CanvasRenderingContext2D,
+  points: readonly Point[],
+  moment: UnixNanos,
+  width: number,
+  palette: Palette,
+): void {
   const first = points[0].time;
   const length = Math.max(1, Number(points[points.length - 1].time - first));
   const x = (time: UnixNanos) => (Number(time - first) / length) * width;
@@ -38,7 +48,11 @@ function draw(context: CanvasRenderingContext2D, points: readonly Point[], momen
   const y = (value: number) => HEIGHT - 2 - ((value - low) / (high - low)) * (HEIGHT - 5);
   context.clearRect(0, 0, width, HEIGHT);
   context.beginPath();
-  points.forEach((point, index) => (index === 0 ? context.moveTo(x(point.time), y(point.value)) : context.lineTo(x(point.time), y(point.value))));
+  points.forEach((point, index) =>
+    index === 0
+      ? context.moveTo(x(point.time), y(point.value))
+      : context.lineTo(x(point.time), y(point.value)),
+  );
   context.strokeStyle = palette.text2;
   context.lineWidth = 1.25;
   context.lineJoin = "round";

@@ -14,14 +14,19 @@ export function chartsOf(series: readonly Series[]): Chart[] {
   const ranked = metrics.flatMap((metric) => {
     const ofMetric = series.filter((one) => one.metric === metric);
     const keys = differingKeys(ofMetric);
-    return ofMetric.map((one, rank) => ({ rank, chart: { series: one, distinction: valuesOf(one, keys) } }));
+    return ofMetric.map((one, rank) => ({
+      rank,
+      chart: { series: one, distinction: valuesOf(one, keys) },
+    }));
   });
   return ranked.sort((a, b) => a.rank - b.rank).map((one) => one.chart);
 }
 
 function differingKeys(ofMetric: readonly Series[]): Set<string> {
   const keys = new Set(ofMetric.flatMap((one) => one.attributes.map((attribute) => attribute.key)));
-  return new Set([...keys].filter((key) => new Set(ofMetric.map((one) => textOf(one, key))).size > 1));
+  return new Set(
+    [...keys].filter((key) => new Set(ofMetric.map((one) => textOf(one, key))).size > 1),
+  );
 }
 
 function textOf(series: Series, key: string): string | undefined {
@@ -29,7 +34,10 @@ function textOf(series: Series, key: string): string | undefined {
 }
 
 function valuesOf(series: Series, keys: ReadonlySet<string>): string {
-  return series.attributes.filter((one) => keys.has(one.key)).map(shortText).join(" ");
+  return series.attributes
+    .filter((one) => keys.has(one.key))
+    .map(shortText)
+    .join(" ");
 }
 
 /** A value alone mostly says what it is; true, false and numbers need their key's last word. */

@@ -12,5 +12,11 @@ export function formatValue(value: number, unit: string): string {
     return formatBytes(Math.round(value));
   }
   const plain = Number.isInteger(value) ? formatShort(value) : value.toPrecision(3);
-  return unit === "1" ? plain : unit === "%" ? `${plain} %` : unit === "" || unit.startsWith("{") ? plain : `${plain} ${unit}`;
+  return unit === "1"
+    ? plain
+    : unit === "%"
+      ? `${plain} %`
+      : unit === "" || unit.startsWith("{")
+        ? plain
+        : `${plain} ${unit}`;
 }

@@ -41,7 +41,14 @@ export function histogramOf({ offset, counts }: Durations, own: number): Histogr
     })),
     least: nanosAt(first),
     greatest: nanosAt(first + barCount * perBar),
-    place: (nanos) => Math.min(1, Math.max(0, (Math.log2(Math.max(1, nanos)) * BUCKETS_PER_DOUBLING - first) / (barCount * perBar))),
+    place: (nanos) =>
+      Math.min(
+        1,
+        Math.max(
+          0,
+          (Math.log2(Math.max(1, nanos)) * BUCKETS_PER_DOUBLING - first) / (barCount * perBar),
+        ),
+      ),
   };
 }
 

@@ -18,12 +18,24 @@ import css from "./table.module.css";
 
 const ROW_HEIGHT = 26;
 
-const COLUMNS: readonly { readonly key: GroupColumn; readonly name: string; readonly title: string }[] = [
+const COLUMNS: readonly {
+  readonly key: GroupColumn;
+  readonly name: string;
+  readonly title: string;
+}[] = [
   { key: "count", name: "Spans", title: "How many spans" },
   { key: "errors", name: "Errors", title: "Spans that failed" },
   { key: "waited", name: "Critical path", title: "How long the trace waited for them" },
-  { key: "self", name: "Self", title: "Time without that of the calls below; what ran at once adds up" },
-  { key: "total", name: "Total", title: "Time with that of the calls below; what ran at once adds up" },
+  {
+    key: "self",
+    name: "Self",
+    title: "Time without that of the calls below; what ran at once adds up",
+  },
+  {
+    key: "total",
+    name: "Total",
+    title: "Time with that of the calls below; what ran at once adds up",
+  },
   { key: "p50", name: "p50", title: "Half of the spans took no longer" },
   { key: "p99", name: "p99", title: "99 % of the spans took no longer" },
   { key: "max", name: "Longest", title: "The longest span" },
@@ -51,39 +63,94 @@ export function TableView({ view, search, change }: TableViewProps) {
       <div className={css.bar}>
         <div className={controls.segments}>
           {GROUPINGS.filter(({ key }) => http || key !== "unusual").map(({ key, name }) => (
-            <button key={key} type="button" aria-pressed={key === grouping} onClick={() => change({ group: key === "operation" ? undefined : key }, false)}>{name}</button>
+            <button
+              key={key}
+              type="button"
+              aria-pressed={key === grouping}
+              onClick={() => change({ group: key === "operation" ? undefined : key }, false)}
+            >
+              {name}
+            </button>
           ))}
         </div>
       </div>
-      {grouping === "unusual" ? <UnusualSpans view={view} /> : <Groups view={view} by={grouping} search={search} change={change} />}
+      {grouping === "unusual" ? (
+        <UnusualSpans view={view} />
+      ) : (
+        <Groups view={view} by={grouping} search={search} change={change} />
+      )}
     </>
   );
 }
 
-function Groups({ view, by, search, change }: TableViewProps & { readonly by: "operation" | "service" }) {
+function Groups({
+  view,
+  by,
+  search,
+  change,
+}: TableViewProps & { readonly by: "operation" | "service" }) {
   const groups = useMemo(() => groupsOf(view.trace, by), [view, by]);
   const ascending = search.sort?.startsWith("-") ?? false;
   const column = COLUMNS.find(({ key }) => key === search.sort?.replace("-", ""))?.key ?? "waited";
   const sorted = useMemo(() => sortGroups(groups, column, ascending), [groups, column, ascending]);
-  const greatest = useMemo(() => groups.reduce((most, one) => Math.max(most, one[column]), 0), [groups, column]);
+  const greatest = useMemo(
+    () => groups.reduce((most, one) => Math.max(most, one[column]), 0),
+    [groups, column],
+  );
   const scroller = useRef<HTMLDivElement>(null);
   const { selected } = useParts(view, ["selected"]);
-  const virtual = useVirtualizer({ count: sorted.length, getScrollElement: () => scroller.current, estimateSize: () => ROW_HEIGHT, overscan: 10 });
-  const sortBy = (key: GroupColumn) => change({ sort: key === column && !ascending ? `-${key}` : key }, true);
+  const virtual = useVirtualizer({
+    count: sorted.length,
+    getScrollElement: () => scroller.current,
+    estimateSize: () => ROW_HEIGHT,
+    overscan: 10,
+  });
+  const sortBy = (key: GroupColumn) =>
+    change({ sort: key === column && !ascending ? `-${key}` : key }, true);
   return (
-    <div ref={scroller} className={css.table} role="table" aria-label={by === "service" ? "Services" : "Operations"} aria-rowcount={sorted.length + 1} tabIndex={0}>
+    <div
+      ref={scroller}
+      className={css.table}
+      role="table"
+      aria-label={by === "service" ? "Services" : "Operations"}
+      aria-rowcount={sorted.length + 1}
+      tabIndex={0}
+    >
       <div className={css.head} role="row">
         <span role="columnheader">{by === "service" ? "Service" : "Service · operation"}</span>
         {COLUMNS.map(({ key, name, title }) => (
-          <span key={key} role="columnheader" aria-sort={key !== column ? "none" : ascending ? "ascending" : "descending"}>
-            <button type="button" title={title} onClick={() => sortBy(key)}>{key === column && (ascending ? <ArrowUp size={11} aria-hidden="true" /> : <ArrowDown size={11} aria-hidden="true" />)}{name}</button>
+          <span
+            key={key}
+            role="columnheader"
+            aria-sort={key !== column ? "none" : ascending ? "ascending" : "descending"}
+          >
+            <button type="button" title={title} onClick={() => sortBy(key)}>
+              {key === column &&
+                (ascending ? (
+                  <ArrowUp size={11} aria-hidden="true" />
+                ) : (
+                  <ArrowDown size={11} aria-hidden="true" />
+                ))}
+              {name}
+            </button>
           </span>
         ))}
       </div>
       <div role="rowgroup" style={{ height: virtual.getTotalSize(), position: "relative" }}>
         {virtual.getVirtualItems().map((item) => {
           const group = sorted[item.index];
-          return <GroupRow key={item.key} view={view} group={group} column={column} share={group[column] / Math.max(1, greatest)} place={item.index + 2} top={item.start} isSelected={selected === group.longest} />;
+          return (
+            <GroupRow
+              key={item.key}
+              view={view}
+              group={group}
+              column={column}
+              share={group[column] / Math.max(1, greatest)}
+              place={item.index + 2}
+              top={item.start}
+              isSelected={selected === group.longest}
+            />
+          );
         })}
       </div>
     </div>
@@ -104,18 +171,44 @@ interface GroupRowProps {
 function GroupRow({ view, group, column, share, place, top, isSelected }: GroupRowProps) {
   const { services, names, duration } = view.trace.skeleton;
   const service = plainText(services[group.service]);
-  const text = (key: GroupColumn) => (key === "count" || key === "errors" ? formatCount(group[key]) : key === "waited" ? formatPercent(group.waited, duration) : formatDuration(group[key]));
+  const text = (key: GroupColumn) =>
+    key === "count" || key === "errors"
+      ? formatCount(group[key])
+      : key === "waited"
+        ? formatPercent(group.waited, duration)
+        : formatDuration(group[key]);
   return (
-    <div className={css.row} role="row" aria-rowindex={place} data-selected={isSelected || undefined} style={{ transform: `translateY(${top}px)` }}>
+    <div
+      className={css.row}
+      role="row"
+      aria-rowindex={place}
+      data-selected={isSelected || undefined}
+      style={{ transform: `translateY(${top}px)` }}
+    >
       <span role="cell">
-        <button type="button" onClick={() => view.jumpTo(group.longest)} title="Select the longest span">
+        <button
+          type="button"
+          onClick={() => view.jumpTo(group.longest)}
+          title="Select the longest span"
+        >
           <ServiceSquare service={services[group.service]} />
-          {group.name === undefined ? <b>{service}</b> : <><span className="text3">{service}</span><b className="cut">{plainText(names[group.name])}</b></>}
+          {group.name === undefined ? (
+            <b>{service}</b>
+          ) : (
+            <>
+              <span className="text3">{service}</span>
+              <b className="cut">{plainText(names[group.name])}</b>
+            </>
+          )}
           <small>{group.kind}</small>
         </button>
       </span>
       {COLUMNS.map(({ key }) => (
-        <span key={key} role="cell" data-error={(key === "errors" && group.errors > 0) || undefined}>
+        <span
+          key={key}
+          role="cell"
+          data-error={(key === "errors" && group.errors > 0) || undefined}
+        >
           {key === column && <i style={{ width: `${100 * share}%` }} />}
           <span>{text(key)}</span>
         </span>
@@ -135,27 +228,57 @@ function UnusualSpans({ view }: { readonly view: WaterfallView }) {
     staleTime: Infinity,
   });
   if (query.error) {
-    return <Failure what="The spans could not be compared" error={query.error} retry={() => void query.refetch()} />;
+    return (
+      <Failure
+        what="The spans could not be compared"
+        error={query.error}
+        retry={() => void query.refetch()}
+      />
+    );
   }
   if (query.data === undefined) {
     return <LoadingBar on />;
   }
   if (query.data.length === 0) {
-    return <Message title="Nothing to compare with"><p>No other span of these operations is there within an hour of the trace.</p></Message>;
+    return (
+      <Message title="Nothing to compare with">
+        <p>No other span of these operations is there within an hour of the trace.</p>
+      </Message>
+    );
   }
-  const rows = rowsOfSpans(skeleton, query.data.map((one) => one.spanId));
+  const rows = rowsOfSpans(
+    skeleton,
+    query.data.map((one) => one.spanId),
+  );
   return (
     <div className={css.table} role="table" aria-label="Unusual spans" tabIndex={0}>
       <div className={`${css.head} ${css.unusual}`} role="row">
-        {["Service · operation", "Slower than", "Took", "p50", "p99", "Compared with"].map((name) => <span key={name} role="columnheader">{name}</span>)}
+        {["Service · operation", "Slower than", "Took", "p50", "p99", "Compared with"].map(
+          (name) => (
+            <span key={name} role="columnheader">
+              {name}
+            </span>
+          ),
+        )}
       </div>
       {query.data.map((one) => {
         const row = rows.get(one.spanId) ?? -1;
         return (
-          <div key={one.spanId} className={`${css.row} ${css.unusual}`} role="row" data-selected={row === selected || undefined}>
+          <div
+            key={one.spanId}
+            className={`${css.row} ${css.unusual}`}
+            role="row"
+            data-selected={row === selected || undefined}
+          >
             <span role="cell">
-              <button type="button" onClick={() => row >= 0 && view.jumpTo(row)} title="Select the span">
-                <ServiceSquare service={one.service} /><span className="text3">{plainText(one.service)}</span><b className="cut">{plainText(one.name)}</b>
+              <button
+                type="button"
+                onClick={() => row >= 0 && view.jumpTo(row)}
+                title="Select the span"
+              >
+                <ServiceSquare service={one.service} />
+                <span className="text3">{plainText(one.service)}</span>
+                <b className="cut">{plainText(one.name)}</b>
               </button>
             </span>
             <span role="cell">{formatPercent(one.shareBelow, 1)}</span>

@@ -27,7 +27,9 @@ export type GroupColumn = "count" | "errors" | "total" | "self" | "waited" | "p5
 
 /** Groups the spans; a pass over the trace, and one sort of all durations. */
 export function groupsOf(trace: LoadedTrace, by: "operation" | "service"): SpanGroup[] {
-  const { skeleton: { columns, rowCount } } = trace;
+  const {
+    skeleton: { columns, rowCount },
+  } = trace;
   const { groupOf, firstRows } = assign(trace, by);
   const counts = new Uint32Array(firstRows.length);
   groupOf.forEach((group) => group >= 0 && counts[group]++);
@@ -60,7 +62,10 @@ export function groupsOf(trace: LoadedTrace, by: "operation" | "service"): SpanG
 }
 
 /** The group of every row, -1 for a parent that has not arrived, and the first row of every group. */
-function assign({ skeleton: { columns, rowCount, names } }: LoadedTrace, by: "operation" | "service"): { groupOf: Int32Array; firstRows: number[] } {
+function assign(
+  { skeleton: { columns, rowCount, names } }: LoadedTrace,
+  by: "operation" | "service",
+): { groupOf: Int32Array; firstRows: number[] } {
   const groupOf = new Int32Array(rowCount).fill(-1);
   const known = new Map<number, number>();
   const firstRows: number[] = [];
@@ -68,7 +73,11 @@ function assign({ skeleton: { columns, rowCount, names } }: LoadedTrace, by: "op
     if (columns.flags[row] & FLAG_PLACEHOLDER) {
       continue;
     }
-    const key = by === "service" ? columns.service[row] : (columns.service[row] * names.length + columns.name[row]) * 8 + kindNumber(columns.flags[row]);
+    const key =
+      by === "service"
+        ? columns.service[row]
+        : (columns.service[row] * names.length + columns.name[row]) * 8 +
+          kindNumber(columns.flags[row]);
     let group = known.get(key);
     if (group === undefined) {
       group = firstRows.length;
@@ -82,9 +91,19 @@ function assign({ skeleton: { columns, rowCount, names } }: LoadedTrace, by: "op
 
 type Sums = Pick<SpanGroup, "errors" | "total" | "self" | "waited" | "longest">;
 
-function sumsOf({ skeleton, structure, path }: LoadedTrace, groupOf: Int32Array, groupCount: number): Sums[] {
+function sumsOf(
+  { skeleton, structure, path }: LoadedTrace,
+  groupOf: Int32Array,
+  groupCount: number,
+): Sums[] {
   const { columns, duration: whole } = skeleton;
-  const sums = Array.from({ length: groupCount }, () => ({ errors: 0, total: 0, self: 0, waited: 0, longest: -1 }));
+  const sums = Array.from({ length: groupCount }, () => ({
+    errors: 0,
+    total: 0,
+    self: 0,
+    waited: 0,
+    longest: -1,
+  }));
   groupOf.forEach((group, row) => {
     if (group < 0) {
       return;
@@ -93,7 +112,8 @@ function sumsOf({ skeleton, structure, path }: LoadedTrace, groupOf: Int32Array,
     sum.errors += columns.flags[row] & FLAG_ERROR ? 1 : 0;
     sum.total += columns.duration[row];
     sum.self += structure.self[row];
-    sum.longest = sum.longest < 0 || columns.duration[row] > columns.duration[sum.longest] ? row : sum.longest;
+    sum.longest =
+      sum.longest < 0 || columns.duration[row] > columns.duration[sum.longest] ? row : sum.longest;
   });
   path.rows.forEach((row, at) => {
     if (groupOf[row] >= 0) {
@@ -104,6 +124,10 @@ function sumsOf({ skeleton, structure, path }: LoadedTrace, groupOf: Int32Array,
 }
 
 /** By a column, the greatest first unless `ascending`. */
-export function sortGroups(groups: readonly SpanGroup[], column: GroupColumn, ascending: boolean): SpanGroup[] {
+export function sortGroups(
+  groups: readonly SpanGroup[],
+  column: GroupColumn,
+  ascending: boolean,
+): SpanGroup[] {
   return [...groups].sort((a, b) => (ascending ? a[column] - b[column] : b[column] - a[column]));
 }

@@ -27,7 +27,9 @@ export function Minimap({ view }: { readonly view: WaterfallView }) {
     const duration = view.trace.skeleton.duration;
     const x = event.clientX - event.currentTarget.getBoundingClientRect().left;
     const time = ((x - MINIMAP_EDGE) / (width - 2 * MINIMAP_EDGE)) * duration;
-    view.showTime(within(time - (window.end - window.start) / 2, window.end - window.start, duration));
+    view.showTime(
+      within(time - (window.end - window.start) / 2, window.end - window.start, duration),
+    );
   };
   return (
     <div ref={box} className={css.minimap} onPointerDown={center} aria-hidden="true">
@@ -71,8 +73,14 @@ function Frame({ view, width, height }: FrameProps) {
         view.scrollBy((event.movementY / height) * place.rows.count * ROW_HEIGHT);
       } else {
         const smallest = duration / width;
-        const start = edge === "start" ? Math.min(window.end - smallest, Math.max(0, window.start + by)) : window.start;
-        const end = edge === "end" ? Math.max(window.start + smallest, Math.min(duration, window.end + by)) : window.end;
+        const start =
+          edge === "start"
+            ? Math.min(window.end - smallest, Math.max(0, window.start + by))
+            : window.start;
+        const end =
+          edge === "end"
+            ? Math.max(window.start + smallest, Math.min(duration, window.end + by))
+            : window.end;
         view.showTime({ start: nanos(start), end: nanos(end) });
       }
     },
@@ -81,7 +89,11 @@ function Frame({ view, width, height }: FrameProps) {
     <>
       <div className={css.shade} style={{ left: 0, width: Math.max(0, left), top: 0, bottom: 0 }} />
       <div className={css.shade} style={{ left: right, right: 0, top: 0, bottom: 0 }} />
-      <div className={css.frame} style={{ left, width: right - left, top, height: bottom - top }} {...drag("both")}>
+      <div
+        className={css.frame}
+        style={{ left, width: right - left, top, height: bottom - top }}
+        {...drag("both")}
+      >
         <i className={css.handle} {...drag("start")} />
         <i className={`${css.handle} ${css.handleEnd}`} {...drag("end")} />
       </div>
@@ -90,13 +102,20 @@ function Frame({ view, width, height }: FrameProps) {
 }
 
 /** From the first to the last visible row, with those that they hide. */
-function frameRows(place: Parameters<typeof visibleSpan>[0], rowHeight: number, height: number): [top: number, bottom: number] {
+function frameRows(
+  place: Parameters<typeof visibleSpan>[0],
+  rowHeight: number,
+  height: number,
+): [top: number, bottom: number] {
   const { rows } = place;
   const { first, last } = visibleSpan(place);
   if (rows.count === 0 || (first === 0 && last === rows.count - 1)) {
     return [0, height - 1];
   }
   const end = last === rows.count - 1 ? height : MINIMAP_INSET + rows.rowAt(last + 1) * rowHeight;
-  const top = Math.min(height - FRAME_HEIGHT_MIN, first === 0 ? 0 : MINIMAP_INSET + rows.rowAt(first) * rowHeight);
+  const top = Math.min(
+    height - FRAME_HEIGHT_MIN,
+    first === 0 ? 0 : MINIMAP_INSET + rows.rowAt(first) * rowHeight,
+  );
   return [top, Math.min(height - 1, Math.max(top + FRAME_HEIGHT_MIN, end))];
 }

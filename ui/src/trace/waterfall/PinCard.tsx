@@ -19,7 +19,13 @@ interface PinCardProps {
 /** The log records under the pointer, below their row so that nothing of it is covered. The side panel has them all. */
 export function PinCard({ view, marks }: PinCardProps) {
   const time = useSyncExternalStore(view.pointer.subscribe, view.pointer.get);
-  const { hovered, rows, scrollTop, height, width } = useParts(view, ["hovered", "rows", "scrollTop", "height", "width"]);
+  const { hovered, rows, scrollTop, height, width } = useParts(view, [
+    "hovered",
+    "rows",
+    "scrollTop",
+    "height",
+    "width",
+  ]);
   const pins = marks.get(hovered)?.pins;
   if (time === undefined || pins === undefined) {
     return null;
@@ -33,11 +39,26 @@ export function PinCard({ view, marks }: PinCardProps) {
   const top = rows.indexOf(hovered) * ROW_HEIGHT - scrollTop;
   const isLow = top > height / 2;
   return (
-    <div className={css.card} style={{ left: Math.max(0, Math.min(x, width - CARD_WIDTH)), width: CARD_WIDTH, ...(isLow ? { bottom: height - top } : { top: top + ROW_HEIGHT }) }} aria-hidden="true">
+    <div
+      className={css.card}
+      style={{
+        left: Math.max(0, Math.min(x, width - CARD_WIDTH)),
+        width: CARD_WIDTH,
+        ...(isLow ? { bottom: height - top } : { top: top + ROW_HEIGHT }),
+      }}
+      aria-hidden="true"
+    >
       {near.slice(0, SHOWN).map((pin, index) => (
-        <p key={index} data-severity={pin.severity}><span>{formatOffset(pin.time)}</span>{plainText(pin.text)}</p>
+        <p key={index} data-severity={pin.severity}>
+          <span>{formatOffset(pin.time)}</span>
+          {plainText(pin.text)}
+        </p>
       ))}
-      {near.length > SHOWN && <p><span>and {formatCount(near.length - SHOWN)} more</span></p>}
+      {near.length > SHOWN && (
+        <p>
+          <span>and {formatCount(near.length - SHOWN)} more</span>
+        </p>
+      )}
     </div>
   );
 }

@@ -14,7 +14,17 @@ import css from "./waterfall.module.css";
 
 const STRIP_ROWS = 8;
 const STRIP_HEIGHT = STRIP_ROWS * ROW_HEIGHT;
-const DRAWN_PARTS = ["rows", "mask", "window", "height", "names", "width", "selected", "showPath", "measure"] as const;
+const DRAWN_PARTS = [
+  "rows",
+  "mask",
+  "window",
+  "height",
+  "names",
+  "width",
+  "selected",
+  "showPath",
+  "measure",
+] as const;
 
 interface RowStripsProps {
   readonly view: WaterfallView;
@@ -32,7 +42,19 @@ export function RowStrips({ view, marks, find }: RowStripsProps) {
   const input = useMemo(() => {
     const { trace, scale, summaryOf, textOf } = view;
     const path = state.showPath ? pathPieces(trace, state.rows, scale) : [];
-    return { trace, state, scale, marks, summaryOf, textOf, palette, lettering, find, path, links: linkedPieces(path) };
+    return {
+      trace,
+      state,
+      scale,
+      marks,
+      summaryOf,
+      textOf,
+      palette,
+      lettering,
+      find,
+      path,
+      links: linkedPieces(path),
+    };
   }, [view, state, marks, palette, lettering, find]);
   const first = Math.floor(scrollTop / STRIP_HEIGHT);
   const count = Math.ceil(state.height / STRIP_HEIGHT) + 1;
@@ -40,9 +62,23 @@ export function RowStrips({ view, marks, find }: RowStripsProps) {
   const strips = Array.from({ length: count }, (_, slot) => {
     // A strip keeps its canvas while it is visible, and the canvas of one that left goes to one that came.
     const index = first + ((((slot - first) % count) + count) % count);
-    return <Strip key={slot} slot={slot} spots={view.spots} input={input} index={index} top={index * STRIP_HEIGHT - scrollTop} hovered={index === hoveredStrip ? hovered : -1} />;
+    return (
+      <Strip
+        key={slot}
+        slot={slot}
+        spots={view.spots}
+        input={input}
+        index={index}
+        top={index * STRIP_HEIGHT - scrollTop}
+        hovered={index === hoveredStrip ? hovered : -1}
+      />
+    );
   });
-  return <div className={css.strips} data-drawn aria-hidden="true">{strips}</div>;
+  return (
+    <div className={css.strips} data-drawn aria-hidden="true">
+      {strips}
+    </div>
+  );
 }
 
 /** What all strips have in common. */
@@ -65,15 +101,27 @@ const Strip = memo(function Strip({ slot, spots, input, index, top, hovered }: S
   const isInView = top < input.state.height;
   useLayoutEffect(() => {
     const { names, width } = input.state;
-    const context = canvas.current && contextFor(canvas.current, names + width, STRIP_HEIGHT, false);
+    const context =
+      canvas.current && contextFor(canvas.current, names + width, STRIP_HEIGHT, false);
     if (context && isInView) {
       const clickable: Spot[] = [];
-      drawRows(context, { ...input, spots: clickable, state: { ...input.state, hovered, scrollTop: cssPixels(index * STRIP_HEIGHT), height: cssPixels(STRIP_HEIGHT) } });
+      drawRows(context, {
+        ...input,
+        spots: clickable,
+        state: {
+          ...input.state,
+          hovered,
+          scrollTop: cssPixels(index * STRIP_HEIGHT),
+          height: cssPixels(STRIP_HEIGHT),
+        },
+      });
       spots.set(slot, clickable);
     }
     return () => void spots.delete(slot);
   }, [slot, spots, input, index, hovered, isInView]);
   // Between two pixels of the device text would be blurred.
   const snapped = Math.round(top * devicePixelRatio) / devicePixelRatio;
-  return <canvas ref={canvas} className={css.strip} style={{ transform: `translateY(${snapped}px)` }} />;
+  return (
+    <canvas ref={canvas} className={css.strip} style={{ transform: `translateY(${snapped}px)` }} />
+  );
 });

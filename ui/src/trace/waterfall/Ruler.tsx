@@ -9,10 +9,16 @@ import css from "./waterfall.module.css";
 
 /** Column heads, and the time axis: round times, the selected span or the measured stretch in exact nanoseconds; dragging zooms. */
 export function Ruler({ view }: { readonly view: WaterfallView }) {
-  const { window, width, selected, measure } = useParts(view, ["window", "width", "selected", "measure"]);
+  const { window, width, selected, measure } = useParts(view, [
+    "window",
+    "width",
+    "selected",
+    "measure",
+  ]);
   const [brush, setBrush] = useState<readonly [number, number] | undefined>();
   const scale = new TimeScale(window, width);
-  const at = (event: PointerEvent<HTMLElement>) => event.clientX - event.currentTarget.getBoundingClientRect().left;
+  const at = (event: PointerEvent<HTMLElement>) =>
+    event.clientX - event.currentTarget.getBoundingClientRect().left;
   const release = () => {
     if (brush && Math.abs(brush[1] - brush[0]) > 4) {
       const [from, to] = [...brush].sort((a, b) => a - b);
@@ -23,20 +29,47 @@ export function Ruler({ view }: { readonly view: WaterfallView }) {
   const { start, duration } = view.trace.skeleton.columns;
   return (
     <div className={css.ruler}>
-      <div className={css.rulerNames}><span>Service · operation</span><span>Self</span></div>
+      <div className={css.rulerNames}>
+        <span>Service · operation</span>
+        <span>Self</span>
+      </div>
       <div
         className={css.rulerTimes}
         title="Drag to zoom"
-        onPointerDown={(event) => { event.currentTarget.setPointerCapture(event.pointerId); setBrush([at(event), at(event)]); }}
+        onPointerDown={(event) => {
+          event.currentTarget.setPointerCapture(event.pointerId);
+          setBrush([at(event), at(event)]);
+        }}
         onPointerMove={(event) => brush && setBrush([brush[0], at(event)])}
         onPointerUp={release}
         onPointerCancel={() => setBrush(undefined)}
       >
         {ticks(scale).map((tick) => (
-          <span key={tick.time} className={css.tick} style={{ left: Math.round(scale.x(tick.time)) }}>{tick.label}</span>
+          <span
+            key={tick.time}
+            className={css.tick}
+            style={{ left: Math.round(scale.x(tick.time)) }}
+          >
+            {tick.label}
+          </span>
         ))}
-        {measure ? <Measured measure={measure} scale={scale} /> : selected >= 0 && <Stretch from={start[selected]} to={start[selected] + duration[selected]} scale={scale} />}
-        {brush && <i className={css.rulerBrush} style={{ left: Math.min(...brush), width: Math.abs(brush[1] - brush[0]) }} />}
+        {measure ? (
+          <Measured measure={measure} scale={scale} />
+        ) : (
+          selected >= 0 && (
+            <Stretch
+              from={start[selected]}
+              to={start[selected] + duration[selected]}
+              scale={scale}
+            />
+          )
+        )}
+        {brush && (
+          <i
+            className={css.rulerBrush}
+            style={{ left: Math.min(...brush), width: Math.abs(brush[1] - brush[0]) }}
+          />
+        )}
         <PointerTime view={view} measure={measure} scale={scale} />
       </div>
     </div>
@@ -65,7 +98,13 @@ function Stretch({ from, to, scale }: StretchProps) {
   );
 }
 
-function Measured({ measure: { from, to }, scale }: { readonly measure: Measure; readonly scale: TimeScale }) {
+function Measured({
+  measure: { from, to },
+  scale,
+}: {
+  readonly measure: Measure;
+  readonly scale: TimeScale;
+}) {
   const [first, last] = [from, to ?? from].sort((a, b) => a - b);
   const middle = Math.min(scale.width - 70, Math.max(70, (scale.x(first) + scale.x(last)) / 2));
   return (
@@ -73,20 +112,45 @@ function Measured({ measure: { from, to }, scale }: { readonly measure: Measure;
       <Stretch from={first} to={first} scale={scale} />
       <Stretch from={last} to={last} scale={scale} />
       <output className={css.measured} style={{ left: middle }} data-measured>
-        {to === undefined ? <>{formatOffset(from)}, <kbd>m</kbd> again to measure</> : <>Δ {formatCount(last - first)} ns</>}
+        {to === undefined ? (
+          <>
+            {formatOffset(from)}, <kbd>m</kbd> again to measure
+          </>
+        ) : (
+          <>Δ {formatCount(last - first)} ns</>
+        )}
       </output>
     </>
   );
 }
 
 /** Where the pointer is, and how far from the first mark. */
-function PointerTime({ view, measure, scale }: { readonly view: WaterfallView; readonly measure: Measure | undefined; readonly scale: TimeScale }) {
+function PointerTime({
+  view,
+  measure,
+  scale,
+}: {
+  readonly view: WaterfallView;
+  readonly measure: Measure | undefined;
+  readonly scale: TimeScale;
+}) {
   const time = useSyncExternalStore(view.pointer.subscribe, view.pointer.get);
   if (time === undefined) {
     return null;
   }
   const open = measure !== undefined && measure.to === undefined;
   const x = scale.x(time);
-  const text = open ? `Δ ${formatDuration(Math.abs(time - measure.from))}` : `+${formatDuration(time)}`;
-  return <span className={css.pointerTime} data-left={x > scale.width - 80 || undefined} style={{ left: x }} aria-hidden="true">{text}</span>;
+  const text = open
+    ? `Δ ${formatDuration(Math.abs(time - measure.from))}`
+    : `+${formatDuration(time)}`;
+  return (
+    <span
+      className={css.pointerTime}
+      data-left={x > scale.width - 80 || undefined}
+      style={{ left: x }}
+      aria-hidden="true"
+    >
+      {text}
+    </span>
+  );
 }

@@ -55,7 +55,12 @@ export function ScrollTrack({ view, hits }: ScrollTrackProps) {
       onPointerDown={onPointerDown}
       onPointerMove={onPointerMove}
     >
-      {needed && <div className={css.thumb} style={{ height: thumb, transform: `translateY(${(scrollTop / range) * travel}px)` }} />}
+      {needed && (
+        <div
+          className={css.thumb}
+          style={{ height: thumb, transform: `translateY(${(scrollTop / range) * travel}px)` }}
+        />
+      )}
       <Strip view={view} hits={hits} rows={rows} height={height} />
     </div>
   );
@@ -75,11 +80,15 @@ function Strip({ view, hits, rows, height }: StripProps) {
     if (context) {
       context.clearRect(0, 0, TRACK_WIDTH, height);
       context.fillStyle = palette.error;
-      stripPlaces(view.trace.structure.errorRows, rows, height).forEach((y) => context.fillRect(5, y, 4, 2));
+      stripPlaces(view.trace.structure.errorRows, rows, height).forEach((y) =>
+        context.fillRect(5, y, 4, 2),
+      );
       context.fillStyle = palette.accent;
       stripPlaces(hits, rows, height).forEach((y) => context.fillRect(1, y, 4, 2));
       context.fillStyle = palette.text;
-      stripPlaces(Uint32Array.of(...(selected < 0 ? [] : [selected])), rows, height).forEach((y) => context.fillRect(1, y - 1, 8, 3));
+      stripPlaces(Uint32Array.of(...(selected < 0 ? [] : [selected])), rows, height).forEach((y) =>
+        context.fillRect(1, y - 1, 8, 3),
+      );
     }
   }, [view, hits, rows, height, palette, selected]);
   return <canvas ref={canvas} aria-hidden="true" />;
@@ -89,11 +98,14 @@ function Strip({ view, hits, rows, height }: StripProps) {
 export function stripPlaces(wanted: Uint32Array, rows: Rows, height: number): number[] {
   const pixelsPerRow = Math.min(ROW_HEIGHT, height / Math.max(1, rows.count));
   const places: number[] = [];
-  for (let at = 0; at < wanted.length; ) {
+  for (let at = 0; at < wanted.length;) {
     const y = Math.floor(rows.indexOf(wanted[at]) * pixelsPerRow);
     places.push(y);
     const nextIndex = Math.ceil((y + 1) / pixelsPerRow);
-    at = nextIndex >= rows.count ? wanted.length : Math.max(at + 1, upperBound(wanted, rows.rowAt(nextIndex) - 1));
+    at =
+      nextIndex >= rows.count
+        ? wanted.length
+        : Math.max(at + 1, upperBound(wanted, rows.rowAt(nextIndex) - 1));
   }
   return places;
 }

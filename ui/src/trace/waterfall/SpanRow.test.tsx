@@ -7,23 +7,60 @@ import { SpanRow } from "./SpanRow";
 afterEach(cleanup);
 
 function show(rows: readonly ShortRow[], row: number, isShut = false) {
-  render(<SpanRow trace={traceFrom(rows)} row={row} place={row + 1} top={0} isShut={isShut} run={undefined} selected={false} />);
+  render(
+    <SpanRow
+      trace={traceFrom(rows)}
+      row={row}
+      place={row + 1}
+      top={0}
+      isShut={isShut}
+      run={undefined}
+      selected={false}
+    />,
+  );
   return screen.getByRole("row");
 }
 
 test("a row tells its level, place and whether it is open", () => {
-  const row = show([[0, 0, 10], [1, 0, 5]], 0);
-  expect([row.getAttribute("aria-level"), row.getAttribute("aria-rowindex"), row.getAttribute("aria-expanded")]).toEqual(["1", "1", "true"]);
+  const row = show(
+    [
+      [0, 0, 10],
+      [1, 0, 5],
+    ],
+    0,
+  );
+  expect([
+    row.getAttribute("aria-level"),
+    row.getAttribute("aria-rowindex"),
+    row.getAttribute("aria-expanded"),
+  ]).toEqual(["1", "1", "true"]);
 });
 
-test("a leaf is neither open nor closed", () => expect(show([[0, 0, 10]], 0).hasAttribute("aria-expanded")).toBe(false));
+test("a leaf is neither open nor closed", () =>
+  expect(show([[0, 0, 10]], 0).hasAttribute("aria-expanded")).toBe(false));
 
 test("all that is drawn is said", () => {
-  show([[0, 0, 10], [1, 2, 5, { service: 1, name: 2, flags: 1 }], [2, 2, 1]], 1, true);
-  expect(screen.getByRole("gridcell").getAttribute("aria-label")).toBe("b x error +1, starts at +2 ns, takes 5 ns, of which 4 ns itself");
+  show(
+    [
+      [0, 0, 10],
+      [1, 2, 5, { service: 1, name: 2, flags: 1 }],
+      [2, 2, 1],
+    ],
+    1,
+    true,
+  );
+  expect(screen.getByRole("gridcell").getAttribute("aria-label")).toBe(
+    "b x error +1, starts at +2 ns, takes 5 ns, of which 4 ns itself",
+  );
 });
 
 test("what needs an explanation has it as a tooltip", () => {
-  show([[0, 7, 10], [1, 0, 5, { flags: 1 << 8 }]], 1);
+  show(
+    [
+      [0, 7, 10],
+      [1, 0, 5, { flags: 1 << 8 }],
+    ],
+    1,
+  );
   expect(screen.getByRole("gridcell").title).toContain("the clocks of two hosts differ");
 });

@@ -18,7 +18,15 @@ interface SpanRowProps {
 }
 
 /** One row of the tree as assistive technology and the pointer find it; what there is to see is on the canvas. */
-export const SpanRow = memo(function SpanRow({ trace, row, place, top, run, isShut, selected }: SpanRowProps) {
+export const SpanRow = memo(function SpanRow({
+  trace,
+  row,
+  place,
+  top,
+  run,
+  isShut,
+  selected,
+}: SpanRowProps) {
   const text = textOf(trace, row, run, isShut);
   const hints = text.pieces.flatMap(({ hint }) => hint ?? []);
   return (
@@ -32,7 +40,11 @@ export const SpanRow = memo(function SpanRow({ trace, row, place, top, run, isSh
       aria-expanded={text.isOpen}
       aria-selected={selected}
     >
-      <div role="gridcell" aria-label={spoken(trace, row, text)} title={hints.join("\n") || undefined} />
+      <div
+        role="gridcell"
+        aria-label={spoken(trace, row, text)}
+        title={hints.join("\n") || undefined}
+      />
     </div>
   );
 });

@@ -43,7 +43,9 @@ export function WaterfallBody({ view, marks, hits, find }: WaterfallBodyProps) {
         <VisibleRows view={view} />
       </div>
       <div ref={timeline} className={css.timeline} />
-      <div className={css.cards}><PinCard view={view} marks={marks} /></div>
+      <div className={css.cards}>
+        <PinCard view={view} marks={marks} />
+      </div>
       <ScrollTrack view={view} hits={hits} />
     </div>
   );
@@ -83,9 +85,18 @@ function VisibleRows({ view }: Pick<WaterfallBodyProps, "view">) {
 
 const ROW_PARTS = ["rows", "folding", "height", "selected"] as const;
 
-function useMeasure(view: WaterfallView, body: React.RefObject<HTMLDivElement | null>, timeline: React.RefObject<HTMLDivElement | null>): void {
+function useMeasure(
+  view: WaterfallView,
+  body: React.RefObject<HTMLDivElement | null>,
+  timeline: React.RefObject<HTMLDivElement | null>,
+): void {
   useLayoutEffect(() => {
-    const measure = () => view.resize(timeline.current?.offsetLeft ?? 0, timeline.current?.clientWidth ?? 0, body.current?.clientHeight ?? 0);
+    const measure = () =>
+      view.resize(
+        timeline.current?.offsetLeft ?? 0,
+        timeline.current?.clientWidth ?? 0,
+        body.current?.clientHeight ?? 0,
+      );
     measure();
     const observer = new ResizeObserver(measure);
     if (body.current && timeline.current) {

@@ -7,7 +7,19 @@ import type { RowMarks } from "./marks";
 import type { PathPiece } from "./pathPieces";
 import type { ViewState } from "./viewState";
 
-type DrawnState = Pick<ViewState, "rows" | "mask" | "window" | "scrollTop" | "height" | "names" | "width" | "selected" | "hovered" | "measure">;
+type DrawnState = Pick<
+  ViewState,
+  | "rows"
+  | "mask"
+  | "window"
+  | "scrollTop"
+  | "height"
+  | "names"
+  | "width"
+  | "selected"
+  | "hovered"
+  | "measure"
+>;
 
 /** All that rows are drawn from. */
 export interface BarsInput {

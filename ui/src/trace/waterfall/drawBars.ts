@@ -40,18 +40,33 @@ export function drawBars(context: CanvasRenderingContext2D, input: BarsInput): v
   drawMeasure(context, input);
 }
 
-function barOf({ trace: { skeleton: { columns } }, state, summaryOf }: BarsInput, row: number, y: number): Bar {
+function barOf(
+  {
+    trace: {
+      skeleton: { columns },
+    },
+    state,
+    summaryOf,
+  }: BarsInput,
+  row: number,
+  y: number,
+): Bar {
   const index = state.rows.runAt(row);
   const run = index < 0 ? undefined : summaryOf(index);
   return {
-    row, y, run,
+    row,
+    y,
+    run,
     start: columns.start[row],
     end: run?.end ?? columns.start[row] + columns.duration[row],
     failed: run ? run.errorCount > 0 : (columns.flags[row] & FLAG_ERROR) !== 0,
   };
 }
 
-function drawGrid(context: CanvasRenderingContext2D, { state, scale, palette, trace }: BarsInput): void {
+function drawGrid(
+  context: CanvasRenderingContext2D,
+  { state, scale, palette, trace }: BarsInput,
+): void {
   context.fillStyle = palette.lineBorder;
   for (const tick of ticks(scale)) {
     context.fillRect(Math.round(scale.x(tick.time)), 0, 1, state.height);
@@ -75,11 +90,21 @@ function drawGrid(context: CanvasRenderingContext2D, { state, scale, palette, tr
 /** A bar's edges on the screen, cut to a little more than the canvas so that huge zooms stay exact. */
 function edgesOf({ scale, state }: BarsInput, { start, end }: Bar): Edges {
   const left = scale.x(start);
-  return { left: Math.max(-8, left), right: Math.min(state.width + 8, Math.max(scale.x(end), left + BAR_WIDTH_MIN)) };
+  return {
+    left: Math.max(-8, left),
+    right: Math.min(state.width + 8, Math.max(scale.x(end), left + BAR_WIDTH_MIN)),
+  };
 }
 
 function drawBar(context: CanvasRenderingContext2D, input: BarsInput, bar: Bar): void {
-  const { trace: { skeleton: { columns } }, state, palette, scale } = input;
+  const {
+    trace: {
+      skeleton: { columns },
+    },
+    state,
+    palette,
+    scale,
+  } = input;
   const edges = edgesOf(input, bar);
   const colour = palette.services[columns.service[bar.row] % palette.services.length];
   drawTail(context, input, bar, colour);
@@ -108,7 +133,13 @@ function drawBar(context: CanvasRenderingContext2D, input: BarsInput, bar: Bar):
 }
 
 /** Red with stripes, so that the error does not hang on colour; the service stays as an edge. */
-function drawErrorBar(context: CanvasRenderingContext2D, { left, right }: Edges, y: number, colour: string, palette: Palette): void {
+function drawErrorBar(
+  context: CanvasRenderingContext2D,
+  { left, right }: Edges,
+  y: number,
+  colour: string,
+  palette: Palette,
+): void {
   context.fillStyle = palette.error;
   box(context, left, y + BAR_TOP, right - left, BAR_HEIGHT);
   context.fill();
@@ -122,7 +153,12 @@ function drawErrorBar(context: CanvasRenderingContext2D, { left, right }: Edges,
   }
 }
 
-function drawPlaceholder(context: CanvasRenderingContext2D, { left, right }: Edges, y: number, palette: Palette): void {
+function drawPlaceholder(
+  context: CanvasRenderingContext2D,
+  { left, right }: Edges,
+  y: number,
+  palette: Palette,
+): void {
   context.setLineDash([3, 3]);
   context.strokeStyle = palette.lineControl;
   context.lineWidth = 1;
@@ -143,7 +179,12 @@ function drawTick(context: CanvasRenderingContext2D, x: number, y: number, colou
 }
 
 /** Work that a span started and that outlives it: a thin line from its end to the last end below it. */
-function drawTail(context: CanvasRenderingContext2D, { trace, scale, state }: BarsInput, { row, y, end, run }: Bar, colour: string): void {
+function drawTail(
+  context: CanvasRenderingContext2D,
+  { trace, scale, state }: BarsInput,
+  { row, y, end, run }: Bar,
+  colour: string,
+): void {
   const last = trace.structure.lastEnd[row];
   if (last <= end || run !== undefined || trace.skeleton.columns.flags[row] & FLAG_PLACEHOLDER) {
     return;
@@ -157,7 +198,12 @@ function drawTail(context: CanvasRenderingContext2D, { trace, scale, state }: Ba
   }
 }
 
-function outline(context: CanvasRenderingContext2D, { left, right }: Edges, y: number, colour: string): void {
+function outline(
+  context: CanvasRenderingContext2D,
+  { left, right }: Edges,
+  y: number,
+  colour: string,
+): void {
   context.strokeStyle = colour;
   context.lineWidth = 1.5;
   box(context, left - 2.5, y + BAR_TOP - 2.5, right - left + 5, BAR_HEIGHT + 5, 4);
@@ -180,16 +226,28 @@ function drawNotes(context: CanvasRenderingContext2D, input: BarsInput, bar: Bar
   drawLabel(context, input, bar, rowMarks !== undefined && rowMarks.diamonds.length > 0);
 }
 
-function drawPin(context: CanvasRenderingContext2D, x: number, y: number, severity: "plain" | "warn" | "error", palette: Palette): void {
+function drawPin(
+  context: CanvasRenderingContext2D,
+  x: number,
+  y: number,
+  severity: "plain" | "warn" | "error",
+  palette: Palette,
+): void {
   context.fillStyle = palette.panel;
   context.fillRect(x - 2, y + 1, 5, 6);
-  context.fillStyle = severity === "error" ? palette.error : severity === "warn" ? palette.warn : palette.text2;
+  context.fillStyle =
+    severity === "error" ? palette.error : severity === "warn" ? palette.warn : palette.text2;
   context.fillRect(x - 1, y + 1, 3, 3);
   context.fillRect(x, y + 4, 1, 4);
 }
 
 /** Right of the bar, else left of it, else inside near its end, else over the line behind it; with the exemplar's diamond. */
-function drawLabel(context: CanvasRenderingContext2D, input: BarsInput, bar: Bar, diamond: boolean): void {
+function drawLabel(
+  context: CanvasRenderingContext2D,
+  input: BarsInput,
+  bar: Bar,
+  diamond: boolean,
+): void {
   const { trace, state, palette, scale, lettering } = input;
   const { left, right } = edgesOf(input, bar);
   const selected = bar.row === state.selected;
@@ -199,7 +257,10 @@ function drawLabel(context: CanvasRenderingContext2D, input: BarsInput, bar: Bar
   const font = lettering.font(selected || bar.failed ? "500 11px" : "11px");
   const width = lettering.width(context, font, text);
   const extra = (diamond ? 14 : 0) + (selected ? 3 : 0);
-  const tail = isGap || bar.run ? right : Math.max(right, Math.min(state.width, scale.x(trace.structure.lastEnd[bar.row])));
+  const tail =
+    isGap || bar.run
+      ? right
+      : Math.max(right, Math.min(state.width, scale.x(trace.structure.lastEnd[bar.row])));
   const fitsRight = tail + LABEL_GAP + extra + width + 4 <= state.width;
   const fitsLeft = left - LABEL_GAP - extra - width >= 4;
   const insideX = Math.min(right, state.width) - width - INSIDE_GAP;
@@ -217,14 +278,24 @@ function drawLabel(context: CanvasRenderingContext2D, input: BarsInput, bar: Bar
     context.fill();
   }
   if (diamond) {
-    drawDiamond(context, inside ? x - 9 : before ? left - 9 : from + 9 + (selected ? 3 : 0), bar.y, palette.text2);
+    drawDiamond(
+      context,
+      inside ? x - 9 : before ? left - 9 : from + 9 + (selected ? 3 : 0),
+      bar.y,
+      palette.text2,
+    );
   }
   context.font = font;
   context.fillStyle = bar.failed ? palette.errorText : inside ? palette.text : palette.text2;
   context.fillText(text, x, bar.y + BASELINE);
 }
 
-function drawDiamond(context: CanvasRenderingContext2D, x: number, y: number, colour: string): void {
+function drawDiamond(
+  context: CanvasRenderingContext2D,
+  x: number,
+  y: number,
+  colour: string,
+): void {
   const middle = y + ROW_HEIGHT / 2;
   context.strokeStyle = colour;
   context.lineWidth = 1.25;

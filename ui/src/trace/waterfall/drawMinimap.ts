@@ -15,24 +15,50 @@ export function minimapRowHeight(rowCount: number, height: number): number {
 }
 
 /** Every span as a hairline in row order. A large trace was reduced to a picture when it was loaded. */
-export function drawMinimap(context: CanvasRenderingContext2D, trace: LoadedTrace, width: number, height: number, palette: Palette): void {
+export function drawMinimap(
+  context: CanvasRenderingContext2D,
+  trace: LoadedTrace,
+  width: number,
+  height: number,
+  palette: Palette,
+): void {
   context.clearRect(0, 0, width, height);
   if (trace.skeleton.rowCount >= OVERVIEW_ROWS_MIN) {
     context.imageSmoothingEnabled = false;
-    context.drawImage(coloured(trace.overview, palette), MINIMAP_EDGE, MINIMAP_INSET, width - 2 * MINIMAP_EDGE, height - 2 * MINIMAP_INSET);
+    context.drawImage(
+      coloured(trace.overview, palette),
+      MINIMAP_EDGE,
+      MINIMAP_INSET,
+      width - 2 * MINIMAP_EDGE,
+      height - 2 * MINIMAP_INSET,
+    );
   } else {
     drawLines(context, trace, width, height, palette);
   }
 }
 
-function drawLines(context: CanvasRenderingContext2D, { skeleton }: LoadedTrace, width: number, height: number, palette: Palette): void {
+function drawLines(
+  context: CanvasRenderingContext2D,
+  { skeleton }: LoadedTrace,
+  width: number,
+  height: number,
+  palette: Palette,
+): void {
   const { start, duration, flags, service } = skeleton.columns;
   const scale = (width - 2 * MINIMAP_EDGE) / Math.max(1, skeleton.duration);
   const rowHeight = minimapRowHeight(skeleton.rowCount, height);
   for (let row = 0; row < skeleton.rowCount; row++) {
     if (!(flags[row] & FLAG_PLACEHOLDER)) {
-      context.fillStyle = flags[row] & FLAG_ERROR ? palette.error : palette.services[service[row] % palette.services.length];
-      context.fillRect(MINIMAP_EDGE + start[row] * scale, MINIMAP_INSET + row * rowHeight, Math.max(1.2, duration[row] * scale), Math.max(1, Math.min(2, rowHeight * 0.7)));
+      context.fillStyle =
+        flags[row] & FLAG_ERROR
+          ? palette.error
+          : palette.services[service[row] % palette.services.length];
+      context.fillRect(
+        MINIMAP_EDGE + start[row] * scale,
+        MINIMAP_INSET + row * rowHeight,
+        Math.max(1.2, duration[row] * scale),
+        Math.max(1, Math.min(2, rowHeight * 0.7)),
+      );
     }
   }
 }
@@ -48,7 +74,12 @@ function coloured(overview: Uint8Array, palette: Palette): HTMLCanvasElement {
     const [error, ...services] = pixelsOf(context, [palette.error, ...palette.services]);
     for (let at = 0; at < pixels.length; at++) {
       const value = overview[at];
-      pixels[at] = value === 0 ? 0 : value === OVERVIEW_ERROR ? error : services[(value - 1) % services.length];
+      pixels[at] =
+        value === 0
+          ? 0
+          : value === OVERVIEW_ERROR
+            ? error
+            : services[(value - 1) % services.length];
     }
     context.putImageData(image, 0, 0);
   }

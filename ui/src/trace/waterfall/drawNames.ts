@@ -38,7 +38,12 @@ export interface Spot {
 }
 
 /** Draws what a row says left of its bar. */
-export function drawName(context: CanvasRenderingContext2D, input: RowsInput, row: number, y: number): void {
+export function drawName(
+  context: CanvasRenderingContext2D,
+  input: RowsInput,
+  row: number,
+  y: number,
+): void {
   const { state } = input;
   const text = input.textOf(row);
   const width = state.names + state.width;
@@ -50,7 +55,11 @@ export function drawName(context: CanvasRenderingContext2D, input: RowsInput, ro
   context.globalAlpha = state.mask && !state.mask.matches(row) ? 0.6 : 1;
   pen.square(text.service);
   pen.self(isTight ? "" : text.self);
-  pen.pieces(text.pieces.filter(({ kind, isExtra }) => (isTight ? kind !== "label" && kind !== "figure" : !isExtra || !isNarrow)));
+  pen.pieces(
+    text.pieces.filter(({ kind, isExtra }) =>
+      isTight ? kind !== "label" && kind !== "figure" : !isExtra || !isNarrow,
+    ),
+  );
   context.globalAlpha = 1;
 }
 
@@ -61,14 +70,22 @@ class NamePen {
   private readonly isSelected: boolean;
   private readonly isHovered: boolean;
 
-  constructor(private readonly context: CanvasRenderingContext2D, private readonly input: RowsInput, private readonly row: number, private readonly y: number) {
+  constructor(
+    private readonly context: CanvasRenderingContext2D,
+    private readonly input: RowsInput,
+    private readonly row: number,
+    private readonly y: number,
+  ) {
     this.right = input.state.names - RIGHT;
     this.isSelected = row === input.state.selected;
     this.isHovered = row === input.state.hovered;
   }
 
   indent(depth: number, pixels: number): void {
-    const { context, input: { palette, lettering } } = this;
+    const {
+      context,
+      input: { palette, lettering },
+    } = this;
     context.fillStyle = palette.lineGuide;
     for (let level = 1; level <= Math.min(depth, INDENT_LEVELS_MAX); level++) {
       this.x += pixels;
@@ -82,16 +99,33 @@ class NamePen {
   }
 
   caret(isOpen: boolean | undefined): void {
-    const { context, input: { palette }, x, y } = this;
+    const {
+      context,
+      input: { palette },
+      x,
+      y,
+    } = this;
     if (isOpen !== undefined) {
-      drawIcon(context, isOpen ? "open" : "shut", x + 2, y + 5, 12, this.isHovered ? palette.text : palette.text3);
+      drawIcon(
+        context,
+        isOpen ? "open" : "shut",
+        x + 2,
+        y + 5,
+        12,
+        this.isHovered ? palette.text : palette.text3,
+      );
       this.input.spots.push({ row: this.row, left: x, right: x + CARET_WIDTH, does: "toggle" });
     }
     this.x += CARET_WIDTH;
   }
 
   square(service: number): void {
-    const { context, input: { palette }, x, y } = this;
+    const {
+      context,
+      input: { palette },
+      x,
+      y,
+    } = this;
     if (service >= 0) {
       context.fillStyle = palette.services[service % palette.services.length];
       box(context, x, y + 7, SQUARE, SQUARE);
@@ -104,7 +138,12 @@ class NamePen {
     if (text !== "") {
       const { palette, lettering } = this.input;
       this.context.textAlign = "right";
-      this.text(lettering.font("11px"), this.isSelected ? palette.text2 : palette.text3, text, this.right);
+      this.text(
+        lettering.font("11px"),
+        this.isSelected ? palette.text2 : palette.text3,
+        text,
+        this.right,
+      );
       this.context.textAlign = "left";
       this.right -= SELF_WIDTH;
     }
@@ -114,7 +153,10 @@ class NamePen {
   pieces(pieces: readonly Piece[]): void {
     const styles = pieces.map(({ kind }) => PIECE_STYLES[kind]);
     const widths = pieces.map((piece, index) => this.widthOf(piece, styles[index]));
-    const all = styles.reduce((sum, { before = 0, after = 0 }, index) => sum + before + widths[index] + after, 0);
+    const all = styles.reduce(
+      (sum, { before = 0, after = 0 }, index) => sum + before + widths[index] + after,
+      0,
+    );
     const excess = Math.max(0, this.x + all - this.right);
     pieces.forEach((piece, index) => {
       const { before = 0, after = 0 } = styles[index];
@@ -130,23 +172,42 @@ class NamePen {
 
   private widthOf({ kind, text }: Piece, style: PieceStyle): number {
     const { lettering, state } = this.input;
-    const width = lettering.width(this.context, lettering.font(style.font, style.isMono), text) + (style.icon ? style.icon.size + style.icon.gap : 0) + (style.pill ? 2 * PILL_PADDING : 0);
+    const width =
+      lettering.width(this.context, lettering.font(style.font, style.isMono), text) +
+      (style.icon ? style.icon.size + style.icon.gap : 0) +
+      (style.pill ? 2 * PILL_PADDING : 0);
     return kind === "service" ? Math.min(width, (state.names - RIGHT) * SERVICE_SHARE_MAX) : width;
   }
 
   private piece({ kind, text }: Piece, style: PieceStyle, width: number): void {
-    const { context, input: { palette, lettering }, y } = this;
+    const {
+      context,
+      input: { palette, lettering },
+      y,
+    } = this;
     let { x } = this;
     if (style.pill) {
       this.pill(style.pill, width);
       x += PILL_PADDING;
     }
     if (style.icon) {
-      drawIcon(context, style.icon.name, x, y + (ROW_HEIGHT - style.icon.size) / 2, style.icon.size, palette[style.colour]);
+      drawIcon(
+        context,
+        style.icon.name,
+        x,
+        y + (ROW_HEIGHT - style.icon.size) / 2,
+        style.icon.size,
+        palette[style.colour],
+      );
       x += style.icon.size + style.icon.gap;
     }
     if (kind === "spread") {
-      this.input.spots.push({ row: this.row, left: this.x, right: this.x + width, does: "foldRun" });
+      this.input.spots.push({
+        row: this.row,
+        left: this.x,
+        right: this.x + width,
+        does: "foldRun",
+      });
     }
     const font = lettering.font(style.font, style.isMono);
     const shown = lettering.fit(context, font, text, this.x + width - x);
@@ -158,7 +219,13 @@ class NamePen {
   }
 
   private pill(look: "filled" | "outlined", width: number): void {
-    const { context, input: { palette }, x, y, isHovered } = this;
+    const {
+      context,
+      input: { palette },
+      x,
+      y,
+      isHovered,
+    } = this;
     context.fillStyle = palette.bgActive;
     context.strokeStyle = palette.lineStrong;
     context.lineWidth = 1;
@@ -174,7 +241,11 @@ class NamePen {
 
   /** What was searched for, on a ground of its own. */
   private mark(font: string, colour: string, text: string, x: number): void {
-    const { context, isSelected, input: { find, palette, lettering } } = this;
+    const {
+      context,
+      isSelected,
+      input: { find, palette, lettering },
+    } = this;
     const at = find === "" ? -1 : text.toLowerCase().indexOf(find.toLowerCase());
     if (at >= 0) {
       const found = text.slice(at, at + find.length);

@@ -3,9 +3,13 @@ import type { PathPiece } from "./pathPieces";
 import { ROW_HEIGHT } from "./viewState";
 
 /** The critical path: a line on the bars with an edge of opposite brightness, and thin links from row to row. */
-export function drawPath(context: CanvasRenderingContext2D, { path, links: linked, state, palette }: BarsInput): void {
+export function drawPath(
+  context: CanvasRenderingContext2D,
+  { path, links: linked, state, palette }: BarsInput,
+): void {
   const y = (piece: PathPiece) => piece.index * ROW_HEIGHT - state.scrollTop + ROW_HEIGHT / 2;
-  const isVisible = (piece: PathPiece) => y(piece) > -ROW_HEIGHT && y(piece) < state.height + ROW_HEIGHT;
+  const isVisible = (piece: PathPiece) =>
+    y(piece) > -ROW_HEIGHT && y(piece) < state.height + ROW_HEIGHT;
   const links = new Path2D();
   for (let at = 1; at < linked.length; at++) {
     const [top, bottom] = [y(linked[at - 1]), y(linked[at])].sort((a, b) => a - b);
@@ -26,7 +30,12 @@ export function drawPath(context: CanvasRenderingContext2D, { path, links: linke
   stroke(context, line, palette.pathLine, 2);
 }
 
-function stroke(context: CanvasRenderingContext2D, path: Path2D, colour: string, width: number): void {
+function stroke(
+  context: CanvasRenderingContext2D,
+  path: Path2D,
+  colour: string,
+  width: number,
+): void {
   context.strokeStyle = colour;
   context.lineWidth = width;
   context.stroke(path);

@@ -25,7 +25,12 @@ export function drawRows(context: CanvasRenderingContext2D, input: RowsInput): v
   context.restore();
 }
 
-function drawGround(context: CanvasRenderingContext2D, { state, palette }: RowsInput, row: number, y: number): void {
+function drawGround(
+  context: CanvasRenderingContext2D,
+  { state, palette }: RowsInput,
+  row: number,
+  y: number,
+): void {
   const width = state.names + state.width;
   if (row === state.selected) {
     context.fillStyle = palette.accentTint;

@@ -13,7 +13,13 @@ interface RunInput {
 }
 
 /** A run of repeats: its whole stretch in pale, and the single calls on it. Costs a step a call, but paints each pixel of a lane once. */
-export function drawRun(context: CanvasRenderingContext2D, { trace, scale, palette, colour }: RunInput, run: RunSummary, { left, right }: Edges, y: number): void {
+export function drawRun(
+  context: CanvasRenderingContext2D,
+  { trace, scale, palette, colour }: RunInput,
+  run: RunSummary,
+  { left, right }: Edges,
+  y: number,
+): void {
   const { start, duration, flags } = trace.skeleton.columns;
   const alpha = context.globalAlpha;
   context.globalAlpha = alpha * 0.22;
@@ -30,7 +36,12 @@ export function drawRun(context: CanvasRenderingContext2D, { trace, scale, palet
     const to = Math.min(right, Math.max(from + 1, scale.x(start[row] + duration[row])));
     if (to - from >= 0.5) {
       context.fillStyle = flags[row] & FLAG_ERROR ? palette.error : colour;
-      context.fillRect(from, y + BAR_TOP + lane * height, to - from, height - (run.laneCount > 1 ? 0.6 : 0));
+      context.fillRect(
+        from,
+        y + BAR_TOP + lane * height,
+        to - from,
+        height - (run.laneCount > 1 ? 0.6 : 0),
+      );
       painted[lane] = to + (to - from > 3 ? 0.6 : 0);
     }
   });

@@ -11,7 +11,12 @@ export interface SpanFilter {
   readonly hidden: readonly string[];
 }
 
-export const NO_FILTER: SpanFilter = { errors: false, criticalPath: false, long: false, hidden: [] };
+export const NO_FILTER: SpanFilter = {
+  errors: false,
+  criticalPath: false,
+  long: false,
+  hidden: [],
+};
 const LONG_SHARE = 0.01;
 
 /** Which rows a filter leaves. What matches keeps the spans above it, so that its place in the trace stays clear. Immutable. */
@@ -49,13 +54,19 @@ class Mask implements RowMask {
       this.kept.fill(0);
       path.rows.forEach((row) => (this.kept[row] = MATCH));
     }
-    const hidden = Uint8Array.from(skeleton.services, (service) => (filter.hidden.includes(service) ? 1 : 0));
+    const hidden = Uint8Array.from(skeleton.services, (service) =>
+      filter.hidden.includes(service) ? 1 : 0,
+    );
     const least = filter.long ? skeleton.duration * LONG_SHARE : 0;
     let matchCount = 0;
     // From the last row up, so that a parent has heard of its children when its turn comes.
     for (let row = rowCount - 1; row >= 0; row--) {
       const flags = columns.flags[row];
-      const unwanted = flags & FLAG_PLACEHOLDER || (filter.errors && !(flags & FLAG_ERROR)) || columns.duration[row] < least || hidden[columns.service[row]];
+      const unwanted =
+        flags & FLAG_PLACEHOLDER ||
+        (filter.errors && !(flags & FLAG_ERROR)) ||
+        columns.duration[row] < least ||
+        hidden[columns.service[row]];
       if (unwanted) {
         this.kept[row] &= ~MATCH;
       }

@@ -9,20 +9,37 @@ import { maskOf, NO_FILTER, type SpanFilter } from "./filter";
 import { Folding } from "./folding";
 import { Rows } from "./rows";
 
-function shown(trace: LoadedTrace, folding = Folding.open(trace), filter: SpanFilter = NO_FILTER, root = -1): number[] {
+function shown(
+  trace: LoadedTrace,
+  folding = Folding.open(trace),
+  filter: SpanFilter = NO_FILTER,
+  root = -1,
+): number[] {
   const rows = Rows.of(trace, { folding, mask: maskOf(trace, filter), root });
   return Array.from({ length: rows.count }, (_, index) => rows.rowAt(index));
 }
 
 /** Two branches, and one of them has a branch. */
-const TREE = traceFrom([[0, 0, 100], [1, 0, 50], [2, 0, 20], [3, 0, 10], [2, 30, 10, { flags: 1, service: 1 }], [1, 60, 20], [2, 60, 10, { service: 1 }]]);
+const TREE = traceFrom([
+  [0, 0, 100],
+  [1, 0, 50],
+  [2, 0, 20],
+  [3, 0, 10],
+  [2, 30, 10, { flags: 1, service: 1 }],
+  [1, 60, 20],
+  [2, 60, 10, { service: 1 }],
+]);
 
 describe("folding", () => {
   const open = Folding.open(TREE);
-  test("a row hides what is below it", () => expect(shown(TREE, open.after([{ row: 1, does: "toggle" }]))).toEqual([0, 1, 5, 6]));
+  test("a row hides what is below it", () =>
+    expect(shown(TREE, open.after([{ row: 1, does: "toggle" }]))).toEqual([0, 1, 5, 6]));
 
   test("all below a row shut and open at once", () => {
-    const shut = open.after([{ row: 1, does: "shut" }, { row: 1, does: "toggle" }]);
+    const shut = open.after([
+      { row: 1, does: "shut" },
+      { row: 1, does: "toggle" },
+    ]);
     expect(shown(TREE, shut)).toEqual([0, 1, 2, 4, 5, 6]);
     expect(shown(TREE, shut.after([{ row: -1, does: "open" }]))).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
@@ -34,14 +51,29 @@ describe("folding", () => {
   });
 
   test("keeps the steps that count, so that a URL can say them", () => {
-    expect(open.after([{ row: 1, does: "toggle" }, { row: 1, does: "toggle" }]).steps).toEqual([]);
-    const steps = open.after([{ row: 2, does: "toggle" }, { row: 5, does: "toggle" }, { row: 1, does: "shut" }]).steps;
-    expect(steps).toEqual([{ row: 5, does: "toggle" }, { row: 1, does: "shut" }]);
+    expect(
+      open.after([
+        { row: 1, does: "toggle" },
+        { row: 1, does: "toggle" },
+      ]).steps,
+    ).toEqual([]);
+    const steps = open.after([
+      { row: 2, does: "toggle" },
+      { row: 5, does: "toggle" },
+      { row: 1, does: "shut" },
+    ]).steps;
+    expect(steps).toEqual([
+      { row: 5, does: "toggle" },
+      { row: 1, does: "shut" },
+    ]);
   });
 });
 
 describe("repeats", () => {
-  const calls = Array.from({ length: 8 }, (_, k): ShortRow[] => [[1, 10 * k, 5, { name: 1 }], [2, 10 * k, 1]]).flat();
+  const calls = Array.from({ length: 8 }, (_, k): ShortRow[] => [
+    [1, 10 * k, 5, { name: 1 }],
+    [2, 10 * k, 1],
+  ]).flat();
   const loop = traceFrom([[0, 0, 1_000], ...calls, [1, 900, 1]]);
   const open = Folding.open(loop);
 
@@ -57,11 +89,20 @@ describe("repeats", () => {
   });
 
   test("stay apart where only some match the filter", () => {
-    const failed = traceFrom([[0, 0, 1_000], ...calls.map((row, index): ShortRow => (index === 4 ? [1, row[1], row[2], { name: 1, flags: 1 }] : row))]);
+    const failed = traceFrom([
+      [0, 0, 1_000],
+      ...calls.map((row, index): ShortRow =>
+        index === 4 ? [1, row[1], row[2], { name: 1, flags: 1 }] : row,
+      ),
+    ]);
     expect(shown(failed, Folding.open(failed), { ...NO_FILTER, errors: true })).toEqual([0, 5]);
   });
 
-  test("say how many spans they hold", () => expect(Rows.of(loop, { folding: open, mask: undefined, root: -1 }).runs).toEqual({ count: 1, spanCount: 16 }));
+  test("say how many spans they hold", () =>
+    expect(Rows.of(loop, { folding: open, mask: undefined, root: -1 }).runs).toEqual({
+      count: 1,
+      spanCount: 16,
+    }));
 });
 
 describe("filters", () => {
@@ -72,11 +113,14 @@ describe("filters", () => {
     expect(only({ hidden: ["a"] })).toEqual([0, 1, 4, 5, 6]);
   });
   test("hold together", () => expect(only({ errors: true, hidden: ["b"] })).toEqual([]));
-  test("find the critical path", () => expect(only({ criticalPath: true })).toEqual([0, 1, 2, 3, 4, 5, 6]));
-  test("count what matches, not what leads to it", () => expect(maskOf(TREE, { ...NO_FILTER, errors: true })?.matchCount).toBe(1));
+  test("find the critical path", () =>
+    expect(only({ criticalPath: true })).toEqual([0, 1, 2, 3, 4, 5, 6]));
+  test("count what matches, not what leads to it", () =>
+    expect(maskOf(TREE, { ...NO_FILTER, errors: true })?.matchCount).toBe(1));
 });
 
-test("a span is shown as the root with all that is below it", () => expect(shown(TREE, undefined, undefined, 1)).toEqual([1, 2, 3, 4]));
+test("a span is shown as the root with all that is below it", () =>
+  expect(shown(TREE, undefined, undefined, 1)).toEqual([1, 2, 3, 4]));
 
 describe("the first picture", () => {
   const big = prepareTrace(readSkeleton(writeSkeleton(generateTrace(1, 5_000)).buffer));
@@ -86,7 +130,10 @@ describe("the first picture", () => {
     expect(rows.length).toBeGreaterThan(10);
     expect(rows.length).toBeLessThan(500);
     for (const row of rows) {
-      expect(big.structure.parent[row] < 0 || big.skeleton.columns.duration[big.structure.parent[row]] >= big.skeleton.duration / 50).toBe(true);
+      expect(
+        big.structure.parent[row] < 0 ||
+          big.skeleton.columns.duration[big.structure.parent[row]] >= big.skeleton.duration / 50,
+      ).toBe(true);
     }
   });
 });
@@ -109,7 +156,10 @@ test("any steps agree with walking the tree", () => {
       expected.push(at);
     }
     const rows = Rows.of(trace, { folding, mask: undefined, root: -1 });
-    expect(Array.from({ length: rows.count }, (_, index) => rows.rowAt(index)), `seed ${seed}, round ${round}`).toEqual(expected);
+    expect(
+      Array.from({ length: rows.count }, (_, index) => rows.rowAt(index)),
+      `seed ${seed}, round ${round}`,
+    ).toEqual(expected);
     expect(expected.every((visible, index) => rows.indexOf(visible) === index)).toBe(true);
   }
 });

@@ -29,7 +29,10 @@ export class Folding {
   static first(trace: LoadedTrace): Folding {
     const first = new Folding(trace, trace.firstFolds, []);
     const { errorRows } = trace.structure;
-    const shown = errorRows.length > ERRORS_AT_FIRST ? first : errorRows.reduce<Folding>((folding, row) => folding.reveal(row), first);
+    const shown =
+      errorRows.length > ERRORS_AT_FIRST
+        ? first
+        : errorRows.reduce<Folding>((folding, row) => folding.reveal(row), first);
     return new Folding(trace, shown.states, []);
   }
 
@@ -81,13 +84,22 @@ export class Folding {
   }
 
   private apply({ row, does }: FoldStep, states: Uint8Array): void {
-    const { structure: { subtreeSize }, repeats } = this.trace;
+    const {
+      structure: { subtreeSize },
+      repeats,
+    } = this.trace;
     switch (does) {
-      case "toggle": states[row] ^= SHUT; return;
-      case "run": states[row] ^= SPREAD; return;
+      case "toggle":
+        states[row] ^= SHUT;
+        return;
+      case "run":
+        states[row] ^= SPREAD;
+        return;
       case "open":
         states.fill(0, Math.max(0, row), this.endOf(row));
-        repeats.first.forEach((first) => (states[first] |= first >= row && first < this.endOf(row) ? SPREAD : 0));
+        repeats.first.forEach(
+          (first) => (states[first] |= first >= row && first < this.endOf(row) ? SPREAD : 0),
+        );
         return;
       case "shut":
         for (let at = Math.max(0, row); at < this.endOf(row); at++) {

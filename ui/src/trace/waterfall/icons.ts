@@ -14,7 +14,14 @@ export type IconName = keyof typeof PATHS;
 
 const paths = new Map<IconName, Path2D>();
 
-export function drawIcon(context: CanvasRenderingContext2D, name: IconName, x: number, y: number, size: number, colour: string): void {
+export function drawIcon(
+  context: CanvasRenderingContext2D,
+  name: IconName,
+  x: number,
+  y: number,
+  size: number,
+  colour: string,
+): void {
   const path = paths.get(name) ?? new Path2D(PATHS[name]);
   paths.set(name, path);
   context.save();

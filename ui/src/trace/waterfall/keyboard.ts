@@ -12,24 +12,40 @@ interface KeyPress {
 
 /** Does what a key means on the waterfall; false where it means nothing. */
 export function pressKey(view: WaterfallView, hits: Uint32Array, event: KeyPress): boolean {
-  return moveInTime(view, event) || moveInRows(view, event) || jump(view, hits, event) || mark(view, event);
+  return (
+    moveInTime(view, event) ||
+    moveInRows(view, event) ||
+    jump(view, hits, event) ||
+    mark(view, event)
+  );
 }
 
 function moveInTime(view: WaterfallView, { key, shiftKey }: KeyPress): boolean {
   const selected = view.snapshot().selected;
   // With Shift, letters but Z belong to others: Shift D is the theme.
   switch (shiftKey && key !== "Z" ? "" : key.toLowerCase()) {
-    case "w": view.zoomBy(1 / ZOOM_STEP); return true;
-    case "s": view.zoomBy(ZOOM_STEP); return true;
-    case "a": view.panBy(-PAN_STEP); return true;
-    case "d": view.panBy(PAN_STEP); return true;
-    case "0": view.fitAll(); return true;
+    case "w":
+      view.zoomBy(1 / ZOOM_STEP);
+      return true;
+    case "s":
+      view.zoomBy(ZOOM_STEP);
+      return true;
+    case "a":
+      view.panBy(-PAN_STEP);
+      return true;
+    case "d":
+      view.panBy(PAN_STEP);
+      return true;
+    case "0":
+      view.fitAll();
+      return true;
     case "z":
       if (selected >= 0) {
         view.fitRow(selected);
       }
       return true;
-    default: return false;
+    default:
+      return false;
   }
 }
 
@@ -37,15 +53,32 @@ function moveInRows(view: WaterfallView, { key, shiftKey }: KeyPress): boolean {
   const { height, rows } = view.snapshot();
   const page = Math.max(1, Math.floor(height / ROW_HEIGHT) - 1);
   switch (key) {
-    case "ArrowDown": view.step(1); return true;
-    case "ArrowUp": view.step(-1); return true;
-    case "PageDown": view.step(page); return true;
-    case "PageUp": view.step(-page); return true;
-    case "Home": view.step(-rows.count); return true;
-    case "End": view.step(rows.count); return true;
-    case "ArrowLeft": goLeft(view, shiftKey); return true;
-    case "ArrowRight": goRight(view, shiftKey); return true;
-    default: return false;
+    case "ArrowDown":
+      view.step(1);
+      return true;
+    case "ArrowUp":
+      view.step(-1);
+      return true;
+    case "PageDown":
+      view.step(page);
+      return true;
+    case "PageUp":
+      view.step(-page);
+      return true;
+    case "Home":
+      view.step(-rows.count);
+      return true;
+    case "End":
+      view.step(rows.count);
+      return true;
+    case "ArrowLeft":
+      goLeft(view, shiftKey);
+      return true;
+    case "ArrowRight":
+      goRight(view, shiftKey);
+      return true;
+    default:
+      return false;
   }
 }
 
@@ -72,7 +105,10 @@ function goRight(view: WaterfallView, all: boolean): void {
   }
   if (all) {
     view.fold(folding.after([{ row: selected, does: "open" }]));
-  } else if (rows.runAt(selected) >= 0 || (view.trace.structure.subtreeSize[selected] > 1 && folding.isShut(selected))) {
+  } else if (
+    rows.runAt(selected) >= 0 ||
+    (view.trace.structure.subtreeSize[selected] > 1 && folding.isShut(selected))
+  ) {
     view.toggle(selected);
   } else if (view.trace.structure.subtreeSize[selected] > 1) {
     view.step(1);
@@ -82,11 +118,20 @@ function goRight(view: WaterfallView, all: boolean): void {
 function jump(view: WaterfallView, hits: Uint32Array, { key }: KeyPress): boolean {
   const { errorRows } = view.trace.structure;
   switch (key) {
-    case "e": jumpTo(view, errorRows, true); return true;
-    case "E": jumpTo(view, errorRows, false); return true;
-    case "n": jumpTo(view, hits, true); return true;
-    case "N": jumpTo(view, hits, false); return true;
-    default: return false;
+    case "e":
+      jumpTo(view, errorRows, true);
+      return true;
+    case "E":
+      jumpTo(view, errorRows, false);
+      return true;
+    case "n":
+      jumpTo(view, hits, true);
+      return true;
+    case "N":
+      jumpTo(view, hits, false);
+      return true;
+    default:
+      return false;
   }
 }
 
@@ -100,14 +145,19 @@ export function jumpTo(view: WaterfallView, rows: Uint32Array, forward: boolean)
 function mark(view: WaterfallView, { key }: KeyPress): boolean {
   const { root, selected, measure } = view.snapshot();
   switch (key) {
-    case "m": view.mark(); return true;
-    case "p": view.togglePath(); return true;
+    case "m":
+      view.mark();
+      return true;
+    case "p":
+      view.togglePath();
+      return true;
     case "o":
       view.openAsRoot(selected === root ? -1 : selected);
       return true;
     case "Escape":
       view.clearMeasure();
       return measure !== undefined;
-    default: return false;
+    default:
+      return false;
   }
 }

@@ -30,11 +30,21 @@ export class Lettering {
   fit(context: CanvasRenderingContext2D, font: string, full: string, room: number): string {
     const text = full.slice(0, LENGTH_MAX);
     const width = this.width(context, font, text);
-    return width <= room + ROUNDING ? text : remembered(this.shortened, `${Math.floor(room)} ${font}${text}`, () => shorten(context, font, text, room, width));
+    return width <= room + ROUNDING
+      ? text
+      : remembered(this.shortened, `${Math.floor(room)} ${font}${text}`, () =>
+          shorten(context, font, text, room, width),
+        );
   }
 }
 
-function shorten(context: CanvasRenderingContext2D, font: string, text: string, room: number, width: number): string {
+function shorten(
+  context: CanvasRenderingContext2D,
+  font: string,
+  text: string,
+  room: number,
+  width: number,
+): string {
   const start = (length: number) => `${text.slice(0, length).trimEnd()}…`;
   context.font = font;
   const fits = (length: number) => context.measureText(start(length)).width <= room;

@@ -18,9 +18,15 @@ export interface RowMarks {
 }
 
 /** Marks by row; rows without any are absent. */
-export function marksOf(trace: LoadedTrace, correlated: Correlated | undefined): ReadonlyMap<number, RowMarks> {
+export function marksOf(
+  trace: LoadedTrace,
+  correlated: Correlated | undefined,
+): ReadonlyMap<number, RowMarks> {
   const { logs = [], exemplars = [] } = correlated ?? {};
-  const rows = rowsOfSpans(trace.skeleton, [...logs, ...exemplars].map((one) => one.spanId));
+  const rows = rowsOfSpans(
+    trace.skeleton,
+    [...logs, ...exemplars].map((one) => one.spanId),
+  );
   const marks = new Map<number, RowMarks>();
   const at = (spanId: string): RowMarks | undefined => {
     const row = rows.get(spanId);
@@ -33,8 +39,13 @@ export function marksOf(trace: LoadedTrace, correlated: Correlated | undefined):
   };
   for (const log of logs) {
     const range = severityRange(log.severityNumber);
-    const severity = range === "error" || range === "fatal" ? "error" : range === "warn" ? "warn" : "plain";
-    at(log.spanId)?.pins.push({ time: nanosBetween(trace.skeleton.start, log.time), severity, text: log.body });
+    const severity =
+      range === "error" || range === "fatal" ? "error" : range === "warn" ? "warn" : "plain";
+    at(log.spanId)?.pins.push({
+      time: nanosBetween(trace.skeleton.start, log.time),
+      severity,
+      text: log.body,
+    });
   }
   for (const exemplar of exemplars) {
     at(exemplar.spanId)?.diamonds.push(nanosBetween(trace.skeleton.start, exemplar.time));

@@ -14,7 +14,11 @@ export interface PathPiece {
  * The part of the critical path that is in view, in order of time. What is hidden counts for the row that holds it. Costs
  * at most a few steps a pixel: of parts narrower than one only the first shows.
  */
-export function pathPieces({ path, skeleton }: LoadedTrace, rows: Rows, scale: TimeScale): PathPiece[] {
+export function pathPieces(
+  { path, skeleton }: LoadedTrace,
+  rows: Rows,
+  scale: TimeScale,
+): PathPiece[] {
   const { rows: onPath, starts } = path;
   const pieces: PathPiece[] = [];
   let at = Math.max(0, upperBound(starts, scale.window.start) - 1);
@@ -28,7 +32,8 @@ export function pathPieces({ path, skeleton }: LoadedTrace, rows: Rows, scale: T
     } else if (index >= 0) {
       pieces.push({ left, right, index });
     }
-    at = right - left >= 1 ? at + 1 : Math.max(at + 1, upperBound(starts, scale.time(left + 1)) - 1);
+    at =
+      right - left >= 1 ? at + 1 : Math.max(at + 1, upperBound(starts, scale.time(left + 1)) - 1);
   }
   return pieces;
 }
@@ -45,11 +50,17 @@ export function linkedPieces(pieces: readonly PathPiece[]): PathPiece[] {
   let narrow: PathPiece[] = [];
   const flush = () => {
     const widths = new Map<number, number>();
-    narrow.forEach(({ index, left, right }) => widths.set(index, (widths.get(index) ?? 0) + right - left));
+    narrow.forEach(({ index, left, right }) =>
+      widths.set(index, (widths.get(index) ?? 0) + right - left),
+    );
     const [widest] = [...widths].sort((a, b) => b[1] - a[1]);
     const stretch = narrow.length === 0 ? 0 : narrow[narrow.length - 1].right - narrow[0].left;
     if (widest !== undefined && stretch >= LINKED_PIXELS_MIN) {
-      linked.push({ left: narrow[0].left, right: narrow[narrow.length - 1].right, index: widest[0] });
+      linked.push({
+        left: narrow[0].left,
+        right: narrow[narrow.length - 1].right,
+        index: widest[0],
+      });
     }
     narrow = [];
   };

@@ -19,7 +19,10 @@ export function usePointer(view: WaterfallView, body: RefObject<HTMLDivElement |
     const listeners = new AbortController();
     const gestures = new Gestures(view, element);
     const passive = { signal: listeners.signal, passive: true };
-    element.addEventListener("wheel", (event) => gestures.wheel(event), { signal: listeners.signal, passive: false });
+    element.addEventListener("wheel", (event) => gestures.wheel(event), {
+      signal: listeners.signal,
+      passive: false,
+    });
     element.addEventListener("pointerdown", (event) => gestures.down(event), passive);
     element.addEventListener("pointermove", (event) => gestures.move(event), passive);
     element.addEventListener("pointerup", (event) => gestures.up(event), passive);
@@ -42,7 +45,10 @@ interface Drag {
 
 class Gestures {
   private drag: Drag | undefined;
-  constructor(private readonly view: WaterfallView, private readonly body: HTMLElement) {}
+  constructor(
+    private readonly view: WaterfallView,
+    private readonly body: HTMLElement,
+  ) {}
 
   wheel(event: WheelEvent): void {
     event.preventDefault();
@@ -80,7 +86,10 @@ class Gestures {
     if (drag === undefined || drag.pointerId !== event.pointerId) {
       return;
     }
-    if (!drag.moved && Math.abs(event.clientX - drag.startX) + Math.abs(event.clientY - drag.lastY) < DRAG_PIXELS_MIN) {
+    if (
+      !drag.moved &&
+      Math.abs(event.clientX - drag.startX) + Math.abs(event.clientY - drag.lastY) < DRAG_PIXELS_MIN
+    ) {
       return;
     }
     if (!drag.moved) {
@@ -105,7 +114,9 @@ class Gestures {
     }
     const row = this.rowAt(event);
     const x = event.clientX - this.body.getBoundingClientRect().left;
-    const spot = [...this.view.spots.values()].flat().find((one) => one.row === row && x >= one.left && x < one.right);
+    const spot = [...this.view.spots.values()]
+      .flat()
+      .find((one) => one.row === row && x >= one.left && x < one.right);
     if (spot?.does === "toggle") {
       this.view.toggle(row);
     } else if (spot?.does === "foldRun") {
@@ -133,7 +144,9 @@ class Gestures {
 
   private rowAt(event: MouseEvent): number {
     const { rows, scrollTop } = this.view.snapshot();
-    const index = Math.floor((event.clientY - this.body.getBoundingClientRect().top + scrollTop) / ROW_HEIGHT);
+    const index = Math.floor(
+      (event.clientY - this.body.getBoundingClientRect().top + scrollTop) / ROW_HEIGHT,
+    );
     return index >= 0 && index < rows.count ? rows.rowAt(index) : -1;
   }
 

@@ -30,11 +30,31 @@ export interface Piece {
   readonly isExtra?: boolean;
 }
 
-export type PieceKind = "missing" | "service" | "repeats" | "spread" | "name" | "error" | "note" | "spanId" | "label" | "figure" | "more" | "errorsBelow";
+export type PieceKind =
+  | "missing"
+  | "service"
+  | "repeats"
+  | "spread"
+  | "name"
+  | "error"
+  | "note"
+  | "spanId"
+  | "label"
+  | "figure"
+  | "more"
+  | "errorsBelow";
 
 /** @param run the repeats that the row stands for, if it does */
-export function textOf(trace: LoadedTrace, row: number, run: RunSummary | undefined, isShut: boolean): RowText {
-  const { skeleton: { columns }, structure: { subtreeSize, self } } = trace;
+export function textOf(
+  trace: LoadedTrace,
+  row: number,
+  run: RunSummary | undefined,
+  isShut: boolean,
+): RowText {
+  const {
+    skeleton: { columns },
+    structure: { subtreeSize, self },
+  } = trace;
   const isGap = (columns.flags[row] & FLAG_PLACEHOLDER) !== 0;
   const pieces = isGap ? gapPieces(trace, row) : spanPieces(trace, row, run);
   return {
@@ -47,17 +67,30 @@ export function textOf(trace: LoadedTrace, row: number, run: RunSummary | undefi
 }
 
 function spanPieces(trace: LoadedTrace, row: number, run: RunSummary | undefined): Piece[] {
-  const { skeleton: { services, names, columns }, structure, repeats } = trace;
+  const {
+    skeleton: { services, names, columns },
+    structure,
+    repeats,
+  } = trace;
   const parent = structure.parent[row];
-  const isOfParent = parent >= 0 && !(columns.flags[parent] & FLAG_PLACEHOLDER) && columns.service[parent] === columns.service[row];
+  const isOfParent =
+    parent >= 0 &&
+    !(columns.flags[parent] & FLAG_PLACEHOLDER) &&
+    columns.service[parent] === columns.service[row];
   const flags = columns.flags[row];
   const spread = run ? -1 : runStartingAt(repeats, row);
-  const pieces: Piece[] = isOfParent ? [] : [{ kind: "service", text: plainText(services[columns.service[row]]) }];
+  const pieces: Piece[] = isOfParent
+    ? []
+    : [{ kind: "service", text: plainText(services[columns.service[row]]) }];
   if (run) {
     pieces.push({ kind: "repeats", text: `×${formatCount(run.members.length)}` });
   }
   if (spread >= 0) {
-    pieces.push({ kind: "spread", text: `×${formatCount(repeats.count[spread])}`, hint: "×: show the repeats as one row (←)" });
+    pieces.push({
+      kind: "spread",
+      text: `×${formatCount(repeats.count[spread])}`,
+      hint: "×: show the repeats as one row (←)",
+    });
   }
   pieces.push({ kind: "name", text: plainText(names[columns.name[row]]) });
   if (run ? run.errorCount > 0 : flags & FLAG_ERROR) {
@@ -65,11 +98,22 @@ function spanPieces(trace: LoadedTrace, row: number, run: RunSummary | undefined
   }
   if (flags & FLAG_STARTS_EARLY && run === undefined) {
     const early = columns.start[parent] - columns.start[row];
-    const reason = early < YEAR ? "the clocks of two hosts differ, or the work began ahead" : "its host's clock was not set, or its sender counts time in another unit than nanoseconds";
-    pieces.push({ kind: "note", text: `${formatDuration(early)} early`, hint: `It starts before its parent: ${reason}. Times are shown as they were sent.` });
+    const reason =
+      early < YEAR
+        ? "the clocks of two hosts differ, or the work began ahead"
+        : "its host's clock was not set, or its sender counts time in another unit than nanoseconds";
+    pieces.push({
+      kind: "note",
+      text: `${formatDuration(early)} early`,
+      hint: `It starts before its parent: ${reason}. Times are shown as they were sent.`,
+    });
   }
   if (flags & FLAG_CYCLE) {
-    pieces.push({ kind: "note", text: "parent cycle", hint: "Its parent is below it; the circle was cut here" });
+    pieces.push({
+      kind: "note",
+      text: "parent cycle",
+      hint: "Its parent is below it; the circle was cut here",
+    });
   }
   return pieces;
 }
@@ -86,10 +130,22 @@ function figures({ p50, p99, sum }: RunSummary): Piece[] {
 }
 
 /** How many spans a folded row hides, and how many of them failed. */
-function hiddenPieces({ structure: { subtreeSize, errorRows } }: LoadedTrace, row: number): Piece[] {
+function hiddenPieces(
+  { structure: { subtreeSize, errorRows } }: LoadedTrace,
+  row: number,
+): Piece[] {
   const errors = upperBound(errorRows, row + subtreeSize[row] - 1) - upperBound(errorRows, row);
   const more: Piece = { kind: "more", text: `+${formatCount(subtreeSize[row] - 1)}` };
-  return errors === 0 ? [more] : [more, { kind: "errorsBelow", text: formatCount(errors), hint: `${formatCount(errors)} errors below` }];
+  return errors === 0
+    ? [more]
+    : [
+        more,
+        {
+          kind: "errorsBelow",
+          text: formatCount(errors),
+          hint: `${formatCount(errors)} errors below`,
+        },
+      ];
 }
 
 function gapPieces({ skeleton, structure: { subtreeSize } }: LoadedTrace, row: number): Piece[] {
@@ -105,7 +161,17 @@ function gapPieces({ skeleton, structure: { subtreeSize } }: LoadedTrace, row: n
 }
 
 /** All that a row shows, its bar included, in words. */
-export function spoken({ skeleton: { columns: { start, duration } } }: LoadedTrace, row: number, { pieces, self }: RowText): string {
-  const said = pieces.map(({ kind, text }) => (kind === "error" ? "error" : kind === "errorsBelow" ? `${text} errors below` : text));
+export function spoken(
+  {
+    skeleton: {
+      columns: { start, duration },
+    },
+  }: LoadedTrace,
+  row: number,
+  { pieces, self }: RowText,
+): string {
+  const said = pieces.map(({ kind, text }) =>
+    kind === "error" ? "error" : kind === "errorsBelow" ? `${text} errors below` : text,
+  );
   return `${said.join(" ")}, starts at ${formatOffset(start[row])}, takes ${formatDuration(duration[row])}${self && `, of which ${self} itself`}`;
 }

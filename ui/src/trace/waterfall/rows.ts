@@ -25,14 +25,18 @@ export class Rows {
 
   /** Costs a pass over the trace's rows, without those that are hidden together. */
   static of(trace: LoadedTrace, choice: RowChoice): Rows {
-    const { structure: { subtreeSize }, repeats, skeleton } = trace;
+    const {
+      structure: { subtreeSize },
+      repeats,
+      skeleton,
+    } = trace;
     const { folding, mask, root } = choice;
     const end = root < 0 ? skeleton.rowCount : root + subtreeSize[root];
     const order = new Uint32Array(end - Math.max(0, root));
     const runs = { count: 0, spanCount: 0 };
     let count = 0;
     let run = 0;
-    for (let row = Math.max(0, root); row < end; ) {
+    for (let row = Math.max(0, root); row < end;) {
       if (mask && !mask.isKept(row)) {
         row += subtreeSize[row];
         continue;
@@ -70,7 +74,11 @@ export class Rows {
   holderOf(row: number): number {
     for (let at = row; at >= 0; at = this.trace.structure.parent[at]) {
       const index = this.indexOf(at);
-      if (this.order.length > 0 && this.order[index] <= at && at < this.foldedEnd(this.order[index])) {
+      if (
+        this.order.length > 0 &&
+        this.order[index] <= at &&
+        at < this.foldedEnd(this.order[index])
+      ) {
         return index;
       }
     }
@@ -79,9 +87,14 @@ export class Rows {
 
   /** The row after those that are folded into one. */
   private foldedEnd(row: number): number {
-    const { structure: { subtreeSize }, repeats } = this.trace;
+    const {
+      structure: { subtreeSize },
+      repeats,
+    } = this.trace;
     const run = this.runAt(row);
-    return run >= 0 ? repeats.end[run] : row + (this.choice.folding.isShut(row) ? subtreeSize[row] : 1);
+    return run >= 0
+      ? repeats.end[run]
+      : row + (this.choice.folding.isShut(row) ? subtreeSize[row] : 1);
   }
 
   has(row: number): boolean {
@@ -96,7 +109,11 @@ export class Rows {
 }
 
 /** A run is one row unless it was spread out, begins with the root of the display, or has members that do not match the filter. */
-function isOneRow({ repeats, structure }: LoadedTrace, { folding, mask, root }: RowChoice, run: number): boolean {
+function isOneRow(
+  { repeats, structure }: LoadedTrace,
+  { folding, mask, root }: RowChoice,
+  run: number,
+): boolean {
   const first = repeats.first[run];
   if (folding.isSpread(run) || first === root) {
     return false;

@@ -8,7 +8,14 @@ export interface Edges {
 }
 
 /** A path of a box with round corners. */
-export function box(context: CanvasRenderingContext2D, x: number, y: number, width: number, height: number, radius = 2): void {
+export function box(
+  context: CanvasRenderingContext2D,
+  x: number,
+  y: number,
+  width: number,
+  height: number,
+  radius = 2,
+): void {
   context.beginPath();
   context.roundRect(x, y, width, height, Math.min(radius, width / 2));
 }

@@ -8,7 +8,10 @@ export function useView<T>(view: WaterfallView, part: (state: ViewState) => T): 
 }
 
 /** Some members of a view's state; the same object as long as none of them changes. */
-export function useParts<K extends keyof ViewState>(view: WaterfallView, keys: readonly K[]): Pick<ViewState, K> {
+export function useParts<K extends keyof ViewState>(
+  view: WaterfallView,
+  keys: readonly K[],
+): Pick<ViewState, K> {
   const kept = useRef<Pick<ViewState, K> | undefined>(undefined);
   return useSyncExternalStore(view.subscribe, () => {
     const state = view.snapshot();
@@ -30,7 +33,8 @@ export function useRested(view: WaterfallView, keys: readonly (keyof ViewState)[
   useLayoutEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let before = view.snapshot();
-    const show = (state: ViewState) => setRested((shown) => (shown.state === state ? shown : { view, state }));
+    const show = (state: ViewState) =>
+      setRested((shown) => (shown.state === state ? shown : { view, state }));
     const rest = () => {
       timer = undefined;
       show(view.snapshot());

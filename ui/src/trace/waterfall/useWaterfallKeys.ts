@@ -3,7 +3,8 @@ import { pressKey } from "./keyboard";
 import type { WaterfallView } from "./view";
 
 /** Where letters are typed, or mean something else. */
-const ELSEWHERE = "input, textarea, select, dialog, [role=dialog], [role=menu], [contenteditable=true]";
+const ELSEWHERE =
+  "input, textarea, select, dialog, [role=dialog], [role=menu], [contenteditable=true]";
 /** After `g` comes the letter of a page. */
 const PREFIX = "g";
 const SEQUENCE_MILLIS = 1_000;
@@ -12,7 +13,11 @@ const SEQUENCE_MILLIS = 1_000;
  * The waterfall's keys. Letters work wherever the focus is on the page, so that a click on a button does not take them
  * away; arrows and the like only where nothing else has the focus.
  */
-export function useWaterfallKeys(view: WaterfallView, hits: Uint32Array, body: RefObject<HTMLElement | null>): void {
+export function useWaterfallKeys(
+  view: WaterfallView,
+  hits: Uint32Array,
+  body: RefObject<HTMLElement | null>,
+): void {
   const latest = useRef(hits);
   useEffect(() => {
     latest.current = hits;
@@ -25,7 +30,15 @@ export function useWaterfallKeys(view: WaterfallView, hits: Uint32Array, body: R
       const isLetter = event.key.length === 1 && event.key !== " ";
       const isSequence = event.timeStamp - prefixAt < SEQUENCE_MILLIS;
       prefixAt = event.key === PREFIX ? event.timeStamp : -Infinity;
-      if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || isSequence || (!isMine && !isLetter) || target.closest?.(ELSEWHERE)) {
+      if (
+        event.defaultPrevented ||
+        event.ctrlKey ||
+        event.metaKey ||
+        event.altKey ||
+        isSequence ||
+        (!isMine && !isLetter) ||
+        target.closest?.(ELSEWHERE)
+      ) {
         return;
       }
       if (pressKey(view, latest.current, event)) {

@@ -22,15 +22,35 @@ const open = (search: ViewSearch) => {
 };
 beforeEach(() => (view = open({ c: "o" })));
 
-const press = (key: string, shiftKey = false) => pressKey(view, new Uint32Array(0), { key, shiftKey });
+const press = (key: string, shiftKey = false) =>
+  pressKey(view, new Uint32Array(0), { key, shiftKey });
 const url = (of = view) => viewToUrl(trace, of.snapshot(), of.isZoomed);
 
 test("a server's span with the ID of its client's above it has a place in the URL of its own", () => {
   const row = { duration: 9, name: 0, service: 0, flags: 0, spanIdHigh: 0 };
   const ids = [1, 2, 3, 2, 4];
-  const rows = ids.map((spanIdLow, index) => ({ ...row, spanIdLow, depth: [0, 1, 2, 2, 3][index], start: index }));
-  const shared = prepareTrace(readSkeleton(writeSkeleton({ traceId: "7b3f0e91c25d4a6688d1f4a02e9c5b17", startUnixNanos: 0n, services: ["a"], names: ["v"], rows }).buffer));
-  for (const [selected, span] of [[1, "0000000000000002"], [3, "0000000000000002_"], [4, "0000000000000004"]] as const) {
+  const rows = ids.map((spanIdLow, index) => ({
+    ...row,
+    spanIdLow,
+    depth: [0, 1, 2, 2, 3][index],
+    start: index,
+  }));
+  const shared = prepareTrace(
+    readSkeleton(
+      writeSkeleton({
+        traceId: "7b3f0e91c25d4a6688d1f4a02e9c5b17",
+        startUnixNanos: 0n,
+        services: ["a"],
+        names: ["v"],
+        rows,
+      }).buffer,
+    ),
+  );
+  for (const [selected, span] of [
+    [1, "0000000000000002"],
+    [3, "0000000000000002_"],
+    [4, "0000000000000004"],
+  ] as const) {
     const opened = new WaterfallView(shared, viewFromUrl(shared, { span }));
     expect(opened.snapshot().selected).toBe(selected);
     expect(viewToUrl(shared, opened.snapshot(), false).span).toBe(span);
@@ -80,7 +100,10 @@ describe("rows", () => {
 
   test("a jump leaves the filter and the root that would hide its span", () => {
     view.showOnly({ ...NO_FILTER, errors: true });
-    const hidden = Array.from({ length: 1_000 }, (_, row) => row).find((row) => !view.snapshot().mask?.isKept(row)) ?? -1;
+    const hidden =
+      Array.from({ length: 1_000 }, (_, row) => row).find(
+        (row) => !view.snapshot().mask?.isKept(row),
+      ) ?? -1;
     view.jumpTo(hidden);
     expect(view.snapshot()).toMatchObject({ selected: hidden, filter: NO_FILTER });
     view.select(1);
@@ -92,14 +115,23 @@ describe("rows", () => {
 
   test("the strip of the scroll bar has one mark a pixel", () => {
     const { rows } = view.snapshot();
-    expect(stripPlaces(Uint32Array.from({ length: 1_000 }, (_, row) => row), rows, 100)).toEqual(Array.from({ length: 100 }, (_, y) => y));
+    expect(
+      stripPlaces(
+        Uint32Array.from({ length: 1_000 }, (_, row) => row),
+        rows,
+        100,
+      ),
+    ).toEqual(Array.from({ length: 100 }, (_, y) => y));
     expect(stripPlaces(Uint32Array.of(0, 5, 999), rows, 100)).toEqual([0, 99]);
   });
 });
 
 describe("time", () => {
   test("w zooms in on the selection also when z has left the time under a resting pointer", () => {
-    const row = skeleton.columns.start.findIndex((from, at) => from > skeleton.duration / 2 && skeleton.columns.duration[at] < skeleton.duration / 100);
+    const row = skeleton.columns.start.findIndex(
+      (from, at) =>
+        from > skeleton.duration / 2 && skeleton.columns.duration[at] < skeleton.duration / 100,
+    );
     view.pointer.set(nanos(0));
     view.select(row);
     press("z");
@@ -148,10 +180,14 @@ describe("time", () => {
     press("m");
     view.pointer.set(nanos(duration[0] * 0.5 + 0.4));
     press("m");
-    expect(view.snapshot().measure).toEqual({ from: duration[0], to: Math.round(duration[0] * 0.5 + 0.4) });
+    expect(view.snapshot().measure).toEqual({
+      from: duration[0],
+      to: Math.round(duration[0] * 0.5 + 0.4),
+    });
   });
 
-  test("unknown keys are left to others", () => expect([press("q"), press("Tab"), press("i")]).toEqual([false, false, false]));
+  test("unknown keys are left to others", () =>
+    expect([press("q"), press("Tab"), press("i")]).toEqual([false, false, false]));
 });
 
 describe("the URL", () => {
@@ -168,19 +204,30 @@ describe("the URL", () => {
     const again = open(search);
     expect(viewKey(url(again))).toBe(viewKey(search));
     const { rows, scrollTop, selected, window } = again.snapshot();
-    expect({ count: rows.count, scrollTop, selected }).toEqual({ count: view.snapshot().rows.count, scrollTop: 205, selected: 3 });
+    expect({ count: rows.count, scrollTop, selected }).toEqual({
+      count: view.snapshot().rows.count,
+      scrollTop: 205,
+      selected: 3,
+    });
     expect(window.start).toBeCloseTo(view.snapshot().window.start, 0);
   });
 
-  test("is left alone by a view at its defaults", () => expect(Object.values(url(open({}))).every((value) => value === undefined)).toBe(true));
+  test("is left alone by a view at its defaults", () =>
+    expect(Object.values(url(open({}))).every((value) => value === undefined)).toBe(true));
 
   test("that names a span shows it, whatever is folded at first", () => {
-    const search = { span: url(((view.select(777)), view)).span };
+    const search = { span: url((view.select(777), view)).span };
     expect(open(search).snapshot().rows.has(777)).toBe(true);
   });
 
   test("with IDs of another trace does no harm", () => {
-    const odd = open({ span: "f".repeat(16), root: "f".repeat(16), c: `${"f".repeat(16)}r,x`, top: `${"f".repeat(16)}.3`, hide: "%zz" });
+    const odd = open({
+      span: "f".repeat(16),
+      root: "f".repeat(16),
+      c: `${"f".repeat(16)}r,x`,
+      top: `${"f".repeat(16)}.3`,
+      hide: "%zz",
+    });
     expect(odd.snapshot()).toMatchObject({ selected: -1, root: -1 });
   });
 });

@@ -25,8 +25,19 @@ export class WaterfallView {
   /** Where to scroll to as soon as the size is known. */
   private top: Picture["top"];
 
-  constructor(readonly trace: LoadedTrace, picture: Picture) {
-    this.state = new Watched(this.pictured(picture, { hovered: -1, scrollTop: cssPixels(0), height: cssPixels(0), names: cssPixels(0), width: cssPixels(1) }));
+  constructor(
+    readonly trace: LoadedTrace,
+    picture: Picture,
+  ) {
+    this.state = new Watched(
+      this.pictured(picture, {
+        hovered: -1,
+        scrollTop: cssPixels(0),
+        height: cssPixels(0),
+        names: cssPixels(0),
+        width: cssPixels(1),
+      }),
+    );
     this.top = picture.top;
   }
 
@@ -35,7 +46,9 @@ export class WaterfallView {
 
   /** What the one row of a run says; kept, because every frame asks. */
   readonly summaryOf = (run: number): RunSummary => {
-    const known = this.summaries.get(run) ?? summaryOf(this.trace.skeleton, this.trace.structure, this.trace.repeats, run);
+    const known =
+      this.summaries.get(run) ??
+      summaryOf(this.trace.skeleton, this.trace.structure, this.trace.repeats, run);
     this.summaries.set(run, known);
     return known;
   };
@@ -53,13 +66,20 @@ export class WaterfallView {
     this.scrollToTop();
   }
 
-  private pictured(picture: Picture, place: Pick<ViewState, "hovered" | "scrollTop" | "height" | "names" | "width">): ViewState {
+  private pictured(
+    picture: Picture,
+    place: Pick<ViewState, "hovered" | "scrollTop" | "height" | "names" | "width">,
+  ): ViewState {
     const filter = picture.filter ?? NO_FILTER;
     const mask = maskOf(this.trace, filter);
     const folding = picture.folding ?? firstFolding(this.trace, filter);
     const root = picture.root ?? -1;
     return {
-      ...place, filter, mask, folding, root,
+      ...place,
+      filter,
+      mask,
+      folding,
+      root,
       rows: Rows.of(this.trace, { folding, mask, root }),
       window: picture.window ?? this.wholeOf(root),
       showPath: picture.showPath ?? true,
@@ -119,7 +139,10 @@ export class WaterfallView {
     const { rows, scrollTop, height } = this.snapshot();
     const top = rows.indexOf(row) * ROW_HEIGHT;
     const inView = Math.min(top, Math.max(scrollTop, top + ROW_HEIGHT - height));
-    this.set({ selected: row, scrollTop: row < 0 ? scrollTop : scrollableTo(inView, this.snapshot()) });
+    this.set({
+      selected: row,
+      scrollTop: row < 0 ? scrollTop : scrollableTo(inView, this.snapshot()),
+    });
   }
 
   /** Selects a span wherever it is: opens what hides it, and brings it to the middle where it was out of view. */
@@ -167,23 +190,33 @@ export class WaterfallView {
 
   /** The run that was spread out and has the row as a member; -1 for none. */
   private spreadRunOf(row: number): number {
-    const { structure: { parent }, repeats } = this.trace;
+    const {
+      structure: { parent },
+      repeats,
+    } = this.trace;
     const run = runsAround(repeats, row)[0] ?? -1;
-    return run >= 0 && parent[repeats.first[run]] === parent[row] && this.snapshot().rows.runAt(repeats.first[run]) < 0 ? run : -1;
+    return run >= 0 &&
+      parent[repeats.first[run]] === parent[row] &&
+      this.snapshot().rows.runAt(repeats.first[run]) < 0
+      ? run
+      : -1;
   }
 
   /** Folds the repeats that a row is one of into one row again; false where it is none. */
   foldRunOf(row: number): boolean {
     const run = this.spreadRunOf(row);
     if (run >= 0) {
-      this.fold(this.snapshot().folding.after([{ row: this.trace.repeats.first[run], does: "run" }]));
+      this.fold(
+        this.snapshot().folding.after([{ row: this.trace.repeats.first[run], does: "run" }]),
+      );
     }
     return run >= 0;
   }
 
   showOnly(filter: SpanFilter): void {
     const { filter: before, folding: kept } = this.snapshot();
-    const folding = asksForSpans(before) === asksForSpans(filter) ? kept : firstFolding(this.trace, filter);
+    const folding =
+      asksForSpans(before) === asksForSpans(filter) ? kept : firstFolding(this.trace, filter);
     this.choose({ filter, mask: maskOf(this.trace, filter), folding });
   }
 
@@ -195,15 +228,25 @@ export class WaterfallView {
   private choose(change: Partial<ViewState>): void {
     const next = { ...this.snapshot(), ...change };
     const rows = Rows.of(this.trace, next);
-    const selected = next.selected < 0 || rows.count === 0 || rows.has(next.selected) ? next.selected : rows.rowAt(Math.max(0, rows.holderOf(next.selected)));
-    this.state.set({ ...next, rows, selected, scrollTop: scrollableTo(next.scrollTop, { rows, height: next.height }) });
+    const selected =
+      next.selected < 0 || rows.count === 0 || rows.has(next.selected)
+        ? next.selected
+        : rows.rowAt(Math.max(0, rows.holderOf(next.selected)));
+    this.state.set({
+      ...next,
+      rows,
+      selected,
+      scrollTop: scrollableTo(next.scrollTop, { rows, height: next.height }),
+    });
   }
 
   // ---- time
 
   showTime({ start, end }: TimeWindow): void {
     // To the tenth of a nanosecond that a URL has, so that a copied one shows the same pixels.
-    this.set({ window: { start: nanos(Math.round(start * 10) / 10), end: nanos(Math.round(end * 10) / 10) } });
+    this.set({
+      window: { start: nanos(Math.round(start * 10) / 10), end: nanos(Math.round(end * 10) / 10) },
+    });
   }
 
   /** The whole stretch of the trace, or of what is shown as its root. */
@@ -228,11 +271,21 @@ export class WaterfallView {
 
   fitRow(row: number): void {
     const { start, duration } = this.trace.skeleton.columns;
-    this.showTime(around(start[row], duration[row], this.trace.skeleton.duration, this.snapshot().width));
+    this.showTime(
+      around(start[row], duration[row], this.trace.skeleton.duration, this.snapshot().width),
+    );
   }
 
   zoomBy(factor: number, about = this.pointed ?? this.middle): void {
-    this.showTime(zoom(this.snapshot().window, factor, about, this.trace.skeleton.duration, this.snapshot().width));
+    this.showTime(
+      zoom(
+        this.snapshot().window,
+        factor,
+        about,
+        this.trace.skeleton.duration,
+        this.snapshot().width,
+      ),
+    );
   }
 
   /** By a share of what is on display. */
@@ -285,7 +338,10 @@ export class WaterfallView {
 }
 
 /** The nearest distance from the top that leaves no room below the last row. */
-function scrollableTo(top: number, { rows, height }: Pick<ViewState, "rows" | "height">): CssPixels {
+function scrollableTo(
+  top: number,
+  { rows, height }: Pick<ViewState, "rows" | "height">,
+): CssPixels {
   return cssPixels(Math.min(Math.max(0, top), Math.max(0, rows.count * ROW_HEIGHT - height)));
 }
 

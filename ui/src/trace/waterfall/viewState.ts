@@ -35,14 +35,22 @@ export interface ViewState {
 }
 
 /** The part of a state that a URL keeps. What is absent has its default. */
-export interface Picture extends Partial<Pick<ViewState, "window" | "folding" | "filter" | "root" | "showPath" | "measure" | "selected">> {
+export interface Picture extends Partial<
+  Pick<ViewState, "window" | "folding" | "filter" | "root" | "showPath" | "measure" | "selected">
+> {
   /** The row at the top of the viewport, and how many pixels of it are above. */
   readonly top?: { readonly row: number; readonly pixels: number };
 }
 
 /** The places of the display that a viewport shows, both ends inclusive. */
-export function visibleSpan(state: Pick<ViewState, "scrollTop" | "height" | "rows">): { readonly first: number; readonly last: number } {
+export function visibleSpan(state: Pick<ViewState, "scrollTop" | "height" | "rows">): {
+  readonly first: number;
+  readonly last: number;
+} {
   const first = Math.floor(state.scrollTop / ROW_HEIGHT);
-  const last = Math.min(state.rows.count - 1, Math.floor((state.scrollTop + Math.max(1, state.height) - 1) / ROW_HEIGHT));
+  const last = Math.min(
+    state.rows.count - 1,
+    Math.floor((state.scrollTop + Math.max(1, state.height) - 1) / ROW_HEIGHT),
+  );
   return { first, last };
 }
