@@ -24,8 +24,8 @@ export function useHeldRange(isFollowing: boolean): {
   } = useSession();
   const [held, setHeld] = useState<ResolvedRange>();
   // Only an effect may look at the clock, and this is the moment that counts.
-  // oxlint-disable-next-line react/set-state-in-effect
   useEffect(
+    // oxlint-disable-next-line react/set-state-in-effect
     () => setHeld(isFollowing ? resolveRange({ from, to }, Date.now()) : undefined),
     [isFollowing, from, to],
   );
