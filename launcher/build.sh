@@ -124,10 +124,13 @@ version() {
   fi
 }
 
+# The inputs of the UI's build. The API code is an output, generated from the .proto files and the
+# OTLP version, which is listed like a file.
 ui_sources() {
-  find "$root/ui" \( -name node_modules -o -name dist -o -name test-output \) -prune \
-    -o -type f "$@" -print
+  find "$root/ui" \( -name node_modules -o -name dist -o -name test-output \
+    -o -path "$root/ui/src/api/generated" \) -prune -o -type f "$@" -print
   find "$root/proto/heliograph" -type f "$@" -print
+  [ $# -gt 0 ] || sed -n '/<opentelemetry-proto.version>/p' "$root/pom.xml"
 }
 
 node_advice="install Node 20.19 or newer with npm, such as from https://nodejs.org"
@@ -143,11 +146,22 @@ has_ui() {
   [ -e "$root/ui/package.json" ]
 }
 
+# Whether node_modules has the versions in package-lock.json. File times cannot tell: a checkout
+# changes them.
+# shellcheck disable=SC2016 # JavaScript
+is_ui_installed() {
+  node -e 'const packages = (file) => require(`${process.argv[1]}/${file}`).packages;
+    const installed = packages("node_modules/.package-lock.json");
+    const isMet = ([path, { version, optional }]) =>
+      installed[path] ? installed[path].version === version : optional || path === "";
+    process.exit(Object.entries(packages("package-lock.json")).every(isMet) ? 0 : 1)' \
+    "$root/ui" 2>/dev/null
+}
+
 # The UI's libraries, as package-lock.json has them.
 install_ui() {
   has_node || fail "no Node 20.19 or newer with npm found: $node_advice"
-  installed=$root/ui/node_modules/.package-lock.json
-  if [ ! -e "$installed" ] || [ -n "$(find "$root/ui/package-lock.json" -newer "$installed")" ]; then
+  if ! is_ui_installed; then
     say "installing the UI's libraries"
     npm --prefix "$root/ui" ci --prefer-offline --no-audit --no-fund --loglevel=error >&2 ||
       fail "npm ci failed, see above"

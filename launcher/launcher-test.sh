@@ -237,6 +237,36 @@ removed_source_is_built_again() {
 }
 test_that "a removed source is built" removed_source_is_built_again
 
+# Builds the UI of the stub clone and succeeds if npm got the commands $1, such as "ci run".
+# shellcheck disable=SC2030,SC2034,SC2317 # read and called by build.sh
+ui_build_runs() (
+  root=$work/clone packaged='' calls=''
+  . "$repository/launcher/say.sh"
+  . "$repository/launcher/build.sh"
+  npm() {
+    calls="$calls $3"
+    [ "$3" != ci ] || cp "$2/package-lock.json" "$2/node_modules/.package-lock.json"
+    [ "$3" != run ] || touch "$2/dist/index.html" "$2/src/api/generated/a_pb.ts"
+  }
+  build_ui 2>/dev/null
+  [ "${calls# }" = "$1" ]
+)
+
+ui_is_built_when_its_inputs_change() (
+  cd "$work/clone"
+  trap 'rm -r ui' EXIT
+  mkdir -p ui/node_modules ui/dist ui/src/api/generated
+  touch ui/package.json
+  echo '{"packages": {"node_modules/a": {"version": "1"}}}' >ui/package-lock.json
+  ui_build_runs "ci run" && ui_build_runs "" &&
+    touch proto/heliograph/a.proto && ui_build_runs run &&
+    echo '<opentelemetry-proto.version>2' >>pom.xml && ui_build_runs run && ui_build_runs "" &&
+    touch -t 203001010000 ui/package-lock.json && ui_build_runs run &&
+    echo '{"packages": {"node_modules/a": {"version": "2"}}}' >ui/package-lock.json &&
+    rm ui/dist/index.html && ui_build_runs "ci run"
+)
+test_that "the UI is built when its inputs change, and installed when a version does" ui_is_built_when_its_inputs_change
+
 build_tells_how_far_it_is() {
   touch -t 203001010000 "$work/clone/server/app/src/main/A.java"
   heliograph services >/dev/null

@@ -38,9 +38,6 @@
           <pluginId>grpc-java</pluginId>
           <pluginArtifact>io.grpc:protoc-gen-grpc-java:${protoc-gen-grpc.version}:exe:${os.detected.classifier}</pluginArtifact>
           <pluginParameter>@generated=omit</pluginParameter>
-          <writeDescriptorSet>true</writeDescriptorSet>
-          <includeDependenciesInDescriptorSet>true</includeDependenciesInDescriptorSet>
-          <includeSourceInfoInDescriptorSet>true</includeSourceInfoInDescriptorSet>
           <checkStaleness>true</checkStaleness>
         </configuration>
         <executions><execution><goals><goal>compile</goal><goal>compile-custom</goal></goals></execution></executions>

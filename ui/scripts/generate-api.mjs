@@ -1,78 +1,102 @@
-// Writes src/api/generated from the descriptor set that the Maven build of proto/ leaves behind.
-// Usage: npm run generate [-- FILE.protobin]
-import { spawnSync } from "node:child_process";
+// Generates src/api/generated from ../proto unless it is up to date. The npm scripts that need the
+// code run this first.
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
-import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
-import {
-  CodeGeneratorRequestSchema,
-  CodeGeneratorResponseSchema,
-  FileDescriptorSetSchema,
-} from "@bufbuild/protobuf/wkt";
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { delimiter, join, resolve } from "node:path";
 
-const uiFolder = resolve(dirname(fileURLToPath(import.meta.url)), "..");
-const protoFolder = join(uiFolder, "..", "proto");
-const outFolder = join(uiFolder, "src", "api", "generated");
+// All paths are relative to the repository.
+process.chdir(resolve(import.meta.dirname, "../.."));
+const API = "proto/heliograph";
+const OUTPUT = "ui/src/api/generated";
+const STAMP = join(OUTPUT, "inputs.sha256");
 
-const descriptorFile = process.argv[2] ?? newestDescriptorSet();
-const set = fromBinary(FileDescriptorSetSchema, readFileSync(descriptorFile));
-const wanted = set.file
-  .map((file) => file.name)
-  .filter((name) => name.startsWith("heliograph/") || name.startsWith("opentelemetry/"));
-const request = create(CodeGeneratorRequestSchema, {
-  fileToGenerate: wanted,
-  protoFile: set.file,
-  parameter: "target=ts,json_types=true",
-});
-
-const plugin = join(uiFolder, "node_modules", ".bin", "protoc-gen-es");
-const run = spawnSync(plugin, {
-  input: toBinary(CodeGeneratorRequestSchema, request),
-  maxBuffer: 1 << 28,
-});
-if (run.status !== 0) {
-  throw new Error(`protoc-gen-es: exit ${run.status} (expected: 0)\n${run.stderr}`);
-}
-const response = fromBinary(CodeGeneratorResponseSchema, run.stdout);
-if (response.error) {
-  throw new Error(response.error);
+const [, otlpVersion] = /<opentelemetry-proto\.version>([^<]+)</.exec(
+  readFileSync("pom.xml", "utf8"),
+);
+const inputs = hashInputs();
+if (!existsSync(STAMP) || readFileSync(STAMP, "utf8") !== inputs) {
+  rmSync(OUTPUT, { recursive: true, force: true });
+  generate(unpackOtlpProtos());
+  writeFileSync(STAMP, inputs);
 }
 
-rmSync(outFolder, { recursive: true, force: true });
-for (const file of response.file) {
-  const target = join(outFolder, file.name);
-  mkdirSync(dirname(target), { recursive: true });
-  writeFileSync(target, file.content);
-}
-writeFileSync(join(outFolder, "SOURCES"), sources());
-console.log(`${response.file.length} files from ${descriptorFile}`);
-
-/** One line a .proto file: its SHA-256 and name; a test compares them with proto/. */
-function sources() {
-  const folder = join(protoFolder, "heliograph", "v1");
-  return readdirSync(folder)
+function hashInputs() {
+  const protos = readdirSync(API, { recursive: true })
     .filter((name) => name.endsWith(".proto"))
     .sort()
-    .map(
-      (name) =>
-        `${createHash("sha256")
-          .update(readFileSync(join(folder, name)))
-          .digest("hex")}  ${name}\n`,
-    )
-    .join("");
+    .map((name) => join(API, name));
+  const hash = createHash("sha256").update(otlpVersion);
+  for (const file of [...protos, "ui/package.json", "ui/scripts/generate-api.mjs"]) {
+    hash.update(file).update(readFileSync(file));
+  }
+  return hash.digest("hex");
 }
 
-function newestDescriptorSet() {
-  const folder = join(protoFolder, "target", "generated-resources", "protobuf", "descriptor-sets");
-  const found = existsSync(folder)
-    ? readdirSync(folder).filter((name) => name.endsWith(".protobin"))
-    : [];
-  if (found.length !== 1) {
-    throw new Error(
-      `descriptor sets in ${folder}: ${found.length} (expected: 1; run ./mvnw -pl proto compile)`,
+/**
+ * The API imports OpenTelemetry's .proto files. They come from the jar that the server is built
+ * with, so Maven runs once per version. Returns their directory.
+ */
+function unpackOtlpProtos() {
+  const directory = `target/otlp-proto/${otlpVersion}`;
+  if (!existsSync(directory)) {
+    // The rename keeps an interrupted run from leaving an incomplete directory.
+    const partial = resolve(`${directory}.partial`);
+    rmSync(partial, { recursive: true, force: true });
+    run(
+      "./mvnw",
+      [
+        "--quiet",
+        "--batch-mode",
+        "--non-recursive",
+        "dependency:unpack",
+        `-Dartifact=io.opentelemetry.proto:opentelemetry-proto:${otlpVersion}`,
+        "-Dmdep.unpack.includes=**/*.proto",
+        `-DoutputDirectory=${partial}`,
+        `-DmarkersDirectory=${partial}`,
+      ],
+      "Maven fetches OpenTelemetry's .proto files and needs a JDK: set JAVA_HOME.",
     );
+    renameSync(partial, directory);
   }
-  return join(folder, found[0]);
+  return directory;
+}
+
+function generate(otlpProtos) {
+  const config = {
+    version: "v2",
+    modules: [{ path: "proto", includes: [API] }, { path: otlpProtos }],
+  };
+  const template = {
+    version: "v2",
+    plugins: [
+      {
+        local: "protoc-gen-es",
+        out: OUTPUT,
+        opt: ["target=ts", "json_types=true"],
+        include_imports: true,
+      },
+    ],
+  };
+  run(
+    "buf",
+    [
+      "generate",
+      `--path=${API}`,
+      `--config=${JSON.stringify(config)}`,
+      `--template=${JSON.stringify(template)}`,
+    ],
+    "Check the .proto files, or run npm ci if buf is missing.",
+  );
+}
+
+function run(program, args, advice) {
+  const PATH = resolve("ui/node_modules/.bin") + delimiter + process.env.PATH;
+  try {
+    execFileSync(program, args, { stdio: "inherit", env: { ...process.env, PATH } });
+  } catch (error) {
+    const reason = error.code ?? `exit status ${error.status}`;
+    console.error(`Could not generate the API code: ${program} failed (${reason}). ${advice}`);
+    process.exit(1);
+  }
 }
