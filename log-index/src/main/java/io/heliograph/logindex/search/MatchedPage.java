@@ -1,15 +1,17 @@
 package io.heliograph.logindex.search;
 
 import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.RowSet;
 
 /**
  * A page with at least one row that matches.
  *
+ * @param summary of all rows of the page
  * @param partition number of the log partition that its records came from
  * @param rows that match
  */
-public record MatchedPage(RecordPage page, int partition, RowSet rows) {
+public record MatchedPage(RecordPage page, PageSummary summary, int partition, RowSet rows) {
 
   /** The key of a row. */
   public RecordKey key(int row) {

@@ -3,6 +3,9 @@ package io.heliograph.logindex.search;
 import io.heliograph.logindex.answer.AnswerStatistics;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.aggregate.Accumulator;
+import io.heliograph.storage.aggregate.Aggregation;
+import io.heliograph.storage.aggregate.PageInput;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.index.PageSummary;
@@ -21,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * One read of records: a snapshot, the frames of it that count, the budget, and whether that ran
@@ -133,6 +137,34 @@ public final class RecordSource {
     return snapshot.evaluate(pages, page -> match(query, page).flatMap(evaluation));
   }
 
+  /**
+   * Aggregates the matching records on all cores, as far as the budget goes. Corrupt pages are
+   * skipped; {@link #statistics} reports both cases.
+   */
+  public <A extends Accumulator<MatchedPage, A>> A aggregate(
+      RecordQuery query, Supplier<A> accumulators) {
+    Aggregation<MatchedPage, A> aggregation = new Aggregation<>(accumulators);
+    run(() -> aggregation.run(snapshot, pages(query, query.order()), input(query)));
+    return aggregation.merged();
+  }
+
+  private PageInput<MatchedPage> input(RecordQuery query) {
+    return new PageInput<>() {
+      @Override
+      public boolean isWhole(ScannedPage page) {
+        PageSummary summary = page.summary();
+        return query.range().covers(summary)
+            && summary.minLogOffset() >= seen.end(page.logPartition())
+            && summary.maxLogOffset() < visible.end(page.logPartition());
+      }
+
+      @Override
+      public void read(ScannedPage page, Consumer<MatchedPage> sink) {
+        match(query, page).ifPresent(sink);
+      }
+    };
+  }
+
   /** Reads every page with a match, as far as the budget goes; damaged ones are left out. */
   public void readAll(RecordQuery query, Consumer<MatchedPage> reader) {
     run(() -> scan(query).readAll(reader));
@@ -192,7 +224,7 @@ public final class RecordSource {
     budget.rowsMatched(rows.count());
     return rows.isEmpty()
         ? Optional.empty()
-        : Optional.of(new MatchedPage(page, scanned.logPartition(), rows));
+        : Optional.of(new MatchedPage(page, summary, scanned.logPartition(), rows));
   }
 
   private static void remove(RowSet rows, int from, int to) {

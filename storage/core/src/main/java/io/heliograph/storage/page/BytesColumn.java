@@ -5,6 +5,7 @@ import static java.util.Objects.checkIndex;
 import io.heliograph.storage.encoding.DamagedBytesException;
 import io.heliograph.storage.page.codec.EntryBytes;
 import io.heliograph.wire.WireWriter;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,6 +110,14 @@ public final class BytesColumn {
     long[] all = new long[count];
     readEntries(0, count, all);
     return all;
+  }
+
+  /** The same as ints. */
+  public int[] entryCodes() {
+    if (references != null) {
+      return references.toInts();
+    }
+    return entries == null ? RowSet.all(count).toArray() : Arrays.copyOf(entries, count);
   }
 
   /** As {@link #in(RowSet)}, but values outside {@code among} may be missing. */

@@ -5,6 +5,7 @@ import static java.util.Objects.checkIndex;
 
 import io.heliograph.storage.page.codec.SectionReader;
 import io.heliograph.storage.page.codec.StoredIntegers;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,26 @@ public final class LongColumn {
   public long[] toArray() {
     long[] all = new long[count];
     read(0, count, all, 0);
+    return all;
+  }
+
+  /** All values cast to int, for columns of codes, in an array that is the caller's. */
+  public int[] toInts() {
+    int[] all = new int[count];
+    stored.scan(
+        new StoredIntegers.Visitor() {
+          @Override
+          public void run(long value, int from, int to) {
+            Arrays.fill(all, from, to, (int) value);
+          }
+
+          @Override
+          public void block(long[] block, int size, int first) {
+            for (int i = 0; i < size; i++) {
+              all[first + i] = (int) block[i];
+            }
+          }
+        });
     return all;
   }
 

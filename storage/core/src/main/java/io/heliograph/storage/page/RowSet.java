@@ -121,6 +121,24 @@ public final class RowSet {
     return (index << 6) + Long.numberOfTrailingZeros(word);
   }
 
+  /** The rows in ascending order. */
+  public int[] toArray() {
+    int[] rows = new int[count()];
+    if (rows.length == size) {
+      for (int row = 0; row < rows.length; row++) {
+        rows[row] = row;
+      }
+      return rows;
+    }
+    int found = 0;
+    for (int index = 0; index < words.length; index++) {
+      for (long left = words[index]; left != 0; left &= left - 1) {
+        rows[found++] = (index << 6) + Long.numberOfTrailingZeros(left);
+      }
+    }
+    return rows;
+  }
+
   /** Whether so few rows are in the set that looking at each of them is less than at all. */
   public boolean isSparse() {
     return count() < size / SPARSE;

@@ -6,12 +6,14 @@ import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageIndexReader;
 import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.index.PageTallies;
 import io.heliograph.storage.index.Tally;
 import io.heliograph.storage.summary.TermProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.lucene.index.CorruptIndexException;
 
@@ -68,6 +70,17 @@ final class LocalIndex implements PartitionIndex {
     } catch (IOException e) {
       throw failure(e);
     }
+  }
+
+  Function<PageAddress, Tally> pageTallies() {
+    PageTallies tallies = new PageTallies(index);
+    return page -> {
+      try {
+        return tallies.of(page);
+      } catch (IOException e) {
+        throw failure(e);
+      }
+    };
   }
 
   /*

@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -111,6 +112,14 @@ public final class PartitionReader {
   public List<PageAddress> tally(
       long minTime, long maxTime, Predicate<PageSummary> isWhole, Consumer<Tally> tallies) {
     return index.tally(minTime, maxTime, isWhole, tallies);
+  }
+
+  /**
+   * A thread-safe look-up of the tallies of single committed pages, for the duration of one scan.
+   * It gives {@link Tally#NONE} for a page without a tally, and for all pages once evicted.
+   */
+  public Function<PageAddress, Tally> pageTallies() {
+    return index instanceof LocalIndex local ? local.pageTallies() : _ -> Tally.NONE;
   }
 
   /** All committed pages, in no order. */

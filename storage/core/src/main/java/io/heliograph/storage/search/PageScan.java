@@ -4,6 +4,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.index.Tally;
 import io.heliograph.storage.index.UncommittedPage;
 import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.page.PageReader;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,30 +59,6 @@ public final class PageScan {
     @Override
     default long maxTime() {
       return summary().maxTimeUnixNanos();
-    }
-  }
-
-  private record WrittenPage(PartitionReader partition, PageAddress page, SearchBudget budget)
-      implements PageStep {
-    @Override
-    public PageSummary summary() {
-      return page.summary();
-    }
-
-    @Override
-    public PageKey key() {
-      return new PageKey.Written(partition.pageFile(), page.offset());
-    }
-
-    @Override
-    public int logPartition() {
-      return partition.id().logPartition();
-    }
-
-    @Override
-    public PageReader open() {
-      budget.pageDecoded();
-      return partition.open(page, budget);
     }
   }
 
@@ -203,7 +181,7 @@ public final class PageScan {
   void add(PartitionReader partition, UncommittedPage page) {
     if (meets(page.summary()) && choice.choose(partition, page)) {
       budget.candidatePages(1);
-      add(new WrittenPage(partition, page.address(), budget));
+      add(new WrittenPage(partition, page.address(), _ -> page.tally(), budget));
     }
   }
 
@@ -348,11 +326,12 @@ public final class PageScan {
       return;
     }
     budget.candidatePages(pages.size());
+    Function<PageAddress, Tally> tallies = partition.pageTallies();
     for (PageAddress page : pages) {
       add(
           partition.isEvicted()
               ? new EvictedPage(partition, page, budget, readAhead)
-              : new WrittenPage(partition, page, budget));
+              : new WrittenPage(partition, page, tallies, budget));
     }
   }
 }

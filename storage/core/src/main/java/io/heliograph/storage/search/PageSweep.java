@@ -1,9 +1,12 @@
 package io.heliograph.storage.search;
 
+import com.google.common.base.Suppliers;
+import com.google.common.base.Throwables;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class PageSweep {
 
   private final PageScan scan;
-  private final Consumer<ScannedPage> visitor;
+  private final Supplier<Consumer<ScannedPage>> visitors;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition idle = lock.newCondition();
 
@@ -22,11 +25,14 @@ final class PageSweep {
 
   private int underWay;
   private boolean isOver;
-  private @Nullable RuntimeException failure;
+  private @Nullable Throwable failure;
 
-  PageSweep(PageScan scan, Consumer<ScannedPage> visitor) {
+  /**
+   * @param visitors called once by each thread that gets a page
+   */
+  PageSweep(PageScan scan, Supplier<Consumer<ScannedPage>> visitors) {
     this.scan = scan;
-    this.visitor = visitor;
+    this.visitors = visitors;
   }
 
   /**
@@ -45,7 +51,7 @@ final class PageSweep {
         idle.awaitUninterruptibly();
       }
       if (failure != null) {
-        throw failure;
+        Throwables.throwIfUnchecked(failure);
       }
     } finally {
       lock.unlock();
@@ -53,11 +59,12 @@ final class PageSweep {
   }
 
   private void showRest() {
+    Supplier<Consumer<ScannedPage>> visitor = Suppliers.memoize(visitors::get);
     for (Optional<ScannedPage> next = begin(); next.isPresent(); next = begin()) {
       ScannedPage page = next.get();
       try {
-        scan.read(() -> visitor.accept(page));
-      } catch (RuntimeException e) {
+        scan.read(() -> visitor.get().accept(page));
+      } catch (RuntimeException | Error e) {
         fail(e);
       } finally {
         end();
@@ -92,7 +99,7 @@ final class PageSweep {
   }
 
   /** The first failure is the one that counts: the others mostly follow from it. */
-  private void fail(RuntimeException e) {
+  private void fail(Throwable e) {
     lock.lock();
     try {
       isOver = true;

@@ -1,12 +1,18 @@
 package io.heliograph.storage.search;
 
 import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.index.Tally;
 import io.heliograph.storage.page.PageReader;
 
 /** A page that a scan came to. Valid as long as the snapshot is open. */
 public interface ScannedPage {
 
   PageSummary summary();
+
+  /** The page's tally from the index; {@link Tally#NONE} if the page has to be read instead. */
+  default Tally tally() {
+    return Tally.NONE;
+  }
 
   /** The page's identity in other scans and snapshots. */
   PageKey key();

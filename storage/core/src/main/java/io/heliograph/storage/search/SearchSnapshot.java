@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -166,7 +167,16 @@ public final class SearchSnapshot implements AutoCloseable {
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is used up
    */
   public void sweep(PageScan scan, Consumer<ScannedPage> visitor) {
-    new PageSweep(scan, visitor).run(pagesAtOnce);
+    sweepByWorker(scan, () -> visitor);
+  }
+
+  /**
+   * As {@link #sweep}, with a visitor of its own for each thread.
+   *
+   * @param visitors called once by each thread that gets a page
+   */
+  public void sweepByWorker(PageScan scan, Supplier<Consumer<ScannedPage>> visitors) {
+    new PageSweep(scan, visitors).run(pagesAtOnce);
   }
 
   /** How many pages a search has before it, as the index says; none of them is opened. */

@@ -182,6 +182,28 @@ class PageIndexTest {
   }
 
   @Test
+  void tallies_of_single_pages_are_found_in_any_order() throws IOException {
+    try (PageIndexWriter writer = PageIndexWriter.open(path)) {
+      writer.add(terms, page(2), tally(1, "b", 1));
+      writer.add(terms, page(3), tally(1, "c", 2));
+      writer.commit(Map.of());
+      writer.add(terms, page(4), tally(1, "a", 3));
+      writer.add(terms, page(6), new Tally(1, Map.of()));
+      writer.add(terms, page(8), Tally.NONE);
+      writer.commit(Map.of());
+      try (PageIndexReader reader = writer.reader()) {
+        PageTallies tallies = new PageTallies(reader);
+        assertThat(tallies.of(page(8))).isEqualTo(Tally.NONE);
+        assertThat(tallies.of(page(6))).isEqualTo(new Tally(1, Map.of()));
+        assertThat(tallies.of(page(4))).isEqualTo(tally(1, "a", 3));
+        assertThat(tallies.of(page(3))).isEqualTo(tally(1, "c", 2));
+        assertThat(tallies.of(page(2))).isEqualTo(tally(1, "b", 1));
+        assertThat(tallies.of(page(5))).isEqualTo(Tally.NONE);
+      }
+    }
+  }
+
+  @Test
   void tally_of_too_many_keys_is_not_kept() throws IOException {
     Map<Bytes, Long> rows = new HashMap<>();
     for (int key = 0; key < 2_000; key++) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Pages of one row each, at times 0, 1, 2, ... */
-final class TimedPages {
+public final class TimedPages {
 
   private TimedPages() {}
 
@@ -27,7 +27,7 @@ final class TimedPages {
     }
   }
 
-  static SearchSnapshot snapshot(int pages, int pagesAtOnce) {
+  public static SearchSnapshot snapshot(int pages, int pagesAtOnce) {
     List<Row> rows = IntStream.range(0, pages).mapToObj(Row::new).toList();
     ShardView view =
         new ShardView(0, 0, new SealedReaders(List.of()), List.of(), Optional.empty(), rows);

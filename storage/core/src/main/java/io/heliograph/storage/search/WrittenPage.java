@@ -1,0 +1,67 @@
+package io.heliograph.storage.search;
+
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.index.PageAddress;
+import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.index.Tally;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.partition.PartitionReader;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A page of a local page file that a scan has reached. Thread-safe. */
+final class WrittenPage implements PageScan.PageStep {
+
+  private final PartitionReader partition;
+  private final PageAddress address;
+  private final Function<PageAddress, Tally> tallies;
+  private final SearchBudget budget;
+
+  WrittenPage(
+      PartitionReader partition,
+      PageAddress address,
+      Function<PageAddress, Tally> tallies,
+      SearchBudget budget) {
+    this.partition = partition;
+    this.address = address;
+    this.tallies = tallies;
+    this.budget = budget;
+  }
+
+  @Override
+  public PageSummary summary() {
+    return address.summary();
+  }
+
+  @Override
+  public Tally tally() {
+    return tallies.apply(address);
+  }
+
+  @Override
+  public PageKey key() {
+    return new PageKey.Written(partition.pageFile(), address.offset());
+  }
+
+  @Override
+  public int logPartition() {
+    return partition.id().logPartition();
+  }
+
+  @Override
+  public PageReader open() {
+    budget.pageDecoded();
+    return partition.open(address, budget);
+  }
+
+  /** The same page is equal in all scans of a search. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof WrittenPage page && key().equals(page.key());
+  }
+
+  @Override
+  public int hashCode() {
+    return key().hashCode();
+  }
+}
