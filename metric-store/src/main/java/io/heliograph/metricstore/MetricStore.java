@@ -8,6 +8,7 @@ import io.heliograph.metricstore.read.IndexCache;
 import io.heliograph.metricstore.read.ReadMetrics;
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.ReadStatistics;
+import io.heliograph.metricstore.read.SelectionCache;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.state.BlockCatalog;
@@ -75,7 +76,10 @@ public final class MetricStore implements AutoCloseable {
     this.ingest = ingest;
     environment =
         new ReadSession.Environment(
-            new IndexCache(config.indexCacheBytes()), this::setAside, ingest::lacks);
+            new IndexCache(config.indexCacheBytes()),
+            new SelectionCache(config.indexCacheBytes() / 4),
+            this::setAside,
+            ingest::lacks);
   }
 
   /**
@@ -335,6 +339,7 @@ public final class MetricStore implements AutoCloseable {
     ReadSession.Environment ofQuery =
         new ReadSession.Environment(
             environment.cache(),
+            environment.selections(),
             environment.damage(),
             (start, _) -> ingest.lacks(start, query.endUnixNanos()));
     try (ReadSession session =

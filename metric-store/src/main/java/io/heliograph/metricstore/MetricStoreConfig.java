@@ -17,7 +17,8 @@ import java.util.Map;
  * @param maxSeriesPerMetric the same for each metric of a tenant
  * @param maxTenants most tenants; points of further ones are refused
  * @param futureTolerance points later than this after they were received are refused
- * @param indexCacheBytes most memory for indexes of blocks kept between reads
+ * @param indexCacheBytes most memory for indexes of blocks kept between reads; cached selections of
+ *     series take up to a quarter as much again
  * @param makesSpanMetrics whether metrics are made of the spans in the log
  * @param tenantSeries of single tenants, each instead of {@code maxSeriesPerTenant}; see {@link
  *     TenantValues} for {@code *}

@@ -17,13 +17,19 @@ import java.util.BitSet;
  */
 public final class BlockIndex implements SeriesIndex {
 
+  /** The most entries per row that a table of rows by series number may have. */
+  private static final int DENSE_ENTRIES_PER_ROW = 4;
+
   private final byte[][][] parts = new byte[PartKind.COUNT][][];
   private final long[][][] hashes = new long[PartKind.COUNT][][];
   private final SortedTerms[] terms = new SortedTerms[PartKind.COUNT];
   private final int[][] ordinals = new int[PartKind.COUNT][];
   private final int[] numbers;
 
-  /** The number of each series of an increment, ascending, and in the low half its row. */
+  /** The rows of an increment by series number, -1 for none; empty if it has few of the series. */
+  private final int[] denseRows;
+
+  /** Otherwise the number of each series, ascending, and in the low half its row. */
   private final long[] rowsByNumber;
 
   final long[] pageOffsets;
@@ -54,7 +60,8 @@ public final class BlockIndex implements SeriesIndex {
     VectorDecoder decoder = new VectorDecoder();
     int rows = seriesSection.size();
     numbers = isSealed ? new int[0] : VectorColumns.decodeInts(decoder, seriesSection, rows);
-    rowsByNumber = rowsByNumber(numbers);
+    denseRows = denseRows(numbers);
+    rowsByNumber = denseRows.length > 0 ? new long[0] : rowsByNumber(numbers);
     for (PartKind kind : PartKind.all()) {
       int i = kind.index();
       ordinals[i] = isSealed ? VectorColumns.decodeInts(decoder, seriesSection, rows) : new int[0];
@@ -74,6 +81,19 @@ public final class BlockIndex implements SeriesIndex {
     timeOffsets = VectorColumns.decodeInts(decoder, pageSection, timeColumns);
     timeCounts = VectorColumns.decodeInts(decoder, pageSection, timeColumns);
     sizeBytes = memory();
+  }
+
+  private static int[] denseRows(int[] numbers) {
+    long entries = Arrays.stream(numbers).max().orElse(-1) + 1L;
+    if (entries > (long) DENSE_ENTRIES_PER_ROW * numbers.length) {
+      return new int[0];
+    }
+    int[] rows = new int[(int) entries];
+    Arrays.fill(rows, -1);
+    for (int row = 0; row < numbers.length; row++) {
+      rows[numbers[row]] = row;
+    }
+    return rows;
   }
 
   private static long[] rowsByNumber(int[] numbers) {
@@ -167,6 +187,9 @@ public final class BlockIndex implements SeriesIndex {
 
   /** The row of a series of the generation in an increment; negative if it has none. */
   public int rowOf(int number) {
+    if (denseRows.length > 0) {
+      return number < denseRows.length ? denseRows[number] : -1;
+    }
     // No row is that great: the place found is where the number would be, or is.
     int place = -1 - Arrays.binarySearch(rowsByNumber, ((long) number << Integer.SIZE) - 1);
     long found = place < rowsByNumber.length ? rowsByNumber[place] : -1;
@@ -204,5 +227,10 @@ public final class BlockIndex implements SeriesIndex {
 
   public long lastTime(int row) {
     return lastTimes[row];
+  }
+
+  /** Whether the times of a row's points reach into {@code [startUnixNanos, endUnixNanos)}. */
+  public boolean overlaps(int row, long startUnixNanos, long endUnixNanos) {
+    return firstTimes[row] < endUnixNanos && lastTimes[row] >= startUnixNanos;
   }
 }

@@ -3,8 +3,10 @@ package io.heliograph.metricstore.block;
 import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.codec.VectorEncoder;
+import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointShape.Column;
+import io.heliograph.metricstore.series.PointShape.Presence;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.storage.encoding.ByteInput;
 import java.util.Arrays;
@@ -16,7 +18,7 @@ final class ChunkDecoder {
 
   private final VectorDecoder decoder = new VectorDecoder();
   private final ListDecoder lists = new ListDecoder(decoder);
-  private final long[] vector = new long[VectorEncoder.LENGTH];
+  private long[] vector = new long[0];
   private final ConstantColumns constants = new ConstantColumns();
   private boolean withLists = true;
 
@@ -51,6 +53,46 @@ final class ChunkDecoder {
     return points.slice(from, to);
   }
 
+  /**
+   * Appends the numbers of a chunk in {@code [startUnixNanos, endUnixNanos)} to a buffer, if they
+   * have no flags, one kind of value and one start time.
+   *
+   * @return false for any other chunk, of which nothing was appended
+   */
+  boolean decodeNumbers(
+      ByteInput in,
+      IntFunction<long[]> timeColumns,
+      long startUnixNanos,
+      long endUnixNanos,
+      NumberBuffer into) {
+    int form = in.u8();
+    int startForm = form & ChunkLayout.START_MASK;
+    if ((form & (ChunkLayout.FLAGS_FOLLOW | ChunkLayout.PRESENCE_FOLLOWS)) != 0
+        || startForm == ChunkLayout.START_DISTANCES) {
+      return false;
+    }
+    long[] times = times(in, form & ChunkLayout.TIME_MASK, in.size(), timeColumns);
+    long start = 0;
+    if (startForm != ChunkLayout.START_ZERO) {
+      if (in.size() != 1 || in.size() != times.length) {
+        return false;
+      }
+      start = times[0] + in.zigzag();
+    }
+    int presence = in.u8();
+    if (presence != Presence.DOUBLE && presence != Presence.INT) {
+      return false;
+    }
+    int from = firstAtOrAfter(times, startUnixNanos);
+    int to = firstAtOrAfter(times, endUnixNanos);
+    if (from < to) {
+      boolean isDouble = presence == Presence.DOUBLE;
+      decodeRange(in, isDouble, times.length, from, to, into.reserve(to - from), into.size());
+      into.commit(times, from, to, start, !isDouble);
+    }
+    return true;
+  }
+
   /** The times of a chunk alone. */
   long[] times(ByteInput in, IntFunction<long[]> timeColumns) {
     int form = in.u8();
@@ -75,7 +117,7 @@ final class ChunkDecoder {
     long[] values = new long[size];
     for (Column column : PointShape.NUMBER.columns()) {
       if (column.scalar() != 0 && (presence & column.presence()) != 0) {
-        decodeRange(in, column.isDouble(), times.length, from, to, values);
+        decodeRange(in, column.isDouble(), times.length, from, to, values, 0);
       }
     }
     boolean isWhole = size == times.length;
@@ -88,21 +130,24 @@ final class ChunkDecoder {
         new long[0][][]);
   }
 
-  /** Decodes the values {@code [from, to)} of a column of {@code count}. */
+  /** Decodes the values {@code [from, to)} of a column of {@code count} to {@code values[at]}. */
   private void decodeRange(
-      ByteInput in, boolean isDouble, int count, int from, int to, long[] values) {
+      ByteInput in, boolean isDouble, int count, int from, int to, long[] values, int at) {
     for (int first = 0; first < to; first += VectorEncoder.LENGTH) {
       int length = Math.min(VectorEncoder.LENGTH, count - first);
       int bytes = first + length < count ? in.size() : 0;
       if (first + length <= from) {
         in.skip(bytes);
       } else if (first >= from && first + length <= to) {
-        decode(in, isDouble, values, first - from, length);
+        decode(in, isDouble, values, at + first - from, length);
       } else {
+        if (vector.length < length) {
+          vector = new long[length];
+        }
         decode(in, isDouble, vector, 0, length);
         int begin = Math.max(from, first);
         int end = Math.min(to, first + length);
-        System.arraycopy(vector, begin - first, values, begin - from, end - begin);
+        System.arraycopy(vector, begin - first, values, at + begin - from, end - begin);
       }
     }
   }

@@ -4,6 +4,7 @@ import static io.heliograph.metricstore.block.BlockLayout.FRAME_HEADER_BYTES;
 
 import com.google.common.base.Suppliers;
 import io.heliograph.metricstore.codec.VectorDecoder;
+import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.metricstore.series.SeriesPoints;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
@@ -41,6 +43,9 @@ public final class PointScan {
   private final KeptFrames summaryPages = new KeptFrames(1);
   private final KeptFrames timePages = new KeptFrames(1);
   private final KeptFrames exemplarPages = new KeptFrames(EXEMPLAR_PAGES_MAX);
+  private final IntFunction<long[]> timeColumnByNumber = this::timeColumn;
+  private int lastColumn = -1;
+  private long[] lastTimes = new long[0];
   private int keptTimes;
   private long pagesRead;
   private long bytesRead;
@@ -109,10 +114,27 @@ public final class PointScan {
             offset,
             () ->
                 chunks.decode(
-                    chunk(offset, row), shape, this::timeColumn, startUnixNanos, endUnixNanos));
+                    chunk(offset, row), shape, timeColumnByNumber, startUnixNanos, endUnixNanos));
     return withExemplars && points.size() > 0 && block.mayHaveExemplars(row)
         ? withExemplars(row, points)
         : points;
+  }
+
+  /**
+   * Appends the numbers of a series' row in {@code [startUnixNanos, endUnixNanos)} to a buffer.
+   *
+   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are corrupt; nothing was
+   *     appended then
+   */
+  public void readNumbers(int row, long startUnixNanos, long endUnixNanos, NumberBuffer into) {
+    long offset = index.pageOffsets[index.pages[row]];
+    if (!block.decode(
+        offset,
+        () ->
+            chunks.decodeNumbers(
+                chunk(offset, row), timeColumnByNumber, startUnixNanos, endUnixNanos, into))) {
+      into.add(read(row, PointShape.NUMBER, false, startUnixNanos, endUnixNanos));
+    }
   }
 
   private ByteInput chunk(long pageOffset, int row) {
@@ -120,6 +142,14 @@ public final class PointScan {
   }
 
   private long[] timeColumn(int column) {
+    if (column != lastColumn) {
+      lastTimes = findTimeColumn(column);
+      lastColumn = column;
+    }
+    return lastTimes;
+  }
+
+  private long[] findTimeColumn(int column) {
     long[] known = timeColumns.get(column);
     if (known != null) {
       return known;
@@ -143,7 +173,7 @@ public final class PointScan {
    */
   public long[] times(int row) {
     long offset = index.pageOffsets[index.pages[row]];
-    return block.decode(offset, () -> chunks.times(chunk(offset, row), this::timeColumn));
+    return block.decode(offset, () -> chunks.times(chunk(offset, row), timeColumnByNumber));
   }
 
   /**
@@ -208,12 +238,22 @@ public final class PointScan {
 
     private final int most;
     private final Map<Long, byte[]> payloads = new LinkedHashMap<>();
+    private long lastOffset = -1;
+    private byte[] last = new byte[0];
 
     KeptFrames(int most) {
       this.most = most;
     }
 
     byte[] at(long offset, boolean isCompressed) {
+      if (offset != lastOffset) {
+        last = find(offset, isCompressed);
+        lastOffset = offset;
+      }
+      return last;
+    }
+
+    private byte[] find(long offset, boolean isCompressed) {
       byte[] known = payloads.get(offset);
       if (known != null) {
         return known;

@@ -8,6 +8,7 @@ import io.heliograph.metricstore.deletion.Deletion;
 import io.heliograph.metricstore.head.Generation;
 import io.heliograph.metricstore.head.Generation.Frozen;
 import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.PointReader;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointSummary;
@@ -119,6 +120,33 @@ final class GenerationReadSource implements ReadSource {
           withExemplars,
           hitting.isEmpty() ? sink : points -> DeletedPoints.forEachLeft(hitting, points, sink));
     }
+  }
+
+  @Override
+  public void readNumbers(int series, NumberBuffer into) {
+    SeriesPoints recent = hasPointsInMemory() ? inMemory(series) : null;
+    for (Increment increment : increments) {
+      if (increment.deleted.isEmpty()) {
+        int row = increment.scan.index().rowOf(series);
+        if (row >= 0) {
+          session.readNumbers(increment.scan, row, into);
+        }
+      } else {
+        read(increment, series, false, into::add);
+      }
+    }
+    if (recent != null) {
+      session.addInRange(recent, into);
+    }
+  }
+
+  private boolean hasPointsInMemory() {
+    return !inMemory.isEmpty() && inMemory.getFirst().count() > 0;
+  }
+
+  @Override
+  public IndexKey key() {
+    return IndexKey.ofGeneration(generation);
   }
 
   private List<Deletion> deletionsOf(Increment increment, int series) {

@@ -7,6 +7,7 @@ import io.heliograph.metricstore.head.PointBuffer;
 import io.heliograph.metricstore.index.ResourceFilters;
 import io.heliograph.metricstore.index.SeriesFilter;
 import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.metricstore.series.SeriesId;
@@ -25,7 +26,9 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.remote.RemoteReadException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,13 +51,23 @@ public final class ReadSession implements AutoCloseable {
   /** Memory of the references to the parts of a series. */
   private static final long PARTS_BYTES = 40;
 
+  /** The decoded size of a number, as {@link SeriesPoints#sizeBytes} counts it. */
+  private static final long NUMBER_BYTES = 36;
+
+  /** Numbers are charged to the budget, which threads share, once there are so many. */
+  private static final int UNCHARGED_NUMBERS_MAX = 1 << 14;
+
   /**
    * Shared by all reads.
    *
    * @param damage is told of damaged blocks
    * @param lacks why points of any tenant may be missing
    */
-  public record Environment(IndexCache cache, Consumer<CorruptFileException> damage, Lacks lacks) {}
+  public record Environment(
+      IndexCache cache,
+      SelectionCache selections,
+      Consumer<CorruptFileException> damage,
+      Lacks lacks) {}
 
   /** Tells what answers about points of {@code [startUnixNanos, endUnixNanos)} may lack. */
   @FunctionalInterface
@@ -87,8 +100,11 @@ public final class ReadSession implements AutoCloseable {
   /** Is told which metrics are read; null for a survey. */
   private @Nullable ReadMetrics reads;
 
-  /** The part that was told last; series come by metric. */
-  private byte @Nullable [] notedMetric;
+  /** The metric parts that were reported. */
+  private final Set<byte[]> notedMetrics = Collections.newSetFromMap(new IdentityHashMap<>(4));
+
+  private int unchargedNumbers;
+  private int failures;
 
   private int blocksSearched;
   private long pointsRead;
@@ -239,10 +255,8 @@ public final class ReadSession implements AutoCloseable {
     }
   }
 
-  @SuppressWarnings({"ArrayEquals", "ReferenceEquality"}) // Only spares work.
   private void note(SelectedSeries series) {
-    if (reads != null && series.parts().metric() != notedMetric) {
-      notedMetric = series.parts().metric();
+    if (reads != null && notedMetrics.add(series.parts().metric())) {
       reads.add(series.parts().metricMessage().name());
     }
   }
@@ -269,12 +283,60 @@ public final class ReadSession implements AutoCloseable {
 
   /** The answer will not be whole, for this reason. */
   void warn(String reason) {
+    failures++;
     warnings.add(reason);
   }
 
   private void damaged(CorruptFileException e) {
-    warnings.add(String.valueOf(e.getMessage()));
+    warn(String.valueOf(e.getMessage()));
     environment.damage().accept(e);
+  }
+
+  /** How often a part of the read was skipped or cut short. */
+  int failures() {
+    return failures;
+  }
+
+  List<ReadSource> sources() {
+    return sources;
+  }
+
+  <T> SeriesView.InRange<T> view(SeriesView<T> view) {
+    return environment.selections().view(view, this);
+  }
+
+  void reserveSeries(int count) {
+    budget.reserve(SERIES_BYTES * count);
+  }
+
+  /**
+   * The series that match and that the keys of the sources cover, in order; none if the budget
+   * ends.
+   */
+  List<SelectedSeries> selectCovered(Filter filter, List<IndexKey> keys) {
+    List<SelectedSeries> inOrder = new ArrayList<>();
+    untilBudgetEnds(() -> {
+      Map<SeriesId, SelectedSeries> selected = new LinkedHashMap<>();
+      for (int i = 0; i < sources.size(); i++) {
+        addCovered(filter, i, keys.get(i), selected);
+        budget.checkTime();
+      }
+      inOrder.addAll(selected.values());
+    });
+    inOrder.sort(SelectedSeries.ORDER);
+    return inOrder;
+  }
+
+  private void addCovered(
+      Filter filter, int number, IndexKey key, Map<SeriesId, SelectedSeries> selected) {
+    ReadSource source = sources.get(number);
+    source.withIndex(index ->
+        SeriesFilter.of(filter, index)
+            .forEach(series -> {
+              if (key.covers(source, series)) {
+                add(selected, number, index, series);
+              }
+            }));
   }
 
   /** The series that match, each once, in the order of the places that have them. */
@@ -386,11 +448,57 @@ public final class ReadSession implements AutoCloseable {
     for (SelectedSeries.Place place : series.places()) {
       sources
           .get(place.source())
-          .read(place.series(), withExemplars, series.parts().isOverflow() ? shares::add : sink);
+          .read(place.series(), withExemplars, series.isOverflow() ? shares::add : sink);
     }
     if (!shares.isEmpty()) {
       sink.accept(SeriesPoints.join(series.shape(), shares));
     }
+  }
+
+  /** Appends the points of a series of numbers in the range to a buffer, as they are stored. */
+  void readNumbers(SelectedSeries series, NumberBuffer into) {
+    if (series.isOverflow()) {
+      read(series, false, into::add);
+      return;
+    }
+    note(series);
+    for (SelectedSeries.Place place : series.places()) {
+      sources.get(place.source()).readNumbers(place.series(), into);
+    }
+    if (unchargedNumbers >= UNCHARGED_NUMBERS_MAX) {
+      chargeNumbers();
+    }
+  }
+
+  /** Appends the numbers of a block's row that are in the range to a buffer. */
+  void readNumbers(PointScan scan, int row, NumberBuffer into) {
+    if (scan.index().overlaps(row, startUnixNanos, endUnixNanos)) {
+      int before = into.size();
+      fromPages(scan, () -> scan.readNumbers(row, startUnixNanos, endUnixNanos, into));
+      unchargedNumbers += into.size() - before;
+    }
+  }
+
+  /** Appends the numbers that are in the range to a buffer. */
+  void addInRange(SeriesPoints points, NumberBuffer into) {
+    int from = points.indexOf(startUnixNanos);
+    int to = points.indexOf(endUnixNanos);
+    into.add(points, from, to);
+    unchargedNumbers += to - from;
+  }
+
+  /** Charges the budget for the numbers that were appended to buffers since the last time. */
+  void chargeNumbers() {
+    int count = unchargedNumbers;
+    unchargedNumbers = 0;
+    charge(count, NUMBER_BYTES * count);
+  }
+
+  private void charge(int points, long bytes) {
+    budget.decoding(bytes);
+    budget.reading(points);
+    budget.rowsMatched(points);
+    pointsRead += points;
   }
 
   /** Summaries of a series' numbers in the range, oldest first. */
@@ -433,11 +541,11 @@ public final class ReadSession implements AutoCloseable {
       PointShape shape,
       boolean withExemplars,
       Consumer<SeriesPoints> sink) {
-    fromPages(
-        scan,
-        () -> {
-          show(scan.read(row, shape, withExemplars, startUnixNanos, endUnixNanos), sink);
-        });
+    if (scan.index().overlaps(row, startUnixNanos, endUnixNanos)) {
+      fromPages(
+          scan,
+          () -> show(scan.read(row, shape, withExemplars, startUnixNanos, endUnixNanos), sink));
+    }
   }
 
   /** Shows the numbers of a block's row that are in a part of the range, if there are any. */
@@ -449,10 +557,7 @@ public final class ReadSession implements AutoCloseable {
   }
 
   private void show(SeriesPoints points, Consumer<SeriesPoints> sink) {
-    budget.decoding(points.sizeBytes());
-    budget.reading(points.size());
-    budget.rowsMatched(points.size());
-    pointsRead += points.size();
+    charge(points.size(), points.sizeBytes());
     if (points.size() > 0) {
       sink.accept(points);
     }
@@ -472,7 +577,7 @@ public final class ReadSession implements AutoCloseable {
 
   /** Counts the pages that are read; damaged data is left out. */
   private void fromPages(PointScan scan, Runnable reading) {
-    if (unreachable.contains(scan.block())) {
+    if (scan.block().remote().isPresent() && unreachable.contains(scan.block())) {
       return;
     }
     long pages = scan.pagesRead();

@@ -3,6 +3,7 @@ package io.heliograph.metricstore.read;
 import io.heliograph.metricstore.block.PointScan;
 import io.heliograph.metricstore.index.SeriesFilter;
 import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.metricstore.series.SeriesPoints;
@@ -28,6 +29,12 @@ public sealed interface ReadSource
 
   /** Shows the points of a series in the time range; of equal times the later ones count. */
   void read(int series, boolean withExemplars, Consumer<SeriesPoints> sink);
+
+  /** Appends the points of a series of numbers in the time range to a buffer. */
+  void readNumbers(int series, NumberBuffer into);
+
+  /** Identifies the index, and the times of its series that a cached selection covers. */
+  IndexKey key();
 
   /** Shows what the points of a series of numbers in the time range come to. */
   void summaries(int series, SummaryNeed need, Consumer<PointSummary> sink);

@@ -3,6 +3,7 @@ package io.heliograph.metricstore.read;
 import io.heliograph.metricstore.deletion.DeletedPoints;
 import io.heliograph.metricstore.deletion.Deletion;
 import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.metricstore.series.SeriesPoints;
@@ -57,6 +58,20 @@ final class ReadSourceWithoutDeleted implements ReadSource {
         series,
         withExemplars,
         isHit(series) ? points -> deleted.forEachLeft(series, points, sink) : sink);
+  }
+
+  @Override
+  public void readNumbers(int series, NumberBuffer into) {
+    if (isHit(series)) {
+      read(series, false, into::add);
+    } else {
+      source.readNumbers(series, into);
+    }
+  }
+
+  @Override
+  public IndexKey key() {
+    return source.key();
   }
 
   @Override

@@ -1,10 +1,10 @@
 package io.heliograph.metricstore.read;
 
-import io.heliograph.metricstore.block.BlockIndex;
 import io.heliograph.metricstore.block.ExemplarIndex;
 import io.heliograph.metricstore.block.PointScan;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.metricstore.series.SeriesParts;
@@ -44,6 +44,16 @@ final class SealedSource implements ReadSource {
   @Override
   public void read(int series, boolean withExemplars, Consumer<SeriesPoints> sink) {
     session.read(scan, series, shape(series), withExemplars, sink);
+  }
+
+  @Override
+  public void readNumbers(int series, NumberBuffer into) {
+    session.readNumbers(scan, series, into);
+  }
+
+  @Override
+  public IndexKey key() {
+    return IndexKey.ofBlock(scan.block(), session.startUnixNanos(), session.endUnixNanos());
   }
 
   @Override
@@ -122,8 +132,6 @@ final class SealedSource implements ReadSource {
 
   @Override
   public boolean isInRange(int series) {
-    BlockIndex index = scan.index();
-    return index.firstTime(series) < session.endUnixNanos()
-        && index.lastTime(series) >= session.startUnixNanos();
+    return scan.index().overlaps(series, session.startUnixNanos(), session.endUnixNanos());
   }
 }

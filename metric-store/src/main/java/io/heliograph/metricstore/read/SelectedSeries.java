@@ -31,12 +31,14 @@ public final class SelectedSeries {
   private final SeriesId id;
   private final SeriesParts parts;
   private final PointShape shape;
+  private final boolean isOverflow;
   private final List<Place> places = new ArrayList<>(2);
 
   private SelectedSeries(SeriesId id, SeriesParts parts, PointShape shape) {
     this.id = id;
     this.parts = parts;
     this.shape = shape;
+    this.isOverflow = parts.isOverflow();
   }
 
   /** A series of a source, without its places. */
@@ -88,6 +90,10 @@ public final class SelectedSeries {
 
   PointShape shape() {
     return shape;
+  }
+
+  boolean isOverflow() {
+    return isOverflow;
   }
 
   /** Oldest source first. */

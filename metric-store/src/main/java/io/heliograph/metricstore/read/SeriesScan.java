@@ -3,6 +3,7 @@ package io.heliograph.metricstore.read;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.series.Metric;
+import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.metricstore.series.SeriesParts;
@@ -88,7 +89,17 @@ public final class SeriesScan implements AutoCloseable {
   }
 
   /**
-   * How many series {@link #select} would give, or fewer if the budget ends.
+   * A view of the scan's series. It is built only if no earlier scan of the same blocks has left a
+   * valid one in the cache.
+   *
+   * @throws IllegalArgumentException if a regular expression of the view's filter is wrong
+   */
+  public <T> SeriesView.InRange<T> view(SeriesView<T> view) {
+    return session.view(view);
+  }
+
+  /**
+   * * How many series {@link #select} would give, or fewer if the budget ends.
    *
    * @throws IllegalArgumentException if a regular expression of the filter is wrong
    */
@@ -172,8 +183,31 @@ public final class SeriesScan implements AutoCloseable {
     }
 
     /**
-     * Summaries of the points of a series of numbers, oldest first. The store keeps them for whole
-     * hours, and reads points only where an hour is cut.
+     * Reads a series of numbers into a buffer, which is much faster than reading its points. The
+     * budget is charged with a delay: see {@link #chargeBudget}.
+     *
+     * @return false if the series is not regular, and has to be read as points
+     * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is used up
+     */
+    public boolean readNumbers(SelectedSeries series, NumberBuffer into) {
+      into.clear();
+      own.readNumbers(series, into);
+      return into.finish();
+    }
+
+    /**
+     * Charges the budget for all numbers read so far. To be called before results made of them are
+     * used.
+     *
+     * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is used up
+     */
+    public void chargeBudget() {
+      own.chargeNumbers();
+    }
+
+    /**
+     * * Summaries of the points of a series of numbers, oldest first. The store keeps them for
+     * whole hours, and reads points only where an hour is cut.
      *
      * @param need begin and end of the scan's range must be cuts
      * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is used up
