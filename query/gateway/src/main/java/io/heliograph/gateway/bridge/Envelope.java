@@ -24,7 +24,13 @@ public final class Envelope {
   }
 
   public static byte[] success(JsonText.Part data, List<String> warnings, List<String> infos) {
-    return JsonText.object(out -> {
+    return JsonText.value(successOf(data, warnings, infos));
+  }
+
+  /** The same, for a caller that has its own generator. */
+  public static JsonText.Part successOf(
+      JsonText.Part data, List<String> warnings, List<String> infos) {
+    return JsonText.objectOf(out -> {
       out.writeStringField("status", "success");
       out.writeFieldName("data");
       data.write(out);

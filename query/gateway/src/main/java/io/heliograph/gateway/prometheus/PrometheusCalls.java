@@ -83,19 +83,24 @@ final class PrometheusCalls {
       MethodDescriptor<ReqT, RespT> method,
       ReqT request,
       Function<RespT, byte[]> body) {
-    return unary(context, method, request, CallOptions.DEFAULT, body);
+    return unary(
+        context,
+        method,
+        request,
+        CallOptions.DEFAULT,
+        message -> json(HttpStatus.OK, body.apply(message)));
   }
 
   /**
    * @param options with a deadline if the client set one
-   * @param body makes the JSON of an answer
+   * @param response makes the HTTP response of a message
    */
   <ReqT extends Message, RespT extends Message> HttpResponse unary(
       ServiceRequestContext context,
       MethodDescriptor<ReqT, RespT> method,
       ReqT request,
       CallOptions options,
-      Function<RespT, byte[]> body) {
+      Function<RespT, HttpResponse> response) {
     return bridge.unary(
         context,
         method,
@@ -104,7 +109,7 @@ final class PrometheusCalls {
         new CallBridge.UnaryFormat<>() {
           @Override
           public HttpResponse answer(RespT message) {
-            return json(HttpStatus.OK, body.apply(message));
+            return response.apply(message);
           }
 
           @Override

@@ -1,13 +1,9 @@
 package io.heliograph.gateway.prometheus;
 
-import static io.heliograph.gateway.bridge.JsonText.writeLabels;
-import static io.heliograph.gateway.prometheus.PrometheusJson.writeTime;
-
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.linecorp.armeria.common.HttpResponse;
 import io.heliograph.api.v1.EvaluatedPart;
 import io.heliograph.api.v1.EvaluationStatistics;
-import io.heliograph.api.v1.QueriedBucket;
-import io.heliograph.api.v1.QueriedHistogram;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryResponse;
 import io.heliograph.gateway.bridge.Envelope;
@@ -31,7 +27,7 @@ record QueryResultJson(boolean isRange, int limit, String statistics) {
   private static final String SUMS = "true";
   private static final String EACH_STEP = "all";
 
-  byte[] write(QueryResponse response) {
+  HttpResponse write(QueryResponse response) {
     List<String> warnings = new ArrayList<>(response.getWarningsList());
     boolean isTruncated = limit > 0 && response.getSeriesCount() > limit;
     if (isTruncated) {
@@ -42,34 +38,35 @@ record QueryResultJson(boolean isRange, int limit, String statistics) {
     }
     List<QueriedSeries> series =
         isTruncated ? response.getSeriesList().subList(0, limit) : response.getSeriesList();
-    return Envelope.success(
-        out -> {
-          out.writeStartObject();
-          String type = isRange ? "matrix" : response.getType();
-          out.writeStringField("resultType", type);
-          out.writeFieldName("result");
-          writeResult(out, type, response.getText(), series);
-          if (!statistics.isEmpty()) {
-            out.writeFieldName("stats");
-            writeStatistics(out, response.getStatistics());
-          }
-          out.writeEndObject();
-        },
-        warnings,
-        response.getInfosList());
+    ChunkedJson body = new ChunkedJson();
+    return body.response(
+        Envelope.successOf(
+            out -> {
+              out.writeStartObject();
+              String type = isRange ? "matrix" : response.getType();
+              out.writeStringField("resultType", type);
+              out.writeFieldName("result");
+              writeResult(out, body, type, response.getText(), series);
+              if (!statistics.isEmpty()) {
+                out.writeFieldName("stats");
+                writeStatistics(out, response.getStatistics());
+              }
+              out.writeEndObject();
+            },
+            warnings,
+            response.getInfosList()));
   }
 
   private static void writeResult(
-      JsonGenerator out, String type, String text, List<QueriedSeries> series) throws IOException {
+      JsonGenerator out, ChunkedJson body, String type, String text, List<QueriedSeries> series)
+      throws IOException {
     switch (type) {
       case "scalar" ->
           writeValue(out, series.getFirst(), GoNumbers.plain(series.getFirst().getValues(0)));
       case "string" -> writeValue(out, series.getFirst(), text);
       default -> {
         out.writeStartArray();
-        for (QueriedSeries one : series) {
-          writeSeries(out, one, type.equals("matrix"));
-        }
+        body.insert(out, ResultSeriesJson.encode(series, type.equals("matrix")));
         out.writeEndArray();
       }
     }
@@ -87,77 +84,6 @@ record QueryResultJson(boolean isRange, int limit, String statistics) {
   private static String seconds(long unixNanos) {
     long millis = unixNanos / NANOS_PER_MILLI;
     return GoNumbers.sample(millis / 1e3);
-  }
-
-  private static void writeSeries(JsonGenerator out, QueriedSeries series, boolean isMatrix)
-      throws IOException {
-    out.writeStartObject();
-    out.writeFieldName("metric");
-    writeLabels(out, series.getLabelsMap());
-    if (series.getValuesCount() > 0) {
-      out.writeFieldName(isMatrix ? "values" : "value");
-      if (isMatrix) {
-        out.writeStartArray();
-        for (int i = 0; i < series.getValuesCount(); i++) {
-          writeSample(out, series, i);
-        }
-        out.writeEndArray();
-      } else {
-        writeSample(out, series, 0);
-      }
-    }
-    if (series.getHistogramsCount() > 0) {
-      out.writeFieldName(isMatrix ? "histograms" : "histogram");
-      if (isMatrix) {
-        out.writeStartArray();
-        for (QueriedHistogram histogram : series.getHistogramsList()) {
-          writeHistogram(out, histogram);
-        }
-        out.writeEndArray();
-      } else {
-        writeHistogram(out, series.getHistograms(0));
-      }
-    }
-    out.writeEndObject();
-  }
-
-  private static void writeSample(JsonGenerator out, QueriedSeries series, int index)
-      throws IOException {
-    out.writeStartArray();
-    writeTime(out, series.getTimesUnixNano(index));
-    out.writeString(GoNumbers.sample(series.getValues(index)));
-    out.writeEndArray();
-  }
-
-  private static void writeHistogram(JsonGenerator out, QueriedHistogram histogram)
-      throws IOException {
-    out.writeStartArray();
-    writeTime(out, histogram.getTimeUnixNano());
-    out.writeStartObject();
-    out.writeStringField("count", GoNumbers.sample(histogram.getCount()));
-    out.writeStringField("sum", GoNumbers.sample(histogram.getSum()));
-    if (histogram.getBucketsCount() > 0) {
-      out.writeArrayFieldStart("buckets");
-      for (QueriedBucket bucket : histogram.getBucketsList()) {
-        out.writeStartArray();
-        out.writeNumber(rule(bucket));
-        out.writeString(GoNumbers.sample(bucket.getLower()));
-        out.writeString(GoNumbers.sample(bucket.getUpper()));
-        out.writeString(GoNumbers.sample(bucket.getCount()));
-        out.writeEndArray();
-      }
-      out.writeEndArray();
-    }
-    out.writeEndObject();
-    out.writeEndArray();
-  }
-
-  /** 0: the upper bound belongs to the bucket, 1: the lower one, 2: none, 3: both. */
-  private static int rule(QueriedBucket bucket) {
-    if (bucket.getLowerInclusive()) {
-      return bucket.getUpperInclusive() ? 3 : 1;
-    }
-    return bucket.getUpperInclusive() ? 0 : 2;
   }
 
   /** Timings that aren't measured separately are missing, such as the time for sorting. */

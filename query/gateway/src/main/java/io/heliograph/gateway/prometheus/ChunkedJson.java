@@ -1,0 +1,81 @@
+package io.heliograph.gateway.prometheus;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.linecorp.armeria.common.HttpData;
+import com.linecorp.armeria.common.HttpObject;
+import com.linecorp.armeria.common.HttpResponse;
+import com.linecorp.armeria.common.HttpStatus;
+import com.linecorp.armeria.common.MediaType;
+import com.linecorp.armeria.common.ResponseHeaders;
+import io.heliograph.gateway.bridge.JsonText;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A JSON response into which chunks that are already encoded can be inserted. Large ones are sent
+ * as they are, without being copied into one array. Confined to one thread.
+ */
+final class ChunkedJson extends OutputStream {
+
+  private static final JsonFactory JSON = new JsonFactory();
+
+  /** A smaller chunk is copied, which costs less than a write to the socket. */
+  private static final int SEPARATE_BYTES_MIN = 1 << 15;
+
+  private final List<HttpData> chunks = new ArrayList<>();
+  private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
+
+  /** The response with a body; to be called once. */
+  HttpResponse response(JsonText.Part body) {
+    try (JsonGenerator out = JSON.createGenerator(this)) {
+      body.write(out);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    endPending();
+    long length = chunks.stream().mapToLong(HttpData::length).sum();
+    ResponseHeaders headers =
+        ResponseHeaders.builder(HttpStatus.OK)
+            .contentType(MediaType.JSON)
+            .contentLength(length)
+            .build();
+    return HttpResponse.of(
+        Stream.concat(Stream.of(headers), chunks.stream()).toArray(HttpObject[]::new));
+  }
+
+  /** Inserts chunks after all that the body's generator has written so far. */
+  void insert(JsonGenerator out, List<HttpData> encoded) throws IOException {
+    out.flush();
+    for (HttpData chunk : encoded) {
+      if (chunk.length() < SEPARATE_BYTES_MIN) {
+        chunk.toInputStream().transferTo(pending);
+      } else {
+        endPending();
+        chunks.add(chunk);
+      }
+    }
+  }
+
+  private void endPending() {
+    if (pending.size() > 0) {
+      chunks.add(HttpData.wrap(pending.toByteArray()));
+      pending.reset();
+    }
+  }
+
+  @Override
+  public void write(int value) {
+    pending.write(value);
+  }
+
+  @Override
+  public void write(byte[] bytes, int offset, int length) {
+    pending.write(bytes, offset, length);
+  }
+}

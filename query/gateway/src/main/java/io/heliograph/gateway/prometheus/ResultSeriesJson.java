@@ -1,0 +1,151 @@
+package io.heliograph.gateway.prometheus;
+
+import static io.heliograph.gateway.bridge.JsonText.writeLabels;
+import static io.heliograph.gateway.prometheus.PrometheusJson.writeTime;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.linecorp.armeria.common.HttpData;
+import io.heliograph.api.v1.QueriedBucket;
+import io.heliograph.api.v1.QueriedHistogram;
+import io.heliograph.api.v1.QueriedSeries;
+import io.heliograph.syntax.GoNumbers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Encodes the series of a vector or matrix. Formatting the numbers of a large result takes longer
+ * than evaluating it, so it is cut into chunks, which are encoded on all cores.
+ */
+final class ResultSeriesJson {
+
+  private static final JsonFactory JSON = new JsonFactory().setRootValueSeparator(",");
+
+  /** About half a millisecond of work. */
+  private static final int CHUNK_BYTES = 1 << 18;
+
+  /** Estimates of encoded sizes. */
+  private static final int SAMPLE_BYTES = 36;
+
+  private static final int LABEL_BYTES = 32;
+  private static final int HISTOGRAM_BYTES = 512;
+
+  /** The series {@code [from, to)}, and their estimated size. */
+  private record Chunk(int from, int to, int sizeBytes) {}
+
+  private ResultSeriesJson() {}
+
+  /** The elements of the result's array with their commas, in order. */
+  static List<HttpData> encode(List<QueriedSeries> series, boolean isMatrix) {
+    return chunks(series).parallelStream().map(chunk -> encode(series, chunk, isMatrix)).toList();
+  }
+
+  private static List<Chunk> chunks(List<QueriedSeries> series) {
+    List<Chunk> chunks = new ArrayList<>();
+    int from = 0;
+    long bytes = 0;
+    for (int i = 0; i < series.size(); i++) {
+      QueriedSeries one = series.get(i);
+      bytes +=
+          LABEL_BYTES * (one.getLabelsCount() + 1L)
+              + (long) SAMPLE_BYTES * one.getValuesCount()
+              + (long) HISTOGRAM_BYTES * one.getHistogramsCount();
+      if (bytes >= CHUNK_BYTES || i == series.size() - 1) {
+        chunks.add(new Chunk(from, i + 1, (int) Math.min(bytes, 4 * CHUNK_BYTES)));
+        from = i + 1;
+        bytes = 0;
+      }
+    }
+    return chunks;
+  }
+
+  private static HttpData encode(List<QueriedSeries> series, Chunk chunk, boolean isMatrix) {
+    SampleBuffer buffer = new SampleBuffer(chunk.sizeBytes);
+    if (chunk.from > 0) {
+      buffer.write(',');
+    }
+    try (JsonGenerator out = JSON.createGenerator(buffer)) {
+      for (QueriedSeries one : series.subList(chunk.from, chunk.to)) {
+        writeSeries(out, buffer, one, isMatrix);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return buffer.data();
+  }
+
+  private static void writeSeries(
+      JsonGenerator out, SampleBuffer buffer, QueriedSeries series, boolean isMatrix)
+      throws IOException {
+    out.writeStartObject();
+    out.writeFieldName("metric");
+    writeLabels(out, series.getLabelsMap());
+    if (series.getValuesCount() > 0) {
+      out.writeArrayFieldStart(isMatrix ? "values" : "value");
+      out.flush();
+      if (isMatrix) {
+        writeSamples(buffer, series);
+      } else {
+        buffer.writeSample(series.getTimesUnixNano(0), series.getValues(0));
+      }
+      out.writeEndArray();
+    }
+    if (series.getHistogramsCount() > 0) {
+      out.writeFieldName(isMatrix ? "histograms" : "histogram");
+      if (isMatrix) {
+        out.writeStartArray();
+        for (QueriedHistogram histogram : series.getHistogramsList()) {
+          writeHistogram(out, histogram);
+        }
+        out.writeEndArray();
+      } else {
+        writeHistogram(out, series.getHistograms(0));
+      }
+    }
+    out.writeEndObject();
+  }
+
+  private static void writeSamples(SampleBuffer buffer, QueriedSeries series) {
+    for (int i = 0; i < series.getValuesCount(); i++) {
+      if (i > 0) {
+        buffer.write(',');
+      }
+      buffer.write('[');
+      buffer.writeSample(series.getTimesUnixNano(i), series.getValues(i));
+      buffer.write(']');
+    }
+  }
+
+  private static void writeHistogram(JsonGenerator out, QueriedHistogram histogram)
+      throws IOException {
+    out.writeStartArray();
+    writeTime(out, histogram.getTimeUnixNano());
+    out.writeStartObject();
+    out.writeStringField("count", GoNumbers.sample(histogram.getCount()));
+    out.writeStringField("sum", GoNumbers.sample(histogram.getSum()));
+    if (histogram.getBucketsCount() > 0) {
+      out.writeArrayFieldStart("buckets");
+      for (QueriedBucket bucket : histogram.getBucketsList()) {
+        out.writeStartArray();
+        out.writeNumber(rule(bucket));
+        out.writeString(GoNumbers.sample(bucket.getLower()));
+        out.writeString(GoNumbers.sample(bucket.getUpper()));
+        out.writeString(GoNumbers.sample(bucket.getCount()));
+        out.writeEndArray();
+      }
+      out.writeEndArray();
+    }
+    out.writeEndObject();
+    out.writeEndArray();
+  }
+
+  /** 0: the upper bound belongs to the bucket, 1: the lower one, 2: none, 3: both. */
+  private static int rule(QueriedBucket bucket) {
+    if (bucket.getLowerInclusive()) {
+      return bucket.getUpperInclusive() ? 3 : 1;
+    }
+    return bucket.getUpperInclusive() ? 0 : 2;
+  }
+}
