@@ -7,6 +7,7 @@ import io.heliograph.alerting.query.StoreQuery;
 import io.heliograph.promql.evaluation.EvaluationBudget;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SampleRange;
+import io.heliograph.promql.series.SeriesBatch;
 import io.heliograph.promql.series.SeriesMatcher;
 import io.heliograph.promql.series.SeriesSource;
 import io.heliograph.promql.series.StoredSeries;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The results of one evaluation of a group, before they are written; and the series as these rules
@@ -144,13 +145,13 @@ final class GroupOutput implements SeriesAccess {
       }
 
       @Override
-      public <T> void evaluate(
+      public void evaluate(
           List<LabelMatcher> matchers,
           SampleRange range,
-          Function<StoredSeries, Optional<T>> evaluation,
-          Consumer<T> sink) {
+          int steps,
+          Supplier<SeriesBatch<StoredSeries>> batches) {
         settle(matchers);
-        source.evaluate(matchers, range, evaluation, sink);
+        source.evaluate(matchers, range, steps, batches);
       }
     };
   }

@@ -9,15 +9,15 @@ import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.evaluation.Steps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SampleRange;
+import io.heliograph.promql.series.SeriesBatch;
 import io.heliograph.promql.series.SeriesSource;
 import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.promql.syntax.LabelMatcher;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Evaluates expressions, each at one time. As thread-safe as its access. */
 public final class InstantQueries {
@@ -72,16 +72,16 @@ public final class InstantQueries {
     @Override
     public void select(
         List<LabelMatcher> matchers, long from, long to, Consumer<StoredSeries> sink) {
-      evaluate(matchers, SampleRange.of(from, to), Optional::of, sink);
+      evaluate(matchers, SampleRange.of(from, to), 1, () -> SeriesBatch.copying(sink));
     }
 
     @Override
-    public <T> void evaluate(
+    public void evaluate(
         List<LabelMatcher> matchers,
         SampleRange range,
-        Function<StoredSeries, Optional<T>> evaluation,
-        Consumer<T> sink) {
-      source.evaluate(matchers, range.with(Sets.union(range.labels(), labels)), evaluation, sink);
+        int steps,
+        Supplier<SeriesBatch<StoredSeries>> batches) {
+      source.evaluate(matchers, range.with(Sets.union(range.labels(), labels)), steps, batches);
     }
   }
 

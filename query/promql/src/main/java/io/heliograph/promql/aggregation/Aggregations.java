@@ -1,10 +1,13 @@
 package io.heliograph.promql.aggregation;
 
-import static io.heliograph.promql.syntax.Aggregator.COUNT_VALUES;
-
+import io.heliograph.promql.aggregation.StepAccumulators.Count;
+import io.heliograph.promql.aggregation.StepAccumulators.Extreme;
+import io.heliograph.promql.aggregation.StepAccumulators.Quantile;
+import io.heliograph.promql.aggregation.StepAccumulators.Variance;
 import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.promql.evaluation.Notes;
 import io.heliograph.promql.evaluation.QueryContext;
+import io.heliograph.promql.evaluation.SeriesSink;
 import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.evaluation.Steps;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -32,54 +36,73 @@ public record Aggregations(
   /**
    * @param input gives the series that are aggregated
    */
-  public void evaluate(Consumer<Consumer<SeriesValues>> input, Consumer<SeriesValues> sink) {
-    if (aggregation.aggregator() == COUNT_VALUES) {
-      countValues(input, sink);
-      return;
+  public void evaluate(Consumer<SeriesSink> input, Consumer<SeriesValues> sink) {
+    Notes notes = context.notes(aggregation.expression().place());
+    Runnable ignore = ignoreHistogram(notes);
+    int count = steps.count();
+    switch (aggregation.aggregator()) {
+      case SUM -> inBatches(() -> new Sum(count, false, notes), input, sink);
+      case AVG -> inBatches(() -> new Sum(count, true, notes), input, sink);
+      case COUNT -> inBatches(() -> new Count(count, false), input, sink);
+      case GROUP -> inBatches(() -> new Count(count, true), input, sink);
+      case MIN -> inBatches(() -> new Extreme(count, -1, ignore), input, sink);
+      case MAX -> inBatches(() -> new Extreme(count, 1, ignore), input, sink);
+      case STDVAR -> reduce(() -> new Variance(count, false, ignore), input, sink);
+      case STDDEV -> reduce(() -> new Variance(count, true, ignore), input, sink);
+      case QUANTILE -> {
+        double[] shares = scalars.apply(parameter());
+        Quantiles.check(shares, context.notes(parameter().place()));
+        reduce(() -> new Quantile(shares, context.budget(), ignore), input, sink);
+      }
+      case TOPK, BOTTOMK, LIMITK, LIMIT_RATIO -> {
+        Selection selection = selection(scalars.apply(parameter()));
+        inOrder(_ -> new SelectionGroup(context, selection, steps.isInstant()), input, sink);
+      }
+      case COUNT_VALUES -> countValues(input, sink);
     }
-    Function<Labels, Group> newGroup = groups();
-    UnaryOperator<Labels> grouping =
-        Labels.projection(aggregation.isWithout(), aggregation.labels());
+  }
+
+  private <A extends StepAccumulator.Mergeable<A>> void inBatches(
+      Supplier<A> accumulators, Consumer<SeriesSink> input, Consumer<SeriesValues> sink) {
+    PartialAggregation<A> groups =
+        new PartialAggregation<>(grouping(), accumulators, this::reserveGroup);
+    input.accept(groups);
+    groups.give(sink);
+  }
+
+  private void reduce(
+      Supplier<StepAccumulator> accumulators,
+      Consumer<SeriesSink> input,
+      Consumer<SeriesValues> sink) {
+    inOrder(labels -> new Reduction<>(labels, accumulators.get()), input, sink);
+  }
+
+  /** Adds all series to their groups on the query's thread. */
+  private void inOrder(
+      Function<Labels, Group> newGroup, Consumer<SeriesSink> input, Consumer<SeriesValues> sink) {
+    UnaryOperator<Labels> grouping = grouping();
     Map<Labels, Group> groups = new LinkedHashMap<>();
     input.accept(series -> kept(groups, grouping.apply(series.labels()), newGroup).add(series));
     groups.values().forEach(group -> group.give(sink));
+  }
+
+  private UnaryOperator<Labels> grouping() {
+    return Labels.projection(aggregation.isWithout(), aggregation.labels());
   }
 
   /** The state of a group; memory is reserved for a new one. */
   private <T> T kept(Map<Labels, T> groups, Labels labels, Function<Labels, T> newGroup) {
     T group = groups.get(labels);
     if (group == null) {
-      context.budget().reserve((long) Double.BYTES * steps.count());
+      reserveGroup();
       group = newGroup.apply(labels);
       groups.put(labels, group);
     }
     return group;
   }
 
-  private Function<Labels, Group> groups() {
-    Notes notes = context.notes(aggregation.expression().place());
-    Runnable ignore = ignoreHistogram(notes);
-    int count = steps.count();
-    return switch (aggregation.aggregator()) {
-      case SUM -> labels -> Reduction.sum(labels, count, false, notes);
-      case AVG -> labels -> Reduction.sum(labels, count, true, notes);
-      case COUNT -> labels -> Reduction.count(labels, count, false);
-      case GROUP -> labels -> Reduction.count(labels, count, true);
-      case MIN -> labels -> Reduction.extreme(labels, count, -1, ignore);
-      case MAX -> labels -> Reduction.extreme(labels, count, 1, ignore);
-      case STDVAR -> labels -> Reduction.variance(labels, count, false, ignore);
-      case STDDEV -> labels -> Reduction.variance(labels, count, true, ignore);
-      case QUANTILE -> {
-        double[] shares = scalars.apply(parameter());
-        Quantiles.check(shares, context.notes(parameter().place()));
-        yield labels -> Reduction.quantile(labels, shares, ignore);
-      }
-      case TOPK, BOTTOMK, LIMITK, LIMIT_RATIO -> {
-        Selection selection = selection(scalars.apply(parameter()));
-        yield labels -> new SelectionGroup(context, selection, steps.isInstant());
-      }
-      case COUNT_VALUES -> throw new IllegalStateException("counts values");
-    };
+  private void reserveGroup() {
+    context.budget().reserve((long) Double.BYTES * steps.count());
   }
 
   private Runnable ignoreHistogram(Notes notes) {
@@ -102,7 +125,7 @@ public record Aggregations(
   }
 
   /** Counts how often each value occurs, in series that have it as a label. */
-  private void countValues(Consumer<Consumer<SeriesValues>> input, Consumer<SeriesValues> sink) {
+  private void countValues(Consumer<SeriesSink> input, Consumer<SeriesValues> sink) {
     String label = parameter().string();
     if (!Labels.isName(label)) {
       Place place = parameter().place();

@@ -9,7 +9,7 @@ public final class Mean {
    * Numbers are added up divided by 2^64, which is exact, so that the sum does not overflow. Only
    * those below 1e-288 lose digits by it.
    */
-  private static final double SCALE = 0x1p-64;
+  static final double SCALE = 0x1p-64;
 
   private final CompensatedSum sum = new CompensatedSum();
   private int count;

@@ -3,60 +3,75 @@ package io.heliograph.promql.aggregation;
 import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.promql.evaluation.Notes;
 import io.heliograph.promql.evaluation.SeriesValues;
+import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.syntax.GoNumbers;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.stream.Stream;
 
 /** Chooses some of a group's series, anew at each step. */
 @FunctionalInterface
 interface Selection {
 
-  /** Chooses among the series that have a value at a step, in the order of the result. */
-  List<SeriesValues> choose(List<SeriesValues> present, int step);
+  /** Chooses among the members that have a value at a step, in the order of the result. */
+  List<SeriesValues> choose(List<SeriesValues> members, int step);
 
   /** The first series: limitk. */
   static Selection first(double[] sizes) {
     requireSizes(sizes);
-    return (present, step) -> present.stream().limit(size(sizes[step])).toList();
+    return (members, step) -> present(members, step).limit(size(sizes[step])).toList();
+  }
+
+  private static Stream<SeriesValues> present(List<SeriesValues> members, int step) {
+    return members.stream().filter(series -> series.values().isPresent(step));
   }
 
   /** The greatest values, or the least ones with a negative sign, best first: topk, bottomk. */
   static Selection best(double[] sizes, int sign, Runnable ignoreHistogram) {
     requireSizes(sizes);
-    return (present, step) ->
+    return (members, step) ->
         size(sizes[step]) == 0
             ? List.of()
-            : best(present, step, size(sizes[step]), sign, ignoreHistogram);
+            : best(members, step, size(sizes[step]), sign, ignoreHistogram);
   }
 
   private static List<SeriesValues> best(
-      List<SeriesValues> present, int step, int most, int sign, Runnable ignoreHistogram) {
+      List<SeriesValues> members, int step, int most, int sign, Runnable ignoreHistogram) {
     // The least rank is the best and NaN the worst; the index decides between equal ones.
-    record Ranked(double rank, int index, SeriesValues series) {}
-    Comparator<Ranked> bestFirst =
-        Comparator.comparingDouble(Ranked::rank).thenComparingInt(Ranked::index);
-    PriorityQueue<Ranked> best = new PriorityQueue<>(bestFirst.reversed());
+    record Ranked(double rank, int index) {}
+    PriorityQueue<Ranked> worstFirst =
+        new PriorityQueue<>((a, b) -> {
+          int order = Double.compare(b.rank, a.rank);
+          return order != 0 ? order : Integer.compare(b.index, a.index);
+        });
+    double worst = Double.NaN;
     boolean hasHistograms = false;
-    for (int i = 0; i < present.size(); i++) {
-      SeriesValues series = present.get(i);
-      if (series.values().isHistogram(step)) {
-        hasHistograms = true;
+    for (int i = 0; i < members.size(); i++) {
+      StepValues values = members.get(i).values();
+      double rank = -sign * values.floatAt(step);
+      if (rank > worst) {
         continue;
       }
-      Ranked next = new Ranked(-sign * series.values().floatAt(step), i, series);
-      if (best.size() < most) {
-        best.add(next);
-      } else if (bestFirst.compare(next, best.element()) < 0) {
-        best.remove();
-        best.add(next);
+      hasHistograms |= values.isHistogram(step);
+      boolean isFull = worstFirst.size() == most;
+      if (values.isFloat(step) && (!isFull || Double.compare(rank, worst) < 0)) {
+        if (isFull) {
+          worstFirst.remove();
+        }
+        worstFirst.add(new Ranked(rank, i));
+        worst = worstFirst.size() == most ? worstFirst.element().rank : Double.NaN;
       }
     }
     if (hasHistograms) {
       ignoreHistogram.run();
     }
-    return best.stream().sorted(bestFirst).map(Ranked::series).toList();
+    List<SeriesValues> chosen = new ArrayList<>(worstFirst.size());
+    while (!worstFirst.isEmpty()) {
+      chosen.add(members.get(worstFirst.remove().index));
+    }
+    return chosen.reversed();
   }
 
   private static void requireSizes(double[] sizes) {
@@ -87,8 +102,8 @@ interface Selection {
         notes.warn("ratio value should be between -1 and 1, got " + capped);
       }
     }
-    return (present, step) ->
-        present.stream()
+    return (members, step) ->
+        present(members, step)
             .filter(series -> isSampled(series, Math.clamp(ratios[step], -1.0, 1.0)))
             .toList();
   }

@@ -33,13 +33,13 @@ final class SelectionGroup implements Group {
   @Override
   public void give(Consumer<SeriesValues> sink) {
     if (isInstant) {
-      chosen(0).forEach(sink);
+      selection.choose(members, 0).forEach(sink);
       return;
     }
     IdentityHashMap<SeriesValues, StepValues> left = new IdentityHashMap<>();
     int steps = members.getFirst().values().steps();
     for (int step = 0; step < steps; step++) {
-      for (SeriesValues series : chosen(step)) {
+      for (SeriesValues series : selection.choose(members, step)) {
         left.computeIfAbsent(series, ignored -> new StepValues(steps)).take(step, series.values());
       }
     }
@@ -49,10 +49,5 @@ final class SelectionGroup implements Group {
         sink.accept(series.with(values));
       }
     }
-  }
-
-  private List<SeriesValues> chosen(int step) {
-    return selection.choose(
-        members.stream().filter(series -> series.values().isPresent(step)).toList(), step);
   }
 }

@@ -7,85 +7,108 @@ import io.heliograph.promql.histogram.CompensatedSum;
 import io.heliograph.promql.histogram.FloatHistogram;
 import io.heliograph.promql.histogram.HistogramSum;
 import io.heliograph.promql.series.Labels;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Sum or average of numbers or of histograms. Confined to one thread. */
-public final class Sum {
+public final class Sum implements StepAccumulator.Mergeable<Sum> {
 
   private final boolean isAverage;
   private final Notes notes;
-  private final @Nullable Mean[] means;
-  private final @Nullable CompensatedSum[] sums;
-  private final @Nullable HistogramSum[] histograms;
+
+  /** With {@link #lost}, a {@link CompensatedSum} for each step; scaled as in {@link Mean}. */
+  private final double[] sums;
+
+  private final double[] lost;
+  private final int[] counts;
+
+  /** Empty until the first histogram is added. */
+  private @Nullable HistogramSum[] histograms = new HistogramSum[0];
 
   /** Where histograms with different kinds of buckets met. */
-  private final boolean[] isRefused;
+  private final BitSet refused = new BitSet(0);
 
   Sum(int steps, boolean isAverage, Notes notes) {
     this.isAverage = isAverage;
     this.notes = notes;
-    this.means = new Mean[isAverage ? steps : 0];
-    this.sums = new CompensatedSum[isAverage ? 0 : steps];
-    this.histograms = new HistogramSum[steps];
-    this.isRefused = new boolean[steps];
+    this.sums = new double[steps];
+    this.lost = new double[steps];
+    this.counts = new int[steps];
   }
 
   /** Evaluates the counters of one series, at least one, each by itself, and adds the results. */
   public static <T> StepValues ofCounters(
       Labels labels, List<T> counters, Function<T, StepValues> evaluation, Notes notes) {
     List<StepValues> values = counters.stream().map(evaluation).toList();
-    Reduction sum = Reduction.sum(labels, values.getFirst().steps(), false, notes);
+    Sum sum = new Sum(values.getFirst().steps(), false, notes);
     values.forEach(one -> sum.add(new SeriesValues(labels, false, one)));
     return sum.values();
   }
 
-  void add(Labels ofSeries, StepValues values, int step) {
-    if (values.isHistogram(step)) {
-      add(ofSeries, values.histogramAt(step), step);
-    } else if (isAverage) {
-      Mean mean = means[step];
-      if (mean == null) {
-        mean = new Mean();
-        means[step] = mean;
+  @Override
+  public void add(SeriesValues series) {
+    StepValues values = series.values();
+    double scale = isAverage ? Mean.SCALE : 1;
+    for (int step = 0; step < sums.length; step++) {
+      if (values.isFloat(step)) {
+        addFloat(step, values.floatAt(step) * scale);
+        counts[step]++;
       }
-      mean.add(values.floatAt(step));
-    } else {
-      CompensatedSum sum = sums[step];
-      if (sum == null) {
-        sum = new CompensatedSum();
-        sums[step] = sum;
+    }
+    for (int step = 0; values.hasHistograms() && step < sums.length; step++) {
+      if (values.isHistogram(step)) {
+        addHistogram(series.labels(), values.histogramAt(step), step);
       }
-      sum.add(values.floatAt(step));
     }
   }
 
-  private void add(Labels ofSeries, FloatHistogram histogram, int step) {
+  @Override
+  public void merge(Sum later) {
+    for (int step = 0; step < sums.length; step++) {
+      addFloat(step, later.sums[step]);
+      lost[step] += later.lost[step];
+      counts[step] += later.counts[step];
+    }
+  }
+
+  private void addFloat(int step, double value) {
+    double next = sums[step] + value;
+    lost[step] += CompensatedSum.lostBy(sums[step], value, next);
+    sums[step] = next;
+  }
+
+  private void addHistogram(Labels ofSeries, FloatHistogram histogram, int step) {
+    if (histograms.length == 0) {
+      histograms = new HistogramSum[sums.length];
+    }
     HistogramSum sum = histograms[step];
     if (sum == null) {
       histograms[step] = new HistogramSum(histogram);
     } else if (sum.accepts(histogram)) {
       sum.add(histogram);
-    } else if (!isRefused[step]) {
+    } else if (!refused.get(step)) {
       notes.mixedSchemas(ofSeries);
-      isRefused[step] = true;
+      refused.set(step);
     }
   }
 
-  void set(StepValues values, int step) {
-    HistogramSum histogram = histograms[step];
-    Mean mean = isAverage ? means[step] : null;
-    CompensatedSum sum = isAverage ? null : sums[step];
-    if (histogram != null && (mean != null || sum != null)) {
-      notes.warn("encountered a mix of histograms and floats for aggregation");
-    } else if (histogram != null && !isRefused[step]) {
-      notes.summed(histogram, "aggregation");
-      values.set(step, isAverage ? histogram.average() : histogram.total());
-    } else if (mean != null) {
-      values.set(step, mean.value());
-    } else if (sum != null) {
-      values.set(step, sum.value());
+  @Override
+  public StepValues values() {
+    StepValues values = new StepValues(sums.length);
+    for (int step = 0; step < sums.length; step++) {
+      HistogramSum histogram = histograms.length == 0 ? null : histograms[step];
+      if (histogram != null && counts[step] > 0) {
+        notes.warn("encountered a mix of histograms and floats for aggregation");
+      } else if (histogram != null && !refused.get(step)) {
+        notes.summed(histogram, "aggregation");
+        values.set(step, isAverage ? histogram.average() : histogram.total());
+      } else if (counts[step] > 0) {
+        double sum = sums[step] + lost[step];
+        values.set(step, isAverage ? sum / (counts[step] * Mean.SCALE) : sum);
+      }
     }
+    return values;
   }
 }

@@ -2,7 +2,8 @@
  * Aggregations over series, such as {@code sum} and {@code topk}.
  *
  * <p>Starting point: {@link io.heliograph.promql.aggregation.Aggregations}, which deals series to
- * {@code Group}s. Confined to one thread.
+ * {@code Group}s on the query's thread. A {@code PartialAggregation} reduces batches of series on
+ * the threads that read them.
  */
 @NullMarked
 package io.heliograph.promql.aggregation;

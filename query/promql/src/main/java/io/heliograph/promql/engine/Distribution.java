@@ -6,6 +6,7 @@ import io.heliograph.promql.histogram.ClassicHistogram;
 import io.heliograph.promql.histogram.FloatHistogram;
 import io.heliograph.promql.series.Labels;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,24 +50,27 @@ final class Distribution {
     buckets.sort(Comparator.comparingDouble(Bucket::upperBound));
     int steps = histograms == null ? buckets.getFirst().counts.steps() : histograms.steps();
     StepValues values = new StepValues(steps);
+    double[] bounds = new double[buckets.size()];
+    double[] counts = new double[buckets.size()];
     for (int step = 0; step < steps; step++) {
-      int at = step;
-      List<Bucket> present = buckets.stream().filter(bucket -> bucket.counts.isFloat(at)).toList();
+      int present = 0;
+      for (Bucket bucket : buckets) {
+        if (bucket.counts.isFloat(step)) {
+          bounds[present] = bucket.upperBound;
+          counts[present++] = bucket.counts.floatAt(step);
+        }
+      }
       boolean isNative = histograms != null && histograms.isHistogram(step);
-      if (isNative && !present.isEmpty()) {
+      if (isNative && present > 0) {
         notes.warnOf(labels, "vector contains a mix of classic and native histograms");
       } else if (isNative && histograms != null) {
         values.set(step, ofNative.of(histograms.histogramAt(step), step));
-      } else if (!present.isEmpty()) {
-        values.set(step, ofClassic.of(classic(present, step), step));
+      } else if (present > 0) {
+        ClassicHistogram classic =
+            new ClassicHistogram(Arrays.copyOf(bounds, present), Arrays.copyOf(counts, present));
+        values.set(step, ofClassic.of(classic, step));
       }
     }
     return values;
-  }
-
-  private static ClassicHistogram classic(List<Bucket> buckets, int step) {
-    return new ClassicHistogram(
-        buckets.stream().mapToDouble(Bucket::upperBound).toArray(),
-        buckets.stream().mapToDouble(bucket -> bucket.counts.floatAt(step)).toArray());
   }
 }

@@ -21,11 +21,28 @@ record ElementOperation(BinaryOperator operator, boolean isBool, Notes notes) {
   }
 
   /**
-   * Sets the result at a step where both sides have a value, if there is one.
+   * The results at the steps where both sides have a value.
    *
-   * @param kept what is left of the two where a comparison is true
+   * @param kept the side that is the result where a comparison is true
    */
-  void apply(StepValues left, StepValues right, StepValues kept, int step, StepValues result) {
+  StepValues apply(StepValues left, StepValues right, StepValues kept) {
+    StepValues result = new StepValues(left.steps());
+    boolean isPlain =
+        operator.kind() == Kind.ARITHMETIC && !left.hasHistograms() && !right.hasHistograms();
+    for (int step = 0; step < left.steps(); step++) {
+      if (isPlain) {
+        if (left.isFloat(step) && right.isFloat(step)) {
+          result.set(step, operator.calculate(left.floatAt(step), right.floatAt(step)));
+        }
+      } else if (left.isPresent(step) && right.isPresent(step)) {
+        apply(left, right, kept, step, result);
+      }
+    }
+    return result;
+  }
+
+  private void apply(
+      StepValues left, StepValues right, StepValues kept, int step, StepValues result) {
     if (operator.kind() == Kind.COMPARISON && left.isFloat(step) == right.isFloat(step)) {
       compare(left, right, kept, step, result);
     } else if (left.isFloat(step) && right.isFloat(step) && operator.kind() == Kind.ARITHMETIC) {

@@ -1,17 +1,18 @@
 package io.heliograph.promql.engine;
 
 import io.heliograph.promql.evaluation.EvaluatedPart;
+import io.heliograph.promql.evaluation.SeriesSink;
 import io.heliograph.promql.evaluation.SeriesValues;
+import io.heliograph.promql.series.SeriesBatch;
 import io.heliograph.promql.syntax.Expr;
 import io.heliograph.promql.syntax.Printer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Measures the parts of a query. Series go from a part to the one that has it while both are at
- * work, so the time between two events is charged to the part that runs then. Confined to one
- * thread.
+ * work, so the time between two events is charged to the part that runs then. The time for filling
+ * batches is charged to the part that reads their series. Confined to one thread.
  */
 final class EvaluationPlan {
 
@@ -34,23 +35,62 @@ final class EvaluationPlan {
 
   /** Evaluates a part. */
   interface Evaluation {
-    void evaluate(Consumer<SeriesValues> sink);
+    void evaluate(SeriesSink sink);
   }
 
-  void measure(Expr expression, Evaluation evaluation, Consumer<SeriesValues> sink) {
+  void measure(Expr expression, Evaluation evaluation, SeriesSink sink) {
     Part whole = atWork;
     Part part = new Part(Printer.print(expression), whole.depth + 1);
     parts.add(part);
     turnTo(part);
     try {
-      evaluation.evaluate(series -> {
-        part.series++;
-        turnTo(whole);
-        sink.accept(series);
-        turnTo(part);
-      });
+      evaluation.evaluate(new MeasuredSink(part, whole, sink));
     } finally {
       turnTo(whole);
+    }
+  }
+
+  /** Counts the series that a part passes to the one around it, and switches between the two. */
+  private final class MeasuredSink implements SeriesSink {
+
+    private final Part part;
+    private final Part whole;
+    private final SeriesSink sink;
+
+    MeasuredSink(Part part, Part whole, SeriesSink sink) {
+      this.part = part;
+      this.whole = whole;
+      this.sink = sink;
+    }
+
+    @Override
+    public void accept(SeriesValues series) {
+      part.series++;
+      turnTo(whole);
+      sink.accept(series);
+      turnTo(part);
+    }
+
+    @Override
+    public SeriesBatch<SeriesValues> batch() {
+      SeriesBatch<SeriesValues> batch = sink.batch();
+      return new SeriesBatch<>() {
+        private int count;
+
+        @Override
+        public void add(SeriesValues series) {
+          count++;
+          batch.add(series);
+        }
+
+        @Override
+        public void merge() {
+          part.series += count;
+          turnTo(whole);
+          batch.merge();
+          turnTo(part);
+        }
+      };
     }
   }
 

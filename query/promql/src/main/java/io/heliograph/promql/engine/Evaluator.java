@@ -3,6 +3,7 @@ package io.heliograph.promql.engine;
 import io.heliograph.promql.aggregation.Aggregations;
 import io.heliograph.promql.evaluation.EvaluatedPart;
 import io.heliograph.promql.evaluation.QueryContext;
+import io.heliograph.promql.evaluation.SeriesSink;
 import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.evaluation.Steps;
@@ -20,12 +21,12 @@ import io.heliograph.promql.syntax.ValueType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Evaluates expressions at all steps at once. Series are streamed to a sink one by one, each with
- * its values at every step, so that only operations on several series keep them. Confined to one
- * thread.
+ * its values at every step, so that only operations on several series keep them. Operations on
+ * single series are chained to the sink, and run on the threads that read the series. Confined to
+ * one thread.
  */
 final class Evaluator {
 
@@ -63,7 +64,7 @@ final class Evaluator {
   }
 
   /** Gives each series of an expression that is a vector once. */
-  void vector(Expr expression, Steps steps, Consumer<SeriesValues> sink) {
+  void vector(Expr expression, Steps steps, SeriesSink sink) {
     Expr bare = expression.bare();
     plan.measure(
         bare,
@@ -71,7 +72,7 @@ final class Evaluator {
         sink);
   }
 
-  private void evaluate(Expr bare, Steps steps, Consumer<SeriesValues> sink) {
+  private void evaluate(Expr bare, Steps steps, SeriesSink sink) {
     if (!steps.isInstant() && isFixed(bare)) {
       evaluate(
           bare, Steps.at(steps.start()), series -> sink.accept(atEachStep(series, steps.count())));
@@ -88,7 +89,9 @@ final class Evaluator {
           vector(
               signed.expression(),
               steps,
-              signed.isNegative() ? series -> sink.accept(negated(series)) : sink);
+              signed.isNegative()
+                  ? sink.through((series, results) -> results.accept(negated(series)))
+                  : sink);
       default -> throw new IllegalStateException("no vector: " + bare);
     }
   }
@@ -125,7 +128,7 @@ final class Evaluator {
     return series.calculated(values);
   }
 
-  private void binary(Binary binary, Steps steps, Consumer<SeriesValues> sink) {
+  private void binary(Binary binary, Steps steps, SeriesSink sink) {
     if (binary.operator().kind() == BinaryOperator.Kind.SET) {
       new SetOperation(this, binary, steps).evaluate(sink);
       return;
@@ -137,27 +140,23 @@ final class Evaluator {
       Expr vector = isScalarLeft ? binary.right() : binary.left();
       StepValues scalars =
           StepValues.of(scalar(isScalarLeft ? binary.left() : binary.right(), steps));
-      vector(vector, steps, series -> withScalar(operation, series, scalars, isScalarLeft, sink));
+      vector(
+          vector,
+          steps,
+          sink.through((series, results) ->
+              withScalar(operation, series, scalars, isScalarLeft).giveTo(results)));
+
       return;
     }
     new MatchedOperation(this, binary, operation, steps).evaluate(sink);
   }
 
-  private static void withScalar(
-      ElementOperation operation,
-      SeriesValues series,
-      StepValues scalars,
-      boolean isScalarLeft,
-      Consumer<SeriesValues> sink) {
+  private static SeriesValues withScalar(
+      ElementOperation operation, SeriesValues series, StepValues scalars, boolean isScalarLeft) {
     StepValues values = series.values();
-    StepValues result = new StepValues(values.steps());
-    for (int step = 0; step < values.steps(); step++) {
-      if (values.isPresent(step)) {
-        operation.apply(
-            isScalarLeft ? scalars : values, isScalarLeft ? values : scalars, values, step, result);
-      }
-    }
-    (operation.changesValues() ? series.calculated(result) : series.with(result)).giveTo(sink);
+    StepValues result =
+        operation.apply(isScalarLeft ? scalars : values, isScalarLeft ? values : scalars, values);
+    return operation.changesValues() ? series.calculated(result) : series.with(result);
   }
 
   /** The value of an expression that is a scalar, at each step. */

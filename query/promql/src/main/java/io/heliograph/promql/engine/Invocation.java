@@ -1,13 +1,12 @@
 package io.heliograph.promql.engine;
 
 import io.heliograph.promql.evaluation.QueryContext;
-import io.heliograph.promql.evaluation.SeriesValues;
+import io.heliograph.promql.evaluation.SeriesSink;
 import io.heliograph.promql.evaluation.Steps;
 import io.heliograph.promql.syntax.Expr;
 import io.heliograph.promql.syntax.Expr.Call;
 import io.heliograph.promql.syntax.ValueType;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** A call of a function at some steps; arguments are evaluated when asked for. */
 record Invocation(Evaluator evaluator, Call expression, Steps steps) {
@@ -26,7 +25,7 @@ record Invocation(Evaluator evaluator, Call expression, Steps steps) {
   }
 
   /** Evaluates that argument. */
-  void series(Consumer<SeriesValues> sink) {
+  void series(SeriesSink sink) {
     evaluator.vector(vector(), steps, sink);
   }
 

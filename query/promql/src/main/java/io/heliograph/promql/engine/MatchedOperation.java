@@ -88,11 +88,13 @@ final class MatchedOperation {
     SeriesMerger merger =
         new SeriesMerger(
             context, "multiple matches for labels: grouping labels must ensure unique matches");
-    BitSet matched = new BitSet();
+    if (many.size() > 1 && matching.cardinality() == Cardinality.ONE_TO_ONE) {
+      requireOneToOne(many, one);
+    }
     for (SeriesValues ofMany : many) {
       for (SeriesValues ofOne : one) {
         context.budget().checkTime();
-        StepValues values = apply(ofMany.values(), ofOne.values(), matched);
+        StepValues values = apply(ofMany.values(), ofOne.values());
         if (values.hasAny()) {
           boolean losesName = ofMany.losesName() || operation.changesValues();
           Labels labels = labels(ofMany.labels(), ofOne.labels());
@@ -104,7 +106,7 @@ final class MatchedOperation {
   }
 
   private void requireUnique(Match match) {
-    for (int step = 0; step < steps.count(); step++) {
+    for (int step = 0; match.one.size() > 1 && step < steps.count(); step++) {
       Optional<SeriesValues> first = Optional.empty();
       for (SeriesValues series : match.one) {
         if (series.values().isPresent(step)) {
@@ -148,25 +150,26 @@ final class MatchedOperation {
     return side.stream().anyMatch(series -> series.values().isPresent(step));
   }
 
-  /**
-   * @param matched steps at which other series of the match had values
-   */
-  private StepValues apply(StepValues many, StepValues one, BitSet matched) {
-    StepValues left = isManyRight ? one : many;
-    StepValues right = isManyRight ? many : one;
-    StepValues result = new StepValues(steps.count());
-    for (int step = 0; step < steps.count(); step++) {
-      if (left.isPresent(step) && right.isPresent(step)) {
-        if (matched.get(step) && matching.cardinality() == Cardinality.ONE_TO_ONE) {
-          throw new EvaluationException(
-              "multiple matches for labels: many-to-one matching must be explicit"
-                  + " (group_left/group_right)");
-        }
-        matched.set(step);
-        operation.apply(left, right, left, step, result);
+  private static void requireOneToOne(List<SeriesValues> many, List<SeriesValues> one) {
+    BitSet ofOne = new BitSet();
+    one.forEach(series -> series.values().addPresent(ofOne));
+    BitSet matched = new BitSet();
+    for (SeriesValues series : many) {
+      BitSet present = new BitSet();
+      series.values().addPresent(present);
+      present.and(ofOne);
+      if (matched.intersects(present)) {
+        throw new EvaluationException(
+            "multiple matches for labels: many-to-one matching must be explicit"
+                + " (group_left/group_right)");
       }
+      matched.or(present);
     }
-    return result;
+  }
+
+  private StepValues apply(StepValues many, StepValues one) {
+    StepValues left = isManyRight ? one : many;
+    return operation.apply(left, isManyRight ? many : one, left);
   }
 
   private Labels labels(Labels many, Labels one) {

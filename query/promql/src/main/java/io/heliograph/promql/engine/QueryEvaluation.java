@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Answers queries. */
@@ -88,17 +87,15 @@ public final class QueryEvaluation {
     List<RangeSeries> all = new ArrayList<>();
     Set<Labels> known = new HashSet<>();
     new RangeSelection(evaluator, expression, query.steps())
-        .evaluate(
-            Optional::empty,
-            series -> Optional.of(series.named()),
-            series -> {
-              if (!known.add(series.labels())) {
-                throw new EvaluationException(SeriesMerger.SAME_LABELS);
-              }
-              if (series.floats().size() + series.histograms().size() > 0) {
-                all.add(context.kept(series));
-              }
-            });
+        .samples(unnamed -> {
+          RangeSeries series = unnamed.named();
+          if (!known.add(series.labels())) {
+            throw new EvaluationException(SeriesMerger.SAME_LABELS);
+          }
+          if (series.floats().size() + series.histograms().size() > 0) {
+            all.add(context.kept(series));
+          }
+        });
     all.sort(Comparator.comparing(RangeSeries::labels));
     return all;
   }

@@ -3,7 +3,8 @@ package io.heliograph.promql.engine;
 import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.promql.evaluation.QueryContext;
 import io.heliograph.promql.evaluation.RangeSeries;
-import io.heliograph.promql.evaluation.Reference;
+import io.heliograph.promql.evaluation.SeriesOperator;
+import io.heliograph.promql.evaluation.SeriesSink;
 import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.evaluation.Steps;
@@ -14,6 +15,7 @@ import io.heliograph.promql.series.FloatSamples;
 import io.heliograph.promql.series.HistogramSamples;
 import io.heliograph.promql.series.SampleRange;
 import io.heliograph.promql.series.SampleRange.Summaries;
+import io.heliograph.promql.series.SeriesBatch;
 import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.promql.syntax.DurationExpr;
 import io.heliograph.promql.syntax.Expr;
@@ -22,7 +24,7 @@ import io.heliograph.promql.syntax.Expr.RangeEnds;
 import io.heliograph.promql.syntax.Expr.Subquery;
 import io.heliograph.promql.syntax.TimeShift;
 import io.heliograph.syntax.Place;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -78,72 +80,114 @@ final class RangeSelection {
   }
 
   /**
-   * Makes something of each series by itself.
+   * Applies an operator to each series.
    *
    * @param summaries which of them will do; not asked for a subquery
-   * @param evaluation thread-safe
+   * @param operators thread-safe
    */
-  <T> void evaluate(
+  void evaluate(
       Supplier<Optional<Summaries>> summaries,
-      Function<RangeSeries, Optional<T>> evaluation,
-      Consumer<T> sink) {
-    Reference reference = bounds.reference();
-    long before = reference.of(steps.start()) - bounds.range() - bounds.before();
-    long end = reference.of(steps.end()) + bounds.after();
+      Supplier<SeriesOperator<RangeSeries>> operators,
+      SeriesSink sink) {
     if (expression instanceof MatrixSelector matrix) {
-      Set<String> labels = context.askedLabels(matrix.series());
-      SampleRange range = new SampleRange(before + 1, end, summaries.get(), labels);
-      Function<StoredSeries, Optional<T>> ofStored =
-          series -> evaluation.apply(RangeSeries.of(series));
-      context.query().source().evaluate(matrix.series().matchers(), range, ofStored, sink);
+      select(matrix, summaries.get(), () -> sink.batch(operators.get().from(RangeSeries::of)));
     } else if (expression instanceof Subquery subquery) {
-      subquery(subquery, before, end, series -> evaluation.apply(series).ifPresent(sink));
+      subquery(subquery, samples -> sink.throughEach(() -> operators.get().from(samples)));
     }
   }
 
-  /** Evaluates a subquery at the multiples of its step, which do not depend on the query's. */
-  private void subquery(Subquery subquery, long before, long end, Consumer<RangeSeries> sink) {
+  /** Passes each series with its samples to a sink, which may keep it. */
+  void samples(Consumer<RangeSeries> sink) {
+    if (expression instanceof MatrixSelector matrix) {
+      select(
+          matrix,
+          Optional.empty(),
+          () -> SeriesBatch.copying(series -> sink.accept(RangeSeries.of(series))));
+    } else if (expression instanceof Subquery subquery) {
+      subquery(subquery, samples -> series -> sink.accept(samples.apply(series)));
+    }
+  }
+
+  /** The time before the first one that matters. */
+  private long before() {
+    return bounds.reference().of(steps.start()) - bounds.range() - bounds.before();
+  }
+
+  /** The last time that matters. */
+  private long end() {
+    return bounds.reference().of(steps.end()) + bounds.after();
+  }
+
+  private void select(
+      MatrixSelector matrix,
+      Optional<Summaries> summaries,
+      Supplier<SeriesBatch<StoredSeries>> batches) {
+    Set<String> labels = context.askedLabels(matrix.series());
+    SampleRange range = new SampleRange(before() + 1, end(), summaries, labels);
+    context.query().source().evaluate(matrix.series().matchers(), range, steps.count(), batches);
+  }
+
+  /**
+   * Evaluates a subquery at the multiples of its step, which do not depend on the query's.
+   *
+   * @param sink returns the sink of the subquery, given the conversion of its series to samples
+   */
+  private void subquery(
+      Subquery subquery, Function<Function<SeriesValues, RangeSeries>, SeriesSink> sink) {
     long interval =
         subquery
             .step()
             .map(step -> context.positiveMillis(step, subquery.place()))
             .orElse(context.query().settings().subqueryStepMillis());
-    long start = Math.floorDiv(before, interval) * interval + interval;
-    if (start <= end) {
-      long times = (end - start) / interval + 1;
-      if (times > SUBQUERY_TIMES_MAX) {
+    long start = Math.floorDiv(before(), interval) * interval + interval;
+    if (start <= end()) {
+      long count = (end() - start) / interval + 1;
+      if (count > SUBQUERY_TIMES_MAX) {
         throw new EvaluationException(
             "times of a subquery: %d (expected: at most %d, by a shorter range or longer steps)"
-                .formatted(times, SUBQUERY_TIMES_MAX));
+                .formatted(count, SUBQUERY_TIMES_MAX));
       }
-      context.budget().reserve(TIME_BYTES * times);
-      Steps inner = Steps.between(start, end, interval);
-      evaluator.vector(subquery.expression(), inner, series -> sink.accept(samples(series, inner)));
+      context.budget().reserve(TIME_BYTES * count);
+      Steps inner = Steps.between(start, end(), interval);
+      long[] times = new long[inner.count()];
+      Arrays.setAll(times, inner::time);
+      evaluator.vector(
+          subquery.expression(), inner, sink.apply(series -> toSamples(series, times)));
     }
   }
 
-  private static RangeSeries samples(SeriesValues series, Steps steps) {
+  private static RangeSeries toSamples(SeriesValues series, long[] times) {
     StepValues values = series.values();
-    int[] floats = IntStream.range(0, steps.count()).filter(values::isFloat).toArray();
-    int[] histograms = IntStream.range(0, steps.count()).filter(values::isHistogram).toArray();
-    List<FloatHistogram> histogramValues = new ArrayList<>();
-    for (int step : histograms) {
-      histogramValues.add(withoutReset(values.histogramAt(step)));
-    }
     return new RangeSeries(
         series.labels(),
         series.losesName(),
-        new FloatSamples(
-            times(floats, steps), IntStream.of(floats).mapToDouble(values::floatAt).toArray(), 0),
-        new HistogramSamples(
-            times(histograms, steps), histogramValues, new long[histograms.length]),
+        floats(values, times),
+        values.hasHistograms() ? histograms(values, times) : HistogramSamples.NONE,
         List.of(),
         false,
         List.of());
   }
 
-  private static long[] times(int[] present, Steps steps) {
-    return IntStream.of(present).mapToLong(steps::time).toArray();
+  private static FloatSamples floats(StepValues values, long[] stepTimes) {
+    long[] times = new long[stepTimes.length];
+    double[] floats = new double[stepTimes.length];
+    int count = 0;
+    for (int step = 0; step < stepTimes.length; step++) {
+      if (values.isFloat(step)) {
+        times[count] = stepTimes[step];
+        floats[count++] = values.floatAt(step);
+      }
+    }
+    return new FloatSamples(
+        count == times.length ? stepTimes : Arrays.copyOf(times, count), floats, 0);
+  }
+
+  private static HistogramSamples histograms(StepValues values, long[] stepTimes) {
+    int[] present = IntStream.range(0, stepTimes.length).filter(values::isHistogram).toArray();
+    return new HistogramSamples(
+        IntStream.of(present).mapToLong(step -> stepTimes[step]).toArray(),
+        IntStream.of(present).mapToObj(step -> withoutReset(values.histogramAt(step))).toList(),
+        new long[present.length]);
   }
 
   /** A hint refers to the previous sample in the store, not in the subquery. */

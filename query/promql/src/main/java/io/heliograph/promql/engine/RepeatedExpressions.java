@@ -4,6 +4,7 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import io.heliograph.promql.engine.EvaluationPlan.Evaluation;
 import io.heliograph.promql.evaluation.QueryContext;
+import io.heliograph.promql.evaluation.SeriesSink;
 import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.Steps;
 import io.heliograph.promql.syntax.Expr;
@@ -13,7 +14,6 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * Caches the series of expressions that occur more than once in a query, unless they are large.
@@ -50,7 +50,7 @@ final class RepeatedExpressions {
   }
 
   /** Gives the series of an expression as they were before, or evaluates it. */
-  void give(Expr expression, Steps steps, Evaluation evaluation, Consumer<SeriesValues> sink) {
+  void give(Expr expression, Steps steps, Evaluation evaluation, SeriesSink sink) {
     String text = repeated.get(expression);
     if (text == null) {
       evaluation.evaluate(sink);

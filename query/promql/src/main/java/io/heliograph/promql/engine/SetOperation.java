@@ -41,7 +41,7 @@ final class SetOperation {
     if (binary.operator() == BinaryOperator.OR) {
       SeriesMerger merger = new SeriesMerger(evaluator.context());
       Consumer<SeriesValues> noted = this::note;
-      evaluator.vector(binary.left(), steps, noted.andThen(merger::add));
+      evaluator.vector(binary.left(), steps, noted.andThen(merger::add)::accept);
       evaluator.vector(binary.right(), steps, series -> giveWhere(false, series, merger::add));
       merger.give(sink);
       return;

@@ -1,6 +1,7 @@
 package io.heliograph.promql.engine;
 
 import io.heliograph.promql.engine.ElementFunctions.ElementFunction;
+import io.heliograph.promql.evaluation.SeriesSink;
 import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.range.RangeEvaluation;
@@ -8,12 +9,11 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.Expr;
 import io.heliograph.promql.syntax.Expr.VectorSelector;
 import io.heliograph.promql.syntax.ValueType;
-import java.util.function.Consumer;
 
 /** A function that gives series. Confined to one thread. */
 record VectorCall(Invocation call) {
 
-  void evaluate(Consumer<SeriesValues> sink) {
+  void evaluate(SeriesSink sink) {
     if (call.expression().function().parameters().contains(ValueType.MATRIX)) {
       ofRanges(sink);
       return;
@@ -41,14 +41,14 @@ record VectorCall(Invocation call) {
   }
 
   /** A function of the samples in a range. */
-  private void ofRanges(Consumer<SeriesValues> sink) {
+  private void ofRanges(SeriesSink sink) {
     Expr matrix = call.expression().arguments(ValueType.MATRIX).getFirst();
     RangeSelection selection = new RangeSelection(call.evaluator(), matrix, call.steps());
     RangeEvaluation function =
         new RangeEvaluation(
             call.context(), call.expression(), selection.bounds(), call.steps(), call::scalars);
     EvaluationPlan.Evaluation values =
-        found -> selection.evaluate(function::summaries, function::of, found);
+        found -> selection.evaluate(function::summaries, function::operator, found);
     if (call.name().equals("absent_over_time")) {
       Absence.give(matrix, call.steps(), values, sink);
     } else {
@@ -57,8 +57,8 @@ record VectorCall(Invocation call) {
   }
 
   /** When the samples were taken, or the counters began; of calculated values, the steps. */
-  private void times(Consumer<SeriesValues> sink) {
-    Consumer<SeriesValues> calculated = series -> sink.accept(series.calculated(series.values()));
+  private void times(SeriesSink sink) {
+    SeriesSink calculated = series -> sink.accept(series.calculated(series.values()));
     if (call.vector().bare() instanceof VectorSelector selector) {
       VectorSelection selection = new VectorSelection(call.context(), selector, call.steps());
       if (call.name().equals("timestamp")) {
@@ -80,14 +80,16 @@ record VectorCall(Invocation call) {
   }
 
   /** A function of each value by itself. */
-  private void elements(Consumer<SeriesValues> sink) {
+  private void elements(SeriesSink sink) {
     ElementFunction function = ElementFunctions.of(call.name(), call.scalars());
     if (call.expression().arguments().isEmpty()) {
       StepValues times = StepValues.of(call.steps().seconds());
       sink.accept(new SeriesValues(Labels.EMPTY, false, apply(function, times)));
       return;
     }
-    call.series(series -> series.calculated(apply(function, series.values())).giveTo(sink));
+    call.series(
+        sink.through((series, results) ->
+            series.calculated(apply(function, series.values())).giveTo(results)));
   }
 
   private static StepValues apply(ElementFunction function, StepValues values) {

@@ -4,6 +4,10 @@ import io.heliograph.promql.aggregation.Sum;
 import io.heliograph.promql.evaluation.Notes;
 import io.heliograph.promql.evaluation.QueryContext;
 import io.heliograph.promql.evaluation.Reference;
+import io.heliograph.promql.evaluation.SampleTally;
+import io.heliograph.promql.evaluation.SampleWindows;
+import io.heliograph.promql.evaluation.SeriesOperator;
+import io.heliograph.promql.evaluation.SeriesSink;
 import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.evaluation.Steps;
@@ -17,10 +21,10 @@ import io.heliograph.promql.series.Staleness;
 import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.promql.syntax.Expr.RangeEnds;
 import io.heliograph.promql.syntax.Expr.VectorSelector;
-import java.util.Arrays;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The present value of series at every step: their last sample. Confined to one thread. */
 final class VectorSelection {
@@ -54,21 +58,45 @@ final class VectorSelection {
   /** A sample: one of the two indexes is negative. */
   private record Found(int floatIndex, int histogramIndex) {}
 
-  void values(Consumer<SeriesValues> sink) {
+  void values(SeriesSink sink) {
     if (selector.ends() == RangeEnds.SMOOTHED) {
-      evaluate(lookback, this::smoothed, true, sink);
-      return;
+      evaluate(lookback, () -> this::smoothed, true, sink);
+    } else {
+      evaluate(0, LatestValues::new, true, sink);
     }
-    select(
-        true,
-        sink,
-        (series, found, step, values) -> {
-          if (found.floatIndex >= 0) {
-            values.set(step, series.floats().value(found.floatIndex));
-          } else {
-            values.set(step, series.histograms().value(found.histogramIndex));
-          }
-        });
+  }
+
+  /** Keeps the windows of the previous series, which the next one often shares. */
+  private final class LatestValues implements Function<StoredSeries, StepValues> {
+
+    private @Nullable SampleWindows windows;
+
+    @Override
+    public StepValues apply(StoredSeries series) {
+      if (series.histograms().size() > 0) {
+        return latest(series, VectorSelection::takeValue);
+      }
+      FloatSamples samples = series.floats();
+      if (windows == null || !windows.fit(samples)) {
+        windows = new SampleWindows(samples, steps, reference, lookback);
+      }
+      StepValues values = new StepValues(steps.count());
+      for (int step = 0; step < steps.count(); step++) {
+        if (windows.count(step) > 0) {
+          // A staleness marker is also what stands for no value.
+          values.set(step, samples.value(windows.end(step) - 1));
+        }
+      }
+      return values;
+    }
+  }
+
+  private static void takeValue(StoredSeries series, Found found, int step, StepValues values) {
+    if (found.floatIndex >= 0) {
+      values.set(step, series.floats().value(found.floatIndex));
+    } else {
+      values.set(step, series.histograms().value(found.histogramIndex));
+    }
   }
 
   private StepValues smoothed(StoredSeries series) {
@@ -81,12 +109,12 @@ final class VectorSelection {
   }
 
   /** When the samples were taken, in unix seconds. */
-  void times(Consumer<SeriesValues> sink) {
+  void times(SeriesSink sink) {
     seconds(FloatSamples::time, HistogramSamples::time, sink);
   }
 
   /** When the counters began, in unix seconds; 0 where that isn't known. */
-  void startTimes(Consumer<SeriesValues> sink) {
+  void startTimes(SeriesSink sink) {
     seconds(FloatSamples::startTime, HistogramSamples::startTime, sink);
   }
 
@@ -96,23 +124,16 @@ final class VectorSelection {
   }
 
   private void seconds(
-      TimeOf<FloatSamples> ofFloat,
-      TimeOf<HistogramSamples> ofHistogram,
-      Consumer<SeriesValues> sink) {
-    select(
-        false,
-        sink,
+      TimeOf<FloatSamples> ofFloat, TimeOf<HistogramSamples> ofHistogram, SeriesSink sink) {
+    Choice choice =
         (series, found, step, values) -> {
           long millis =
               found.floatIndex >= 0
                   ? ofFloat.at(series.floats(), found.floatIndex)
                   : ofHistogram.at(series.histograms(), found.histogramIndex);
           values.set(step, millis / 1e3);
-        });
-  }
-
-  private void select(boolean addsUp, Consumer<SeriesValues> sink, Choice choice) {
-    evaluate(0, series -> latest(series, choice), addsUp, sink);
+        };
+    evaluate(0, () -> series -> latest(series, choice), false, sink);
   }
 
   private StepValues latest(StoredSeries series, Choice choice) {
@@ -132,36 +153,59 @@ final class VectorSelection {
 
   /**
    * @param beyond how much later than the last step samples matter
-   * @param evaluation thread-safe
+   * @param evaluations thread-safe; gives each batch its own
    * @param addsUp whether the results of the counters of one series are added up
    */
   private void evaluate(
       long beyond,
-      Function<StoredSeries, StepValues> evaluation,
+      Supplier<Function<StoredSeries, StepValues>> evaluations,
       boolean addsUp,
-      Consumer<SeriesValues> sink) {
+      SeriesSink sink) {
     SampleRange range =
         SampleRange.of(reference.of(steps.start()) - lookback, reference.of(steps.end()) + beyond)
             .with(context.askedLabels(selector));
-    Notes notes = context.notes(selector.place());
-    Function<StoredSeries, StepValues> summed =
-        series ->
-            addsUp && !series.counters().isEmpty()
-                ? Sum.ofCounters(series.labels(), series.counters(), evaluation, notes)
-                : evaluation.apply(series);
     SeriesSource source = context.query().source();
-    source.evaluate(selector.matchers(), range, one -> result(one, summed.apply(one)), sink);
+    source.evaluate(
+        selector.matchers(),
+        range,
+        steps.count(),
+        () -> sink.batch(new Operator(evaluations.get(), addsUp)));
   }
 
-  private Optional<SeriesValues> result(StoredSeries series, StepValues values) {
-    context.budget().checkTime();
-    if (!values.hasAny()) {
-      return Optional.empty();
+  /** Evaluates the series of one batch and counts their samples. */
+  private final class Operator implements SeriesOperator<StoredSeries> {
+
+    private final Function<StoredSeries, StepValues> evaluation;
+    private final boolean addsUp;
+    private final Notes notes = context.notes(selector.place());
+    private final SampleTally tally = context.tally(steps);
+
+    Operator(Function<StoredSeries, StepValues> evaluation, boolean addsUp) {
+      this.evaluation = evaluation;
+      this.addsUp = addsUp;
     }
-    int[] samples = new int[steps.count()];
-    Arrays.setAll(samples, step -> values.isPresent(step) ? 1 : 0);
-    context.read(steps, samples);
-    return Optional.of(new SeriesValues(series.labels(), false, values));
+
+    @Override
+    public void apply(StoredSeries series, Consumer<SeriesValues> sink) {
+      context.budget().checkTime();
+      StepValues values =
+          addsUp && !series.counters().isEmpty()
+              ? Sum.ofCounters(series.labels(), series.counters(), evaluation, notes)
+              : evaluation.apply(series);
+      if (values.hasAny()) {
+        int[] samples = new int[steps.count()];
+        for (int step = 0; step < samples.length; step++) {
+          samples[step] = values.isPresent(step) ? 1 : 0;
+        }
+        tally.add(samples);
+        sink.accept(new SeriesValues(series.labels(), false, values));
+      }
+    }
+
+    @Override
+    public void flush() {
+      tally.flush();
+    }
   }
 
   private static final Found NONE = new Found(-1, -1);

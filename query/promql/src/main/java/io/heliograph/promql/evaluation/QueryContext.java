@@ -42,9 +42,9 @@ public final class QueryContext {
     return Printer.print(expression) + askedLabels.text(expression);
   }
 
-  /** Counts a series that was read, with its samples at each of some steps. */
-  public void read(Steps steps, int[] samples) {
-    counts.add(steps, samples);
+  /** Begins to count the series that one thread reads at some steps. */
+  public SampleTally tally(Steps steps) {
+    return counts.tally(steps);
   }
 
   public Answer answer(Answer.Value value, List<EvaluatedPart> parts) {

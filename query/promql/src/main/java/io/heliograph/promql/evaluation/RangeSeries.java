@@ -37,7 +37,9 @@ public record RangeSeries(
         series.histograms().withoutStale(),
         series.summaries(),
         series.areDeltas(),
-        series.counters().stream().map(RangeSeries::of).toList());
+        series.counters().isEmpty()
+            ? List.of()
+            : series.counters().stream().map(RangeSeries::of).toList());
   }
 
   /** The series as the query's answer has it. */

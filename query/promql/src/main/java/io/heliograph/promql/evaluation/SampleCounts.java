@@ -18,24 +18,24 @@ final class SampleCounts {
     this.atStep = new long[steps.count()];
   }
 
+  /** Begins to count series that are read at some steps. */
+  SampleTally tally(Steps ofSeries) {
+    return new SampleTally(this, ofSeries.equals(steps) ? steps.count() : 0);
+  }
+
   /**
-   * Adds a series that was read.
+   * Adds series that were read.
    *
-   * @param ofSeries steps at which it was
-   * @param counts its samples at each of those
+   * @param mostOfSeries samples of the largest one
+   * @param counts samples at each step of the query; empty for a subquery
    */
-  synchronized void add(Steps ofSeries, int[] counts) {
-    boolean isQuery = ofSeries.equals(steps);
-    long all = 0;
+  synchronized void add(long seriesCount, long sampleCount, long mostOfSeries, long[] counts) {
     for (int step = 0; step < counts.length; step++) {
-      all += counts[step];
-      if (isQuery) {
-        atStep[step] += counts[step];
-      }
+      atStep[step] += counts[step];
     }
-    samples += all;
-    series++;
-    peak = Math.max(peak, kept + all);
+    samples += sampleCount;
+    series += seriesCount;
+    peak = Math.max(peak, kept + mostOfSeries);
   }
 
   /** Values of a series are kept until others are there. */

@@ -89,7 +89,12 @@ public final class StepValues {
 
   /** Whether there is a number at any step. */
   public boolean hasFloats() {
-    return !Arrays.stream(floats).allMatch(Staleness::isMarker);
+    for (double value : floats) {
+      if (!Staleness.isMarker(value)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether there is a histogram at any step. */

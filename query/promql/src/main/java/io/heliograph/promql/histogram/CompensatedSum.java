@@ -25,7 +25,7 @@ public final class CompensatedSum {
   }
 
   /** The rounding error of the addition {@code a + b = rounded}. */
-  static double lostBy(double a, double b, double rounded) {
+  public static double lostBy(double a, double b, double rounded) {
     if (Double.isInfinite(rounded)) {
       return 0;
     }

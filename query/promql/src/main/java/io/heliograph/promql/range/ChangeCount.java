@@ -69,8 +69,10 @@ record ChangeCount(boolean countsResets) implements RangeFunction {
     if (countsResets) {
       return window.isFloatReset(index - 1, index);
     }
-    double previous = window.floatAt(index - 1);
-    double value = window.floatAt(index);
+    return differ(window.floatAt(index - 1), window.floatAt(index));
+  }
+
+  static boolean differ(double previous, double value) {
     return value != previous && !(Double.isNaN(value) && Double.isNaN(previous));
   }
 

@@ -47,10 +47,16 @@ record Extrapolation(Window window, long first, long last, int count, long start
       toStart = Math.min(toStart, sampled * shareAtFirst);
     }
     double toEnd = toEnd((window.end() - last) / 1e3, distance);
+    return factor(sampled, toStart, toEnd);
+  }
+
+  /** The factor that extends the sampled seconds by some at both ends. */
+  static double factor(double sampled, double toStart, double toEnd) {
     return sampled == 0 ? 1 : (sampled + toStart + toEnd) / sampled;
   }
 
-  private static double toEnd(double seconds, double distance) {
+  /** The seconds by which to extrapolate towards an end of the range that is so far away. */
+  static double toEnd(double seconds, double distance) {
     return seconds >= distance * MISSING ? distance / 2 : seconds;
   }
 }

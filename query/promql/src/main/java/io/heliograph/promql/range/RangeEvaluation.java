@@ -4,16 +4,22 @@ import io.heliograph.promql.aggregation.Sum;
 import io.heliograph.promql.evaluation.Notes;
 import io.heliograph.promql.evaluation.QueryContext;
 import io.heliograph.promql.evaluation.RangeSeries;
+import io.heliograph.promql.evaluation.SampleTally;
+import io.heliograph.promql.evaluation.SampleWindows;
+import io.heliograph.promql.evaluation.SeriesOperator;
 import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.evaluation.Steps;
+import io.heliograph.promql.series.FloatSamples;
 import io.heliograph.promql.series.SampleRange.Summaries;
 import io.heliograph.promql.series.SampleSummary;
 import io.heliograph.promql.syntax.Expr.Call;
 import io.heliograph.promql.syntax.ValueType;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Applies a range function to series, each by itself. Thread-safe. */
 public final class RangeEvaluation {
@@ -61,23 +67,67 @@ public final class RangeEvaluation {
     return name.equals("rate") || name.equals("increase");
   }
 
-  /** The function's values; empty if it has none. */
-  public Optional<SeriesValues> of(RangeSeries series) {
-    context.budget().checkTime();
-    boolean isSum = !series.counters().isEmpty() && RangeFunctions.addsUp(name);
-    StepValues values =
-        isSum
-            ? Sum.ofCounters(series.labels(), series.counters(), this::values, notes)
-            : values(series);
-    if (!values.hasAny()) {
-      return Optional.empty();
-    }
-    checkName(series.labels().metricName(), values);
-    boolean losesName = series.losesName() || RangeFunctions.losesName(name);
-    return Optional.of(new SeriesValues(series.labels(), losesName, values));
+  /** A new operator that applies the function. */
+  public SeriesOperator<RangeSeries> operator() {
+    return new Operator();
   }
 
-  private StepValues values(RangeSeries series) {
+  /** Keeps the windows of the previous series, which the next one often shares. */
+  private final class Operator implements SeriesOperator<RangeSeries> {
+
+    private final SampleTally tally = context.tally(steps);
+    private final Optional<RangeKernel> kernel = RangeKernels.of(name, bounds, steps);
+    private final boolean losesName = RangeFunctions.losesName(name);
+    private @Nullable SampleWindows windows;
+    private String checkedMetric = "";
+
+    @Override
+    public void apply(RangeSeries series, Consumer<SeriesValues> sink) {
+      context.budget().checkTime();
+      boolean isSum = !series.counters().isEmpty() && RangeFunctions.addsUp(name);
+      StepValues values =
+          isSum
+              ? Sum.ofCounters(series.labels(), series.counters(), this::values, notes)
+              : values(series);
+      if (values.hasAny()) {
+        String metric = series.labels().metricName();
+        if (!metric.equals(checkedMetric) && values.hasFloats()) {
+          checkName(metric);
+          checkedMetric = metric;
+        }
+        sink.accept(new SeriesValues(series.labels(), series.losesName() || losesName, values));
+      }
+    }
+
+    private StepValues values(RangeSeries series) {
+      if (kernel.isPresent() && suitsKernels(series)) {
+        FloatSamples samples = series.floats();
+        if (windows == null || !windows.fit(samples)) {
+          windows = new SampleWindows(samples, steps, bounds.reference(), bounds.range());
+        }
+        StepValues values = new StepValues(steps.count());
+        if (kernel.get().apply(samples, windows, values)) {
+          tally.add(windows.counts());
+          return values;
+        }
+      }
+      return stepByStep(series, tally);
+    }
+
+    @Override
+    public void flush() {
+      tally.flush();
+    }
+  }
+
+  private static boolean suitsKernels(RangeSeries series) {
+    return series.floats().hasOneStart()
+        && series.histograms().size() == 0
+        && series.summaries().isEmpty()
+        && !series.areDeltas();
+  }
+
+  private StepValues stepByStep(RangeSeries series, SampleTally tally) {
     Window window = new Window(series, bounds, steps, notes);
     int[] samples = new int[steps.count()];
     boolean isSummarized = !series.summaries().isEmpty();
@@ -90,7 +140,7 @@ public final class RangeEvaluation {
         function.apply(window);
       }
     }
-    context.read(steps, samples);
+    tally.add(samples);
     return window.answers();
   }
 
@@ -102,11 +152,10 @@ public final class RangeEvaluation {
   }
 
   /** Notes a rate of a metric that doesn't look like a counter. */
-  private void checkName(String metric, StepValues values) {
+  private void checkName(String metric) {
     if (isOfCounters()
         && !metric.isEmpty()
-        && COUNTER_SUFFIXES.stream().noneMatch(metric::endsWith)
-        && values.hasFloats()) {
+        && COUNTER_SUFFIXES.stream().noneMatch(metric::endsWith)) {
       notes.inform(
           "metric might not be a counter, name does not end in _total/_sum/_count/_bucket: "
               + Notes.quoted(metric));

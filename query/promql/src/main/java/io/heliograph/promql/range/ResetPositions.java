@@ -7,8 +7,6 @@ import java.util.Arrays;
 /** Where a counter was reset, found once for all ranges that overlap. Immutable. */
 final class ResetPositions {
 
-  private static final int[] NONE = new int[0];
-
   /** So many positions are looked through faster than halved. */
   private static final int FEW = 8;
 
@@ -53,23 +51,19 @@ final class ResetPositions {
     }
   }
 
-  /** Samples {@code [from, to)} before which the counter began again. */
-  int[] resets(int from, int to) {
-    return between(resets, from, to);
+  /** The sum of the values before the resets at the samples {@code [from, to)}. */
+  double lost(FloatSamples samples, int from, int to) {
+    double lost = 0;
+    for (int i = firstFrom(resets, from); i < resets.length && resets[i] < to; i++) {
+      lost += samples.value(resets[i] - 1);
+    }
+    return lost;
   }
 
   /** Whether one of the samples {@code [from, to)} has a start that is before the sample before. */
   boolean hasOverlap(int from, int to) {
-    return between(overlaps, from, to).length > 0;
-  }
-
-  private static int[] between(int[] positions, int from, int to) {
-    int first = firstFrom(positions, from);
-    int end = first;
-    while (end < positions.length && positions[end] < to) {
-      end++;
-    }
-    return first == end ? NONE : Arrays.copyOfRange(positions, first, end);
+    int first = firstFrom(overlaps, from);
+    return first < overlaps.length && overlaps[first] < to;
   }
 
   /** Index of the first position that is a sample or behind it. */

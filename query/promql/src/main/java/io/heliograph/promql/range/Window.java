@@ -146,11 +146,7 @@ final class Window {
     if (resets.hasOverlap(firstFloat + 1, endFloat)) {
       notes.overlappingStart(labels());
     }
-    double lost = 0;
-    for (int reset : resets.resets(firstFloat + 1, endFloat)) {
-      lost += series.floats().value(reset - 1);
-    }
-    return lost;
+    return resets.lost(series.floats(), firstFloat + 1, endFloat);
   }
 
   /** The value at a time between a number and the one before it. */

@@ -3,7 +3,10 @@ package io.heliograph.promql.series;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** Samples that are numbers, in time order. Immutable. */
+/**
+ * Samples that are numbers, in time order. Immutable, except that a {@link SeriesSource} may reuse
+ * the array of values for its next series.
+ */
 public final class FloatSamples {
 
   public static final FloatSamples NONE = new FloatSamples(new long[0], new double[0], 0);
@@ -32,6 +35,7 @@ public final class FloatSamples {
   /**
    * Samples of a counter that never began again, or of which nobody knows when it did.
    *
+   * @param values may be longer than {@code times}
    * @param startTime as above, of all samples
    */
   public FloatSamples(long[] times, double[] values, long startTime) {
@@ -59,7 +63,20 @@ public final class FloatSamples {
 
   /** Whether start times say nothing of a counter that began again among these samples. */
   public boolean hasOneStart() {
-    return hasOneStart && (times.length == 0 || startTimes[0] < times[0]);
+    return hasOneStart && (times.length == 0 || startTimes[0] == 0 || startTimes[0] < times[0]);
+  }
+
+  /** Whether other samples were taken at the same times, as those of one target usually are. */
+  public boolean hasTimesOf(FloatSamples other) {
+    return Arrays.equals(times, other.times);
+  }
+
+  /** These samples with an array of values of their own. */
+  FloatSamples copy() {
+    double[] own = Arrays.copyOf(values, times.length);
+    return hasOneStart
+        ? new FloatSamples(times, own, startTimes[0])
+        : new FloatSamples(times, own, startTimes);
   }
 
   /**
@@ -68,11 +85,12 @@ public final class FloatSamples {
    * @param from where to begin, >= 1
    */
   public int firstFall(int from) {
-    int index = from;
-    while (index < values.length && !(values[index] < values[index - 1])) {
-      index++;
+    for (int index = from; index < times.length; index++) {
+      if (values[index] < values[index - 1]) {
+        return index;
+      }
     }
-    return Math.min(index, values.length);
+    return times.length;
   }
 
   /** The first sample after a time; {@link #size} if there is none. */
@@ -101,8 +119,8 @@ public final class FloatSamples {
   }
 
   private boolean hasStale() {
-    for (double value : values) {
-      if (Staleness.isMarker(value)) {
+    for (int i = 0; i < times.length; i++) {
+      if (Double.isNaN(values[i]) && Staleness.isMarker(values[i])) {
         return true;
       }
     }

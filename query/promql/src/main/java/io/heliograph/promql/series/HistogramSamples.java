@@ -53,6 +53,9 @@ public final class HistogramSamples {
 
   /** These samples without the markers of an end. */
   public HistogramSamples withoutStale() {
+    if (times.length == 0) {
+      return this;
+    }
     int[] kept =
         IntStream.range(0, times.length).filter(i -> !Staleness.isMarker(values.get(i))).toArray();
     return kept.length == times.length

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -31,12 +32,18 @@ public final class Labels implements Comparable<Labels> {
   }
 
   public static Labels of(Map<String, String> values) {
-    return new Labels(
-        new TreeMap<>(values)
-            .entrySet().stream()
-                .filter(label -> !label.getValue().isEmpty())
-                .flatMap(label -> Arrays.stream(new String[] {label.getKey(), label.getValue()}))
-                .toArray(String[]::new));
+    String[] names = values.keySet().toArray(new String[0]);
+    Arrays.sort(names);
+    String[] parts = new String[2 * names.length];
+    int count = 0;
+    for (String name : names) {
+      String value = values.getOrDefault(name, "");
+      if (!value.isEmpty()) {
+        parts[count++] = name;
+        parts[count++] = value;
+      }
+    }
+    return new Labels(count == parts.length ? parts : Arrays.copyOf(parts, count));
   }
 
   /** A single label. */
@@ -63,6 +70,10 @@ public final class Labels implements Comparable<Labels> {
     return get(METRIC_NAME);
   }
 
+  public int size() {
+    return parts.length / 2;
+  }
+
   /** All labels. */
   public Map<String, String> toMap() {
     Map<String, String> values = new TreeMap<>();
@@ -72,14 +83,19 @@ public final class Labels implements Comparable<Labels> {
     return values;
   }
 
+  /** Passes each name and its value to {@code action}, ordered by name. */
+  public void forEach(BiConsumer<String, String> action) {
+    for (int i = 0; i < parts.length; i += 2) {
+      action.accept(parts[i], parts[i + 1]);
+    }
+  }
+
   /** These labels with another value of one; an empty one removes it. */
   public Labels with(String name, String value) {
     if (get(name).equals(value)) {
       return this;
     }
-    Map<String, String> values = toMap();
-    values.put(name, value);
-    return of(values);
+    return value.isEmpty() ? where(other -> !other.equals(name)) : with(of(name, value));
   }
 
   /** These labels and others, whose values count where both have one. */

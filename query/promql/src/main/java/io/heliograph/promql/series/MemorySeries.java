@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -120,10 +121,12 @@ public final class MemorySeries implements SeriesSource {
         }
       }
     }
+    long[] times = Longs.toArray(floatTimes);
     return new StoredSeries(
         labels,
-        new FloatSamples(
-            Longs.toArray(floatTimes), Doubles.toArray(floats), Longs.toArray(floatStarts)),
+        Set.copyOf(floatStarts).size() == 1
+            ? new FloatSamples(times, Doubles.toArray(floats), floatStarts.getFirst())
+            : new FloatSamples(times, Doubles.toArray(floats), Longs.toArray(floatStarts)),
         new HistogramSamples(
             Longs.toArray(histogramTimes), histograms, Longs.toArray(histogramStarts)));
   }

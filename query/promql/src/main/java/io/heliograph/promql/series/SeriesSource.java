@@ -2,9 +2,8 @@ package io.heliograph.promql.series;
 
 import io.heliograph.promql.syntax.LabelMatcher;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Where series are kept. Thread-safe. */
 @FunctionalInterface
@@ -23,17 +22,20 @@ public interface SeriesSource {
       Consumer<StoredSeries> sink);
 
   /**
-   * Evaluates each matching series by itself. A source with many series does that on several
-   * threads.
+   * Adds the matching series to batches. A source with many series fills the batches on several
+   * threads. It merges them in order, on the calling thread.
    *
-   * @param evaluation thread-safe; keeps a series for as long as it is called only
-   * @param sink is given the results, in the calling thread
+   * @param steps values that a batch may keep for each series; at least 1
+   * @param batches thread-safe. The samples of a series are valid only while it is being added: see
+   *     {@link StoredSeries#copy}
    */
-  default <T> void evaluate(
+  default void evaluate(
       List<LabelMatcher> matchers,
       SampleRange range,
-      Function<StoredSeries, Optional<T>> evaluation,
-      Consumer<T> sink) {
-    select(matchers, range.from(), range.to(), series -> evaluation.apply(series).ifPresent(sink));
+      int steps,
+      Supplier<SeriesBatch<StoredSeries>> batches) {
+    SerialBatches serial = new SerialBatches(batches, steps);
+    select(matchers, range.from(), range.to(), serial);
+    serial.flush();
   }
 }

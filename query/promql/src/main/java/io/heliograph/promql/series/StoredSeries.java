@@ -28,4 +28,9 @@ public record StoredSeries(
   public StoredSeries(Labels labels, FloatSamples floats, HistogramSamples histograms) {
     this(labels, floats, histograms, List.of(), false, List.of());
   }
+
+  /** This series with samples that stay valid when the source reuses its buffer. */
+  public StoredSeries copy() {
+    return new StoredSeries(labels, floats.copy(), histograms, summaries, areDeltas, counters);
+  }
 }

@@ -45,12 +45,11 @@ final class DistinguishingLabels {
   }
 
   /**
-   * The distinguishing labels of series in a range.
+   * The series that would be one: those of the same metric and target in one group.
    *
    * @param groups of series that show the same labels, names of metrics aside
    */
-  static DistinguishingLabels of(
-      SeriesScan scan, Collection<List<Member>> groups, SampleRange range) {
+  static Map<Owner, List<List<Member>>> rivals(Collection<List<Member>> groups) {
     Map<Owner, List<List<Member>>> rivals = new LinkedHashMap<>();
     for (List<Member> group : groups) {
       if (group.size() > 1) {
@@ -68,6 +67,12 @@ final class DistinguishingLabels {
         });
       }
     }
+    return rivals;
+  }
+
+  /** The distinguishing labels of {@link #rivals} in a range. */
+  static DistinguishingLabels of(
+      SeriesScan scan, Map<Owner, List<List<Member>>> rivals, SampleRange range) {
     if (rivals.isEmpty()) {
       return NONE;
     }
@@ -108,7 +113,8 @@ final class DistinguishingLabels {
                 new Filter.In(
                     Field.intrinsic("name"), owners.metrics().stream().map(Value::of).toList()),
                 filter));
-    return of(scan, SeriesGroups.select(scan, selector, shared, budget).values(), range);
+    List<Member> members = new MemberMatcher(selector).members(scan.select(shared), budget);
+    return of(scan, rivals(SeriesGroups.byLabels(members).values()), range);
   }
 
   boolean isEmpty() {

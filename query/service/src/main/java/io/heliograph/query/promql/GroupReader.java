@@ -3,6 +3,7 @@ package io.heliograph.query.promql;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.read.SummaryNeed;
 import io.heliograph.metricstore.series.Metric;
+import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.promql.series.FloatSamples;
 import io.heliograph.promql.series.HistogramSamples;
@@ -10,6 +11,7 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SampleRange.Summaries;
 import io.heliograph.promql.series.SampleSummary;
 import io.heliograph.promql.series.SeriesMatcher;
+import io.heliograph.promql.series.Staleness;
 import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.query.promql.SeriesGroup.Member;
 import io.heliograph.query.promql.sample.MixedCounters;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Reads groups of series as the series that Prometheus has in their place. Confined to one thread.
@@ -34,6 +37,7 @@ final class GroupReader implements AutoCloseable {
   private final SeriesScan.Reader reader;
   private final SeriesMatcher onParts;
   private final Optional<SummaryNeed> summaries;
+  private final NumberBuffer numbers = new NumberBuffer(Staleness.MARKER);
 
   /**
    * @param onParts conditions on labels that only parts of a series may have
@@ -50,29 +54,44 @@ final class GroupReader implements AutoCloseable {
     return new SummaryNeed(cuts, wanted.withFalls());
   }
 
-  /** The series of a group, ordered by their labels. */
-  List<StoredSeries> read(SeriesGroup group) {
-    Member first = group.members().getFirst();
-    if (group.members().size() > 1 || !first.metric().isOfNumbers()) {
-      return parts(group);
+  /**
+   * Reads the series of groups, those of each ordered by their labels.
+   *
+   * @param sink may use the samples of a series only while it is called
+   */
+  void read(List<SeriesGroup> groups, Consumer<StoredSeries> sink) {
+    for (SeriesGroup group : groups) {
+      if (group.isOfNumbers()) {
+        sink.accept(numbers(group.members().getFirst(), group.numberLabels()));
+      } else {
+        parts(group).forEach(sink);
+      }
     }
-    Metric metric = first.metric().metric();
-    Labels labels = first.labels().with(Labels.METRIC_NAME, first.metric().name(""));
+    reader.chargeBudget();
+  }
+
+  private StoredSeries numbers(Member member, Labels labels) {
+    Metric metric = member.metric().metric();
     List<SampleSummary> summarized =
-        summaries.map(need -> summaries(first, need)).orElse(List.of());
+        summaries.isPresent() ? summaries(member, summaries.get()) : List.of();
     if (!summarized.isEmpty() && !(metric.isCounter() && areMixed(summarized))) {
-      return List.of(
-          new StoredSeries(
-              labels,
-              FloatSamples.NONE,
-              HistogramSamples.NONE,
-              summarized,
-              metric.isDelta(),
-              List.of()));
+      return new StoredSeries(
+          labels,
+          FloatSamples.NONE,
+          HistogramSamples.NONE,
+          summarized,
+          metric.isDelta(),
+          List.of());
+    }
+    // Each delta has a start time of its own, so they never fit the buffer.
+    if (!metric.isDelta() && reader.readNumbers(member.series(), numbers)) {
+      FloatSamples samples =
+          new FloatSamples(numbers.unixMillis(), numbers.values(), numbers.startUnixMillis());
+      return new StoredSeries(labels, samples, HistogramSamples.NONE);
     }
     SampleCollector samples = new SampleCollector(metric);
-    reader.read(first.series(), samples::addNumbers);
-    return List.of(samples.series(labels));
+    reader.read(member.series(), samples::addNumbers);
+    return samples.series(labels);
   }
 
   /** Whether they are of counters that only their samples tell apart. */

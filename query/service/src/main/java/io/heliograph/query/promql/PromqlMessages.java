@@ -13,6 +13,7 @@ import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.evaluation.Steps;
 import io.heliograph.promql.histogram.FloatHistogram;
+import io.heliograph.promql.series.Labels;
 import io.heliograph.query.call.Answers;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.List;
@@ -43,11 +44,7 @@ public final class PromqlMessages {
           response.setType("scalar").addSeries(values(QueriedSeries.newBuilder(), values, steps));
       case Answer.Value.Vector(List<SeriesValues> series) -> {
         for (SeriesValues one : series) {
-          response.addSeries(
-              values(
-                  QueriedSeries.newBuilder().putAllLabels(one.labels().toMap()),
-                  one.values(),
-                  steps));
+          response.addSeries(values(labelled(one.labels()), one.values(), steps));
         }
         yield response.setType("vector");
       }
@@ -102,6 +99,12 @@ public final class PromqlMessages {
     return (steps.start() + step * steps.interval()) * NANOS_PER_MILLI;
   }
 
+  private static QueriedSeries.Builder labelled(Labels labels) {
+    QueriedSeries.Builder message = QueriedSeries.newBuilder();
+    labels.forEach(message::putLabels);
+    return message;
+  }
+
   private static QueriedSeries.Builder values(
       QueriedSeries.Builder message, StepValues values, Steps steps) {
     for (int step = 0; step < values.steps(); step++) {
@@ -116,8 +119,7 @@ public final class PromqlMessages {
   }
 
   private static QueriedSeries samples(RangeSeries series) {
-    QueriedSeries.Builder message =
-        QueriedSeries.newBuilder().putAllLabels(series.labels().toMap());
+    QueriedSeries.Builder message = labelled(series.labels());
     for (int i = 0; i < series.floats().size(); i++) {
       message
           .addTimesUnixNano(series.floats().time(i) * NANOS_PER_MILLI)

@@ -7,9 +7,12 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -22,20 +25,35 @@ import java.util.function.Function;
  */
 public final class SeriesAhead<P, R> {
 
+  /** So many parts per thread may be begun before the oldest is taken, so that no thread idles. */
+  private static final int PARTS_PER_THREAD = 3;
+
+  /** A worker gives its thread back after so many parts, so that other queries get their turn. */
+  private static final int PARTS_PER_WORKER = 32;
+
   private final Function<P, R> evaluation;
-  private final int most;
+  private final int threadCount;
   private final Executor threads;
   private final Deque<FutureTask<R>> begun = new ArrayDeque<>();
+
+  /** The begun parts that no thread has taken yet, oldest first. */
+  private final Queue<FutureTask<R>> unclaimed = new ConcurrentLinkedQueue<>();
+
+  private final AtomicInteger workers = new AtomicInteger();
+
+  /** A field, since the executor may refer to it only weakly. */
+  private final Runnable worker = this::work;
+
   private volatile boolean isOver;
 
   /**
    * @param evaluation called by several threads at once
-   * @param most parts at once; with 1 the calling thread evaluates them
+   * @param threadCount most threads at once, the calling one included
    * @param threads the others
    */
-  public SeriesAhead(Function<P, R> evaluation, int most, Executor threads) {
+  public SeriesAhead(Function<P, R> evaluation, int threadCount, Executor threads) {
     this.evaluation = evaluation;
-    this.most = most;
+    this.threadCount = threadCount;
     this.threads = threads;
   }
 
@@ -44,13 +62,19 @@ public final class SeriesAhead<P, R> {
     Iterator<P> next = parts.iterator();
     try {
       while (next.hasNext() || !begun.isEmpty()) {
-        while (next.hasNext() && begun.size() < most) {
+        while (next.hasNext() && begun.size() < PARTS_PER_THREAD * threadCount) {
           begin(next.next());
+        }
+        startWorkers();
+        FutureTask<R> oldest = begun.element();
+        while (!oldest.isDone() && runUnclaimed()) {
+          // The calling thread works instead of waiting.
         }
         sink.accept(result(begun.remove()));
       }
     } finally {
       isOver = true;
+      unclaimed.clear();
       begun.forEach(SeriesAhead::await);
     }
   }
@@ -64,9 +88,32 @@ public final class SeriesAhead<P, R> {
           return evaluation.apply(part);
         });
     begun.add(task);
-    if (most > 1) {
-      threads.execute(task);
+    unclaimed.add(task);
+  }
+
+  /** One part is left to the calling thread, so a single one needs no other thread. */
+  private void startWorkers() {
+    int wanted = Math.min(threadCount, unclaimed.size()) - 1;
+    for (int running = workers.get(); running < wanted; running++) {
+      workers.incrementAndGet();
+      threads.execute(worker);
     }
+  }
+
+  private void work() {
+    int parts = 0;
+    while (parts < PARTS_PER_WORKER && runUnclaimed()) {
+      parts++;
+    }
+    workers.decrementAndGet();
+  }
+
+  private boolean runUnclaimed() {
+    FutureTask<R> task = unclaimed.poll();
+    if (task != null) {
+      task.run();
+    }
+    return task != null;
   }
 
   /** Evaluates the part here unless another thread has begun with it. */

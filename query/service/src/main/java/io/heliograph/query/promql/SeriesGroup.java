@@ -8,11 +8,22 @@ import java.util.List;
  * OTLP series that have the same labels in Prometheus, names of metrics aside; mostly one.
  *
  * @param labels without a metric's name and without labels that only the query asks for
+ * @param numberLabels all labels, if the group is a single series of numbers; else empty
  */
-record SeriesGroup(Labels labels, List<Member> members) {
+record SeriesGroup(Labels labels, List<Member> members, Labels numberLabels) {
 
   SeriesGroup {
     members = List.copyOf(members);
+  }
+
+  /** A group of one series of numbers. */
+  static SeriesGroup ofNumbers(Labels labels, Member member) {
+    Labels all = member.labels().with(Labels.METRIC_NAME, member.metric().name(""));
+    return new SeriesGroup(labels, List.of(member), all);
+  }
+
+  boolean isOfNumbers() {
+    return !numberLabels.equals(Labels.EMPTY);
   }
 
   /**
@@ -23,7 +34,7 @@ record SeriesGroup(Labels labels, List<Member> members) {
   record Member(SelectedSeries series, MetricMatch metric, SeriesNaming naming, Labels labels) {
 
     Member with(Labels other) {
-      return new Member(series, metric, naming, other);
+      return other.equals(labels) ? this : new Member(series, metric, naming, other);
     }
   }
 }

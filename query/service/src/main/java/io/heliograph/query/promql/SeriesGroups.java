@@ -1,74 +1,82 @@
 package io.heliograph.query.promql;
 
-import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SampleRange;
+import io.heliograph.query.promql.DistinguishingLabels.Owner;
 import io.heliograph.query.promql.SeriesGroup.Member;
-import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.filter.Filter;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Groups the series that a selector selects by the labels that they have in Prometheus. */
-final class SeriesGroups {
+/**
+ * The series that a selector selects, grouped by the labels that they have in Prometheus.
+ * Immutable.
+ *
+ * @param areNumbers whether each group is a single series of numbers
+ * @param dependOnSamples whether sample times decided about {@link DistinguishingLabels}, so that
+ *     the same series may form other groups in another query
+ */
+record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnSamples) {
 
   /** Labels that no asking changes: every series shows them, or the parts of a histogram do. */
   private static final Set<String> ALWAYS_SHOWN =
       Set.of(Labels.METRIC_NAME, "job", "instance", "le", "quantile");
 
-  private SeriesGroups() {}
+  /** The labels that a query asks for and that series may not show by themselves, sorted. */
+  static List<String> asked(SampleRange range) {
+    return range.labels().stream().filter(name -> !ALWAYS_SHOWN.contains(name)).sorted().toList();
+  }
 
   /** The groups that a query reads. */
-  static List<SeriesGroup> of(
-      SeriesScan scan, StoreSelector selector, SampleRange range, SearchBudget budget) {
-    Map<Labels, List<Member>> groups = select(scan, selector, selector.filterToRead(scan), budget);
-    DistinguishingLabels distinguishing = DistinguishingLabels.of(scan, groups.values(), range);
+  static SeriesGroups of(SeriesScan scan, List<Member> members, SampleRange range) {
+    Map<Labels, List<Member>> groups = byLabels(members);
+    Map<Owner, List<List<Member>>> rivals = DistinguishingLabels.rivals(groups.values());
+    DistinguishingLabels distinguishing = DistinguishingLabels.of(scan, rivals, range);
     if (!distinguishing.isEmpty()) {
       groups = apart(groups, distinguishing);
     }
-    List<String> asked =
-        range.labels().stream().filter(name -> !ALWAYS_SHOWN.contains(name)).sorted().toList();
-    if (!asked.isEmpty()) {
-      groups
-          .values()
-          .forEach(members -> members.replaceAll(member -> member.with(added(member, asked))));
-    }
-    return groups.entrySet().stream()
-        .map(group -> new SeriesGroup(group.getKey(), group.getValue()))
-        .toList();
+    List<String> asked = asked(range);
+    List<SeriesGroup> all = new ArrayList<>(groups.size());
+    groups.forEach((labels, ofGroup) -> {
+      ofGroup.replaceAll(member -> member.with(added(member, asked)));
+      add(labels, ofGroup, all);
+    });
+    return new SeriesGroups(
+        all, all.stream().allMatch(SeriesGroup::isOfNumbers), !rivals.isEmpty());
   }
 
-  /**
-   * Series by the labels that they show by themselves.
-   *
-   * @param filter holds for all that the selector selects
-   */
-  static Map<Labels, List<Member>> select(
-      SeriesScan scan, StoreSelector selector, Filter filter, SearchBudget budget) {
-    IdentityHashMap<byte[], MetricMatch> metrics = new IdentityHashMap<>();
-    SeriesNames names = new SeriesNames();
-    Map<Labels, List<Member>> groups = new LinkedHashMap<>();
-    for (SelectedSeries series : scan.select(filter)) {
-      budget.checkTime();
-      MetricMatch metric =
-          metrics.computeIfAbsent(
-              series.parts().metric(), part -> selector.match(series.parts().metricMessage()));
-      if (metric.isWanted()) {
-        SeriesNaming naming = names.of(series);
-        if (selector.onSeries().matches(naming::value)
-            && (!metric.isOfNumbers() || selector.onParts().matches(naming::value))) {
-          groups
-              .computeIfAbsent(naming.shown(), labels -> new ArrayList<>(1))
-              .add(new Member(series, metric, naming, naming.shown()));
-        }
-      }
+  /** Series by the labels that they show by themselves. */
+  static Map<Labels, List<Member>> byLabels(List<Member> members) {
+    Map<Labels, List<Member>> groups = LinkedHashMap.newLinkedHashMap(members.size());
+    for (Member member : members) {
+      groups.computeIfAbsent(member.labels(), labels -> new ArrayList<>(1)).add(member);
     }
     return groups;
+  }
+
+  /** Series of numbers with different names never become one, so each is a group of its own. */
+  private static void add(Labels labels, List<Member> members, List<SeriesGroup> groups) {
+    if (members.size() == 1 && members.getFirst().metric().isOfNumbers()) {
+      groups.add(SeriesGroup.ofNumbers(labels, members.getFirst()));
+    } else if (areNumbersWithDifferentNames(members)) {
+      members.stream()
+          .map(member -> SeriesGroup.ofNumbers(labels, member))
+          .sorted(Comparator.comparing(SeriesGroup::numberLabels))
+          .forEach(groups::add);
+    } else {
+      groups.add(new SeriesGroup(labels, members, Labels.EMPTY));
+    }
+  }
+
+  private static boolean areNumbersWithDifferentNames(List<Member> members) {
+    Set<String> names = new HashSet<>();
+    return members.stream()
+        .allMatch(member -> member.metric().isOfNumbers() && names.add(member.metric().name("")));
   }
 
   private static Map<Labels, List<Member>> apart(

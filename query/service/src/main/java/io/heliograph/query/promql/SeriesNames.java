@@ -2,8 +2,10 @@ package io.heliograph.query.promql;
 
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.series.SeriesParts;
+import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Names many series, of which most share their resource and scope: each part is read once. Confined
@@ -34,5 +36,17 @@ final class SeriesNames {
             .computeIfAbsent(
                 parts.attributes(),
                 part -> AttributeNaming.ofPoints(parts.attributeList(), origin)));
+  }
+
+  /** The memory of the parts that were read and of their labels, roughly. */
+  long sizeBytes() {
+    return Stream.of(resources, scopes, attributes, labels, origins)
+        .mapToLong(byPart -> sizeBytes(byPart.keySet()))
+        .sum();
+  }
+
+  /** The memory of encoded parts and of their labels, roughly. */
+  static long sizeBytes(Collection<byte[]> parts) {
+    return parts.stream().mapToLong(part -> 256 + 8L * part.length).sum();
   }
 }

@@ -2,7 +2,6 @@ package io.heliograph.query.promql;
 
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.promql.series.Labels;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -55,18 +54,10 @@ final class SeriesNaming {
     if (!ofTarget.isEmpty()) {
       return ofTarget;
     }
-    for (Map<String, String> known :
-        List.of(
-            attributes.labels(),
-            attributes.values(),
-            scope,
-            resource.attributes().labels(),
-            resource.attributes().values())) {
-      String value = known.get(label);
-      if (value != null) {
-        return value;
-      }
-    }
-    return "";
+    String value = attributes.labels().get(label);
+    value = value != null ? value : attributes.values().get(label);
+    value = value != null ? value : scope.get(label);
+    value = value != null ? value : resource.attributes().labels().get(label);
+    return value != null ? value : resource.attributes().values().getOrDefault(label, "");
   }
 }

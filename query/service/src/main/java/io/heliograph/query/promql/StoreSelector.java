@@ -1,6 +1,5 @@
 package io.heliograph.query.promql;
 
-import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SeriesMatcher;
@@ -20,12 +19,14 @@ final class StoreSelector {
 
   static final Set<String> PART_LABELS = Set.of("le", "quantile");
 
+  private final List<LabelMatcher> matchers;
   private final SeriesMatcher names;
   private final SeriesMatcher onSeries;
   private final SeriesMatcher onParts;
   private final List<Filter> ofTarget;
 
   StoreSelector(List<LabelMatcher> matchers) {
+    this.matchers = List.copyOf(matchers);
     Predicate<LabelMatcher> isOnName = matcher -> matcher.name().equals(Labels.METRIC_NAME);
     Predicate<LabelMatcher> isOnPart = matcher -> PART_LABELS.contains(matcher.name());
     names = matcher(matchers, isOnName);
@@ -67,7 +68,7 @@ final class StoreSelector {
   }
 
   boolean wantsTargetInfo() {
-    return names.matches(Labels.EMPTY.with(Labels.METRIC_NAME, TargetInfo.NAME));
+    return names.matches(Labels.of(Labels.METRIC_NAME, TargetInfo.NAME));
   }
 
   /** All series that may match, and few others, by what the store has indexes for. */
@@ -75,16 +76,17 @@ final class StoreSelector {
     return ofNames(wanted(metrics));
   }
 
-  /** The same for a query, which needs the metrics that it names even while no series matches. */
-  Filter filterToRead(SeriesScan scan) {
-    List<String> wanted = wanted(scan.metrics());
-    if (!names.matches(Labels.EMPTY)) {
-      wanted.forEach(scan::noteRead);
-    }
-    return ofNames(wanted);
+  List<LabelMatcher> matchers() {
+    return matchers;
   }
 
-  private List<String> wanted(List<Metric> metrics) {
+  /** Whether the selector names its metrics, rather than selecting by other labels alone. */
+  boolean namesMetrics() {
+    return !names.matches(Labels.EMPTY);
+  }
+
+  /** The own names of the metrics that match by name. */
+  List<String> wanted(List<Metric> metrics) {
     return metrics.stream()
         .filter(metric -> match(metric).isWanted())
         .map(Metric::name)
@@ -92,7 +94,8 @@ final class StoreSelector {
         .toList();
   }
 
-  private Filter ofNames(List<String> metricNames) {
+  /** As {@link #filter}, given the names of the metrics that match. */
+  Filter ofNames(List<String> metricNames) {
     List<Value> wanted = metricNames.stream().map(Value::of).toList();
     if (wanted.isEmpty()) {
       return Filter.NONE;

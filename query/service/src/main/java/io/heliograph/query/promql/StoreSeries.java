@@ -4,19 +4,19 @@ import com.google.common.collect.Lists;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.promql.series.SampleRange;
+import io.heliograph.promql.series.SeriesBatch;
 import io.heliograph.promql.series.SeriesSource;
 import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.storage.budget.SearchBudget;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A tenant's metrics as the series that Prometheus makes of them. OTLP series that get the same
@@ -27,8 +27,16 @@ public final class StoreSeries implements SeriesSource {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** Groups that a thread reads in one go: neighbours share pages. */
-  private static final int GROUPS_AT_ONCE = 16;
+  /** The samples or step values in a batch, roughly: a few hundred microseconds of work. */
+  private static final long BATCH_VALUES = 1 << 17;
+
+  /** The scrape interval that the number of samples is estimated with. */
+  private static final long SAMPLE_MILLIS = 15_000;
+
+  /** Neighbours share pages, so a batch has so many groups unless they have very many steps. */
+  private static final int BATCH_GROUPS_MIN = 16;
+
+  private static final int BATCH_GROUPS_MAX = 512;
 
   private final MetricStore store;
   private final String tenant;
@@ -55,49 +63,56 @@ public final class StoreSeries implements SeriesSource {
       long fromUnixMillis,
       long toUnixMillis,
       Consumer<StoredSeries> sink) {
-    evaluate(matchers, SampleRange.of(fromUnixMillis, toUnixMillis), Optional::of, sink);
+    evaluate(
+        matchers, SampleRange.of(fromUnixMillis, toUnixMillis), 1, () -> SeriesBatch.copying(sink));
   }
 
   @Override
-  public <T> void evaluate(
+  public void evaluate(
       List<LabelMatcher> matchers,
       SampleRange range,
-      Function<StoredSeries, Optional<T>> evaluation,
-      Consumer<T> sink) {
+      int steps,
+      Supplier<SeriesBatch<StoredSeries>> batches) {
     if (range.from() > range.to() || range.to() < 0) {
       return;
     }
     StoreSelector selector = new StoreSelector(matchers);
     try (SeriesScan scan = scan(store, tenant, range.from(), range.to(), budget)) {
+      SeriesGroups groups = new SelectorView(scan, selector, range, budget).groups();
       Queue<GroupReader> idle = new ConcurrentLinkedQueue<>();
-      Function<List<SeriesGroup>, List<T>> reading =
-          groups -> {
+      Function<List<SeriesGroup>, SeriesBatch<StoredSeries>> reading =
+          some -> {
             GroupReader known = idle.poll();
             GroupReader reader =
                 known == null
                     ? new GroupReader(scan.reader(), selector.onParts(), range.summaries())
                     : known;
-            List<T> results = new ArrayList<>();
-            for (SeriesGroup group : groups) {
-              for (StoredSeries series : reader.read(group)) {
-                evaluation.apply(series).ifPresent(results::add);
-              }
-            }
+            SeriesBatch<StoredSeries> batch = batches.get();
+            reader.read(some, batch::add);
             idle.add(reader);
-            return results;
+            return batch;
           };
-      int threads = Runtime.getRuntime().availableProcessors();
-      new SeriesAhead<>(reading, threads, budget::fork)
+      new SeriesAhead<>(reading, Runtime.getRuntime().availableProcessors(), budget::fork)
           .forEach(
-              parts(SeriesGroups.of(scan, selector, range, budget)),
-              results -> results.forEach(sink));
+              Lists.partition(groups.all(), batchSize(groups, range, steps)), SeriesBatch::merge);
       if (selector.wantsTargetInfo()) {
         new TargetInfo(scan, selector, range)
-            .forEach(series -> evaluation.apply(series).ifPresent(sink));
+            .forEach(series -> {
+              SeriesBatch<StoredSeries> batch = batches.get();
+              batch.add(series);
+              batch.merge();
+            });
       }
       idle.forEach(GroupReader::close);
       warnings.addAll(scan.statistics().warnings());
     }
+  }
+
+  /** It does not depend on the number of cores, so neither do the last bits of sums. */
+  private static int batchSize(SeriesGroups groups, SampleRange range, int steps) {
+    long values = Math.max(steps, (range.to() - Math.max(0, range.from())) / SAMPLE_MILLIS);
+    int least = Math.clamp(BATCH_GROUPS_MIN * BATCH_VALUES / steps, 1, BATCH_GROUPS_MIN);
+    return groups.areNumbers() ? Math.clamp(BATCH_VALUES / values, least, BATCH_GROUPS_MAX) : least;
   }
 
   /** Begins a scan of the samples between two times, both included. */
@@ -108,9 +123,5 @@ public final class StoreSeries implements SeriesSource {
 
   private static long nanos(long millis) {
     return millis > Long.MAX_VALUE / NANOS_PER_MILLI ? Long.MAX_VALUE : millis * NANOS_PER_MILLI;
-  }
-
-  private static List<List<SeriesGroup>> parts(List<SeriesGroup> groups) {
-    return Lists.partition(groups, GROUPS_AT_ONCE);
   }
 }

@@ -2,6 +2,8 @@ package io.heliograph.query.promql;
 
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
+import io.heliograph.metricstore.read.SeriesView;
+import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.promql.series.FloatSamples;
 import io.heliograph.promql.series.HistogramSamples;
 import io.heliograph.promql.series.Labels;
@@ -10,6 +12,7 @@ import io.heliograph.promql.series.Staleness;
 import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.query.promql.sample.Succession;
 import io.heliograph.storage.filter.Filter;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -42,27 +46,25 @@ final class TargetInfo {
   }
 
   void forEach(Consumer<StoredSeries> sink) {
-    List<SelectedSeries> all = scan.select(Filter.ALL);
-    IdentityHashMap<byte[], Labels> infos = new IdentityHashMap<>();
-    for (SelectedSeries series : all) {
-      infos.computeIfAbsent(
-          series.parts().resource(),
-          part -> ResourceNaming.of(series.parts().resourceMessage()).info());
-    }
+    SeriesView.InRange<List<Sender>> view = scan.view(new Senders());
+    List<Sender> senders = view.inRange().stream().mapToObj(view.value()::get).toList();
     Set<Labels> targets =
-        infos.values().stream()
-            .filter(info -> !info.equals(Labels.EMPTY) && selector.onSeries().matches(info))
+        senders.stream()
+            .map(Sender::info)
+            .distinct()
+            .filter(selector.onSeries()::matches)
             .map(ResourceNaming::target)
             .collect(Collectors.toSet());
+
     // Series that are exported together show the same array of times.
     Map<Labels, Map<Labels, Set<long[]>>> times = new TreeMap<>();
     try (SeriesScan.Reader reader = scan.reader()) {
-      for (SelectedSeries series : all) {
-        Labels info = infos.getOrDefault(series.parts().resource(), Labels.EMPTY);
-        Labels target = ResourceNaming.target(info);
-        if (!info.equals(Labels.EMPTY) && targets.contains(target)) {
+      for (Sender sender : senders) {
+        Labels info = sender.info;
+        Labels target = sender.target;
+        if (targets.contains(target)) {
           reader.times(
-              series,
+              sender.series,
               times
                       .computeIfAbsent(target, absent -> new TreeMap<>())
                       .computeIfAbsent(
@@ -106,5 +108,50 @@ final class TargetInfo {
         labels.with(Labels.METRIC_NAME, NAME),
         new FloatSamples(all, values, 0),
         HistogramSamples.NONE);
+  }
+
+  /** A series of a resource that has a {@code target_info}. */
+  private record Sender(SelectedSeries series, Labels info, Labels target) {}
+
+  /** All senders. Every selector without a metric name needs them, so the store caches them. */
+  private static final class Senders implements SeriesView<List<Sender>> {
+
+    private static final int SENDER_BYTES = 32;
+
+    private final IdentityHashMap<byte[], ResourceLabels> resources = new IdentityHashMap<>();
+
+    private record ResourceLabels(Labels info, Labels target) {}
+
+    @Override
+    public Object key() {
+      return Senders.class;
+    }
+
+    @Override
+    public Built<List<Sender>> build(Function<Filter, List<SelectedSeries>> index) {
+      List<Sender> senders = new ArrayList<>();
+      for (SelectedSeries series : index.apply(Filter.ALL)) {
+        ResourceLabels labels = labels(series.parts());
+        if (!labels.info.equals(Labels.EMPTY)) {
+          senders.add(new Sender(series, labels.info, labels.target));
+        }
+      }
+      long bytes = (long) SENDER_BYTES * senders.size() + SeriesNames.sizeBytes(resources.keySet());
+      return new Built<>(senders.stream().map(Sender::series).toList(), senders, bytes);
+    }
+
+    @Override
+    public boolean isOutdated(List<Sender> senders, SeriesParts added) {
+      return !labels(added).info.equals(Labels.EMPTY);
+    }
+
+    private ResourceLabels labels(SeriesParts parts) {
+      return resources.computeIfAbsent(
+          parts.resource(),
+          _ -> {
+            Labels info = ResourceNaming.of(parts.resourceMessage()).info();
+            return new ResourceLabels(info, ResourceNaming.target(info));
+          });
+    }
   }
 }

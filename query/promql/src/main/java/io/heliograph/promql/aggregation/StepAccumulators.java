@@ -1,0 +1,182 @@
+package io.heliograph.promql.aggregation;
+
+import io.heliograph.promql.evaluation.EvaluationBudget;
+import io.heliograph.promql.evaluation.SeriesValues;
+import io.heliograph.promql.evaluation.StepValues;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** The accumulators of the aggregations other than {@link Sum}. Each is confined to one thread. */
+final class StepAccumulators {
+
+  private StepAccumulators() {}
+
+  /** The number of values: count; or 1 if there is any: group. */
+  static final class Count implements StepAccumulator.Mergeable<Count> {
+
+    private final int[] counts;
+    private final boolean isOne;
+
+    Count(int steps, boolean isOne) {
+      this.counts = new int[steps];
+      this.isOne = isOne;
+    }
+
+    @Override
+    public void add(SeriesValues series) {
+      StepValues values = series.values();
+      for (int step = 0; step < counts.length; step++) {
+        counts[step] += values.isPresent(step) ? 1 : 0;
+      }
+    }
+
+    @Override
+    public void merge(Count later) {
+      for (int step = 0; step < counts.length; step++) {
+        counts[step] += later.counts[step];
+      }
+    }
+
+    @Override
+    public StepValues values() {
+      StepValues values = new StepValues(counts.length);
+      for (int step = 0; step < counts.length; step++) {
+        if (counts[step] > 0) {
+          values.set(step, isOne ? 1 : counts[step]);
+        }
+      }
+      return values;
+    }
+  }
+
+  /** The greatest number, or the least one with a negative sign. */
+  static final class Extreme implements StepAccumulator.Mergeable<Extreme> {
+
+    private final StepValues best;
+    private final int sign;
+    private final Runnable ignoreHistogram;
+
+    Extreme(int steps, int sign, Runnable ignoreHistogram) {
+      this.best = new StepValues(steps);
+      this.sign = sign;
+      this.ignoreHistogram = ignoreHistogram;
+    }
+
+    @Override
+    public void add(SeriesValues series) {
+      noteHistograms(series, ignoreHistogram);
+      addFloats(series.values());
+    }
+
+    @Override
+    public void merge(Extreme later) {
+      addFloats(later.best);
+    }
+
+    private void addFloats(StepValues values) {
+      for (int step = 0; step < best.steps(); step++) {
+        double known = best.floatAt(step);
+        double value = values.floatAt(step);
+        if (value * sign > known * sign || (Double.isNaN(known) && values.isFloat(step))) {
+          best.set(step, value);
+        }
+      }
+    }
+
+    @Override
+    public StepValues values() {
+      return best;
+    }
+  }
+
+  /** The variance, by Welford's method, or its root. */
+  static final class Variance implements StepAccumulator {
+
+    private final int[] counts;
+    private final double[] means;
+    private final double[] squares;
+    private final boolean isRoot;
+    private final Runnable ignoreHistogram;
+
+    Variance(int steps, boolean isRoot, Runnable ignoreHistogram) {
+      this.counts = new int[steps];
+      this.means = new double[steps];
+      this.squares = new double[steps];
+      this.isRoot = isRoot;
+      this.ignoreHistogram = ignoreHistogram;
+    }
+
+    @Override
+    public void add(SeriesValues series) {
+      noteHistograms(series, ignoreHistogram);
+      StepValues values = series.values();
+      for (int step = 0; step < counts.length; step++) {
+        if (values.isFloat(step)) {
+          double distance = values.floatAt(step) - means[step];
+          means[step] += distance / ++counts[step];
+          squares[step] += distance * (values.floatAt(step) - means[step]);
+        }
+      }
+    }
+
+    @Override
+    public StepValues values() {
+      StepValues values = new StepValues(counts.length);
+      for (int step = 0; step < counts.length; step++) {
+        if (counts[step] > 0) {
+          double variance = squares[step] / counts[step];
+          values.set(step, isRoot ? Math.sqrt(variance) : variance);
+        }
+      }
+      return values;
+    }
+  }
+
+  /** A quantile, which may be another one at each step. It keeps all series. */
+  static final class Quantile implements StepAccumulator {
+
+    private final List<StepValues> members = new ArrayList<>();
+    private final double[] shares;
+    private final EvaluationBudget budget;
+    private final Runnable ignoreHistogram;
+
+    Quantile(double[] shares, EvaluationBudget budget, Runnable ignoreHistogram) {
+      this.shares = shares;
+      this.budget = budget;
+      this.ignoreHistogram = ignoreHistogram;
+    }
+
+    @Override
+    public void add(SeriesValues series) {
+      noteHistograms(series, ignoreHistogram);
+      budget.reserve(series.values().sizeBytes());
+      members.add(series.values());
+    }
+
+    @Override
+    public StepValues values() {
+      StepValues values = new StepValues(shares.length);
+      double[] numbers = new double[members.size()];
+      for (int step = 0; step < shares.length; step++) {
+        budget.checkTime();
+        int count = 0;
+        for (StepValues member : members) {
+          if (member.isFloat(step)) {
+            numbers[count++] = member.floatAt(step);
+          }
+        }
+        if (count > 0) {
+          values.set(step, Quantiles.of(shares[step], Arrays.copyOf(numbers, count)));
+        }
+      }
+      return values;
+    }
+  }
+
+  private static void noteHistograms(SeriesValues series, Runnable ignoreHistogram) {
+    if (series.values().hasHistograms()) {
+      ignoreHistogram.run();
+    }
+  }
+}

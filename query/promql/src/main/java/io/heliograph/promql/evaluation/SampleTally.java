@@ -1,0 +1,70 @@
+package io.heliograph.promql.evaluation;
+
+import java.util.Arrays;
+
+/**
+ * Counts the samples that one thread reads, until they are added to the query's statistics.
+ * Confined to one thread.
+ */
+public final class SampleTally {
+
+  private final SampleCounts total;
+  private final long[] atStep;
+  private long samples;
+  private long series;
+  private long mostOfSeries;
+
+  /** Series with the same sample times pass the same array, which is then summed only once. */
+  private int[] repeated = new int[0];
+
+  private int repeats;
+
+  /**
+   * @param steps number of steps that are counted separately: the query's, or 0 in a subquery
+   */
+  SampleTally(SampleCounts total, int steps) {
+    this.total = total;
+    this.atStep = new long[steps];
+  }
+
+  /**
+   * Counts a series.
+   *
+   * @param counts its samples at each step; the array must not be changed afterwards
+   */
+  @SuppressWarnings({"ArrayEquals", "ReferenceEquality"}) // Identity only saves work.
+  public void add(int[] counts) {
+    if (counts != repeated) {
+      addRepeats();
+      repeated = counts;
+    }
+    repeats++;
+  }
+
+  private void addRepeats() {
+    if (repeats == 0) {
+      return;
+    }
+    long ofSeries = 0;
+    for (int count : repeated) {
+      ofSeries += count;
+    }
+    for (int step = 0; step < atStep.length; step++) {
+      atStep[step] += (long) repeats * repeated[step];
+    }
+    samples += repeats * ofSeries;
+    series += repeats;
+    mostOfSeries = Math.max(mostOfSeries, ofSeries);
+    repeats = 0;
+  }
+
+  /** Moves the counts to the query's statistics. */
+  public void flush() {
+    addRepeats();
+    total.add(series, samples, mostOfSeries, atStep);
+    Arrays.fill(atStep, 0);
+    samples = 0;
+    series = 0;
+    mostOfSeries = 0;
+  }
+}

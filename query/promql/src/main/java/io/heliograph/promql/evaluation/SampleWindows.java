@@ -1,0 +1,60 @@
+package io.heliograph.promql.evaluation;
+
+import io.heliograph.promql.series.FloatSamples;
+import io.heliograph.promql.series.SampleCursor;
+
+/**
+ * The float samples in the range of each step. They depend only on the sample times, so series with
+ * the same times share one instance. Immutable.
+ */
+public final class SampleWindows {
+
+  private final FloatSamples samples;
+  private final int[] firsts;
+  private final int[] counts;
+
+  /**
+   * @param reference where the ranges end, inclusive
+   * @param rangeMillis length of the ranges, whose start is exclusive
+   */
+  public SampleWindows(FloatSamples samples, Steps steps, Reference reference, long rangeMillis) {
+    this.samples = samples;
+    this.firsts = new int[steps.count()];
+    this.counts = new int[steps.count()];
+    SampleCursor starts = samples.cursor();
+    SampleCursor ends = samples.cursor();
+    for (int step = 0; step < firsts.length; step++) {
+      long end = reference.of(steps.time(step));
+      firsts[step] = starts.firstAfter(end - rangeMillis);
+      counts[step] = ends.firstAfter(end) - firsts[step];
+    }
+  }
+
+  /** Whether these are the windows of other samples as well. */
+  public boolean fit(FloatSamples others) {
+    return samples.hasTimesOf(others);
+  }
+
+  public int steps() {
+    return firsts.length;
+  }
+
+  /** Index of the first sample in a step's range. It never decreases from step to step. */
+  public int first(int step) {
+    return firsts[step];
+  }
+
+  /** Index after the last sample in a step's range. It never decreases from step to step. */
+  public int end(int step) {
+    return firsts[step] + counts[step];
+  }
+
+  public int count(int step) {
+    return counts[step];
+  }
+
+  /** The number of samples at each step; the array must not be changed. */
+  public int[] counts() {
+    return counts;
+  }
+}

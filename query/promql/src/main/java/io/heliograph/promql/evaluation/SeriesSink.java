@@ -1,0 +1,64 @@
+package io.heliograph.promql.evaluation;
+
+import io.heliograph.promql.series.SeriesBatch;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Receives the series of an expression: one by one on the query's thread, or in batches that other
+ * threads fill. A sink that can do its work on a batch, such as a {@code sum}, overrides {@link
+ * #batch()}; the others receive the series when the batch is merged.
+ */
+@FunctionalInterface
+public interface SeriesSink extends Consumer<SeriesValues> {
+
+  /** Begins a batch. Thread-safe. */
+  default SeriesBatch<SeriesValues> batch() {
+    return SeriesBatch.buffering(this);
+  }
+
+  /** Begins a batch whose series pass through an operator. Thread-safe. */
+  default <T> SeriesBatch<T> batch(SeriesOperator<T> operator) {
+    SeriesBatch<SeriesValues> results = batch();
+    Consumer<SeriesValues> add = results::add;
+    return new SeriesBatch<>() {
+      @Override
+      public void add(T series) {
+        operator.apply(series, add);
+      }
+
+      @Override
+      public void merge() {
+        operator.flush();
+        results.merge();
+      }
+    };
+  }
+
+  /** A sink whose series pass through a stateless operator on their way to this one. */
+  default SeriesSink through(SeriesOperator<SeriesValues> operator) {
+    return throughEach(() -> operator);
+  }
+
+  /**
+   * The same for an operator with state: each batch gets its own.
+   *
+   * @param operators thread-safe
+   */
+  default SeriesSink throughEach(Supplier<SeriesOperator<SeriesValues>> operators) {
+    SeriesSink results = this;
+    SeriesOperator<SeriesValues> direct = operators.get();
+    return new SeriesSink() {
+      @Override
+      public void accept(SeriesValues series) {
+        direct.apply(series, results);
+        direct.flush();
+      }
+
+      @Override
+      public SeriesBatch<SeriesValues> batch() {
+        return results.batch(operators.get());
+      }
+    };
+  }
+}

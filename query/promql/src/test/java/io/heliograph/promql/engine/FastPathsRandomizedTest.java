@@ -1,0 +1,261 @@
+package io.heliograph.promql.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.promql.evaluation.Answer;
+import io.heliograph.promql.evaluation.EvaluationBudget;
+import io.heliograph.promql.evaluation.Query;
+import io.heliograph.promql.evaluation.SeriesValues;
+import io.heliograph.promql.evaluation.StepValues;
+import io.heliograph.promql.evaluation.Steps;
+import io.heliograph.promql.histogram.CompensatedSum;
+import io.heliograph.promql.series.FloatSamples;
+import io.heliograph.promql.series.HistogramSamples;
+import io.heliograph.promql.series.Labels;
+import io.heliograph.promql.series.SeriesSource;
+import io.heliograph.promql.series.Staleness;
+import io.heliograph.promql.series.StoredSeries;
+import io.heliograph.promql.syntax.Parser;
+import io.heliograph.testkit.Seeds;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Range kernels against the step-by-step evaluation, and aggregations in batches against a plain
+ * loop over all series.
+ */
+class FastPathsRandomizedTest {
+
+  private static final int SAMPLES = 120;
+  private static final long INTERVAL = 15_000;
+  private static final long FIRST = 1_000_000;
+  private static final double[] SPECIAL = {
+    Double.NaN,
+    Double.POSITIVE_INFINITY,
+    Double.NEGATIVE_INFINITY,
+    -0.0,
+    1e300,
+    1e-30,
+    Staleness.MARKER
+  };
+
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record Generated(Labels labels, long[] times, double[] values, long start) {
+
+    /** Kernels accept only series with one start time, so the other form is the reference. */
+    StoredSeries stored(boolean hasOneStart) {
+      long[] starts = new long[times.length];
+      Arrays.fill(starts, start);
+      return new StoredSeries(
+          labels,
+          hasOneStart
+              ? new FloatSamples(times, values, start)
+              : new FloatSamples(times, values, starts),
+          HistogramSamples.NONE);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "rate",
+        "increase",
+        "delta",
+        "irate",
+        "idelta",
+        "changes",
+        "resets",
+        "min_over_time",
+        "max_over_time",
+        "sum_over_time",
+        "avg_over_time"
+      })
+  void kernel_hasTheBitsAndStatisticsOfTheStepByStepEvaluation(String function) {
+    SplittableRandom random = Seeds.random(function);
+    for (int round = 0; round < 30; round++) {
+      List<Generated> series = series(random, 20);
+      String query =
+          "%s(m[%ds] offset %ds)"
+              .formatted(function, random.nextInt(10, 700), random.nextInt(1, 60));
+      Steps steps = steps(random);
+
+      Answer found = evaluate(query, steps, series, true);
+      Answer expected = evaluate(query, steps, series, false);
+
+      assertThat(values(found)).as(query).isEqualTo(values(expected));
+      assertThat(found.statistics().samplesPerStep())
+          .isEqualTo(expected.statistics().samplesPerStep());
+      assertThat(found.annotations().infos()).isEqualTo(expected.annotations().infos());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sum", "avg", "min", "max", "count"})
+  void aggregation_inBatches_isThatOfAllSeries(String aggregator) {
+    SplittableRandom random = Seeds.random(aggregator);
+    for (int round = 0; round < 5; round++) {
+      List<Generated> series = series(random, 300);
+      Steps steps = steps(random);
+
+      List<SeriesValues> groups =
+          vector(evaluate(aggregator + " by (group) (m)", steps, series, true));
+
+      for (SeriesValues group : groups) {
+        List<Generated> members =
+            series.stream()
+                .filter(one -> one.labels.get("group").equals(group.labels().get("group")))
+                .toList();
+        for (int step = 0; step < steps.count(); step++) {
+          long time = steps.time(step);
+          double[] present =
+              members.stream()
+                  .mapToDouble(one -> latest(one, time))
+                  .filter(value -> !Staleness.isMarker(value))
+                  .toArray();
+          assertThat(group.values().isPresent(step)).isEqualTo(present.length > 0);
+          if (present.length > 0) {
+            requireClose(group.values().floatAt(step), reference(aggregator, present));
+          }
+        }
+      }
+      assertThat(groups).hasSize(7);
+    }
+  }
+
+  @Test
+  void topk_choosesTheFirstSeriesOfAStableSort() {
+    SplittableRandom random = Seeds.random("topk");
+    for (int round = 0; round < 30; round++) {
+      List<Generated> series = series(random, 40);
+      long time = FIRST + random.nextLong(SAMPLES * INTERVAL);
+      int most = random.nextInt(1, 45);
+
+      List<SeriesValues> found =
+          vector(evaluate("topk(" + most + ", m)", Steps.at(time), series, true));
+
+      assertThat(found.stream().map(SeriesValues::labels).toList())
+          .isEqualTo(
+              series.stream()
+                  .filter(one -> !Staleness.isMarker(latest(one, time)))
+                  .sorted(Comparator.comparingDouble(one -> -latest(one, time)))
+                  .limit(most)
+                  .map(Generated::labels)
+                  .toList());
+    }
+  }
+
+  private static void requireClose(double found, double expected) {
+    if (Double.compare(found, expected) != 0) {
+      assertThat(Math.abs(found - expected)).isLessThanOrEqualTo(2 * Math.ulp(expected));
+    }
+  }
+
+  private static double latest(Generated series, long time) {
+    double latest = Staleness.MARKER;
+    for (int i = 0; i < series.times.length && series.times[i] <= time; i++) {
+      if (series.times[i] > time - Query.Settings.DEFAULT.lookbackMillis()) {
+        latest = series.values[i];
+      }
+    }
+    return latest;
+  }
+
+  private static double reference(String aggregator, double[] values) {
+    CompensatedSum sum = new CompensatedSum();
+    DoubleStream.of(values).forEach(sum::add);
+    DoubleStream numbers = DoubleStream.of(values).filter(value -> !Double.isNaN(value));
+    return switch (aggregator) {
+      case "sum" -> sum.value();
+      case "avg" -> sum.dividedBy(values.length);
+      case "min" -> numbers.min().orElse(Double.NaN);
+      case "max" -> numbers.max().orElse(Double.NaN);
+      default -> values.length;
+    };
+  }
+
+  private static Steps steps(SplittableRandom random) {
+    long start = FIRST + random.nextLong(SAMPLES * INTERVAL / 2);
+    return random.nextInt(5) == 0
+        ? Steps.at(start)
+        : Steps.between(
+            start, start + SAMPLES * INTERVAL * 3 / 4, random.nextLong(10_000, 120_000));
+  }
+
+  /** Runs of series share their times, as those of one target do. */
+  private static List<Generated> series(SplittableRandom random, int count) {
+    List<Generated> series = new ArrayList<>();
+    long[] times = times(random);
+    for (int i = 0; i < count; i++) {
+      times = random.nextInt(3) == 0 ? times(random) : times;
+      Labels labels = Labels.of(Map.of("__name__", "m", "id", "s" + i, "group", "g" + i % 7));
+      long start = random.nextBoolean() ? 0 : times[0] - random.nextLong(1, 100_000);
+      series.add(new Generated(labels, times, values(random, times.length), start));
+    }
+    return series;
+  }
+
+  private static long[] times(SplittableRandom random) {
+    long[] times = new long[SAMPLES];
+    times[0] = FIRST + random.nextLong(INTERVAL);
+    for (int i = 1; i < SAMPLES; i++) {
+      times[i] = times[i - 1] + INTERVAL + random.nextLong(random.nextInt(40) == 0 ? 600_000 : 50);
+    }
+    return times;
+  }
+
+  private static double[] values(SplittableRandom random, int count) {
+    boolean isCounter = random.nextBoolean();
+    boolean hasSpecial = random.nextInt(4) == 0;
+    double[] values = new double[count];
+    double total = random.nextInt(100);
+    for (int i = 0; i < count; i++) {
+      total = (random.nextInt(80) == 0 ? 0 : total) + random.nextInt(300) / 100.0;
+      values[i] = isCounter ? total : random.nextInt(-20, 20) / 10.0;
+      if (hasSpecial && random.nextInt(15) == 0) {
+        values[i] = SPECIAL[random.nextInt(SPECIAL.length)];
+      }
+    }
+    return values;
+  }
+
+  private static Answer evaluate(
+      String query, Steps steps, List<Generated> series, boolean hasOneStart) {
+    SeriesSource source =
+        (_, _, _, sink) -> series.forEach(one -> sink.accept(one.stored(hasOneStart)));
+    return QueryEvaluation.evaluate(
+        new Query(
+            query,
+            Parser.parse(query),
+            steps,
+            source,
+            Query.Settings.DEFAULT,
+            EvaluationBudget.UNLIMITED));
+  }
+
+  private static List<SeriesValues> vector(Answer answer) {
+    return ((Answer.Value.Vector) answer.value()).series();
+  }
+
+  private static Map<Labels, List<String>> values(Answer answer) {
+    Map<Labels, List<String>> byLabels = new TreeMap<>();
+    for (SeriesValues series : vector(answer)) {
+      StepValues values = series.values();
+      byLabels.put(
+          series.labels(),
+          IntStream.range(0, values.steps())
+              .mapToObj(step -> values.isFloat(step) ? Double.toString(values.floatAt(step)) : "-")
+              .toList());
+    }
+    return byLabels;
+  }
+}
