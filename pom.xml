@@ -13,6 +13,7 @@
 
   <!-- In the order of the data path; ARCHITECTURE.md explains it. -->
   <modules>
+    <module>testing/compiler</module>
     <module>proto</module>
     <module>testing/testkit</module>
     <module>storage/regex</module>
@@ -279,6 +280,28 @@
                 <compilerArgs combine.self="override"/>
                 <annotationProcessorPaths combine.self="override"/>
               </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!-- Loads Error Prone once per thread instead of twice per module. Needs -am with -pl. -->
+    <profile>
+      <id>warm-javac</id>
+      <activation>
+        <property><name>heliograph.warmJavac</name></property>
+        <!-- In every module but testing/compiler itself. -->
+        <file><missing>${basedir}/src/main/java/io/heliograph/compiler</missing></file>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+              <configuration><compilerId>warm-javac</compilerId></configuration>
+              <dependencies>
+                <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-compiler</artifactId><version>${project.version}</version></dependency>
+              </dependencies>
             </plugin>
           </plugins>
         </pluginManagement>
