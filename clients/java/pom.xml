@@ -26,7 +26,15 @@
         <groupId>org.xolstice.maven.plugins</groupId><artifactId>protobuf-maven-plugin</artifactId><version>0.6.1</version>
         <configuration>
           <protoSourceRoot>${project.basedir}/../../proto</protoSourceRoot>
-          <includes><include>heliograph/**/*.proto</include></includes>
+          <!-- The services that this client calls, and their imports. -->
+          <includes>
+            <include>heliograph/v1/common.proto</include>
+            <include>heliograph/v1/correlation.proto</include>
+            <include>heliograph/v1/log.proto</include>
+            <include>heliograph/v1/metric.proto</include>
+            <include>heliograph/v1/note.proto</include>
+            <include>heliograph/v1/trace.proto</include>
+          </includes>
           <protocArtifact>com.google.protobuf:protoc:${protoc.version}:exe:${os.detected.classifier}</protocArtifact>
           <pluginId>grpc-java</pluginId>
           <pluginArtifact>io.grpc:protoc-gen-grpc-java:${protoc-gen-grpc.version}:exe:${os.detected.classifier}</pluginArtifact>
