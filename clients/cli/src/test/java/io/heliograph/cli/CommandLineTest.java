@@ -9,11 +9,10 @@ import io.heliograph.api.v1.TailLogsResponse;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
 import io.heliograph.cli.text.Terminal;
+import io.heliograph.testkit.UnusedPort;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -98,17 +97,16 @@ class CommandLineTest {
 
   @Test
   void server_that_is_not_there_is_one_line_with_what_to_do() throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    try (UnusedPort port = UnusedPort.reserve()) {
+      String address = "127.0.0.1:" + port.number();
 
-    assertThat(console.runAlone("services", "--server", "http://127.0.0.1:" + port + "/"))
-        .isEqualTo(ExitStatus.FAILED);
-    assertThat(console.err().lines())
-        .singleElement()
-        .asString()
-        .startsWith("no server answers at 127.0.0.1:" + port + " (./heliograph run starts one");
+      assertThat(console.runAlone("services", "--server", "http://" + address + "/"))
+          .isEqualTo(ExitStatus.FAILED);
+      assertThat(console.err().lines())
+          .singleElement()
+          .asString()
+          .startsWith("no server answers at " + address + " (./heliograph run starts one");
+    }
   }
 
   @Test

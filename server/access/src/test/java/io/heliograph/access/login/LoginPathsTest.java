@@ -21,6 +21,7 @@ import io.heliograph.access.Grant;
 import io.heliograph.access.Right;
 import io.heliograph.access.login.LoginServer.Refusal;
 import io.heliograph.access.login.LoginServer.Session;
+import io.heliograph.testkit.UnusedPort;
 import io.heliograph.testkit.VirtualClock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -504,9 +505,12 @@ class LoginPathsTest {
 
   @Test
   void provider_that_is_away_fails_the_login_and_not_the_start() throws IOException {
-    silentProvider().close();
+    try (UnusedPort port = UnusedPort.reserve()) {
+      issuer = URI.create("http://127.0.0.1:" + port.number());
+      server = start();
 
-    assertRefused(logIn(STAFF), "provider", "discovery: no connection");
+      assertRefused(logIn(STAFF), "provider", "discovery: no connection");
+    }
   }
 
   @Test

@@ -1,11 +1,11 @@
 package io.heliograph.objectstore.s3;
 
 import io.heliograph.objectstore.ObjectStoreConfig;
+import io.heliograph.testkit.UnusedPort;
 import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +22,6 @@ public final class Versitygw implements AutoCloseable {
   private static final String HOST = "127.0.0.1";
   private static final Duration POLL = Duration.ofMillis(20);
   private static final int POLLS_MAX = 3000;
-
-  /** Another process may take a free port first. */
-  private static final int STARTS_MAX = 3;
 
   private final Process process;
   private final int port;
@@ -52,8 +49,8 @@ public final class Versitygw implements AutoCloseable {
     }
     Files.createDirectories(directory.resolve("buckets").resolve(LocalS3.BUCKET));
     Path log = directory.resolve("versitygw.log");
-    for (int start = 0; start < STARTS_MAX; start++) {
-      Versitygw server = launch(program.get(), directory.resolve("buckets"), log);
+    try (UnusedPort port = UnusedPort.reserve()) {
+      Versitygw server = launch(program.get(), directory.resolve("buckets"), log, port.number());
       if (server.awaitPort()) {
         return Optional.of(server);
       }
@@ -76,11 +73,8 @@ public final class Versitygw implements AutoCloseable {
     process.destroyForcibly().onExit().join();
   }
 
-  private static Versitygw launch(Path program, Path buckets, Path log) throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.ofLiteral(HOST))) {
-      port = free.getLocalPort();
-    }
+  private static Versitygw launch(Path program, Path buckets, Path log, int port)
+      throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
             program.toString(),
