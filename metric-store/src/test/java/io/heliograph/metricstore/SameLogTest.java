@@ -15,6 +15,7 @@ import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.Fault;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.Test;
  */
 class SameLogTest {
 
-  private static final int KILLS = 100;
+  private static final int KILLS = Rounds.of(25, 100);
   private static final int FRAMES = 2_500;
   private static final int TENANTS = 3;
   private static final long SPREAD_NANOS = Duration.ofHours(30).toNanos();
@@ -122,18 +123,27 @@ class SameLogTest {
 
   @Test
   void stores_fedWithTheSameLog_haveTheSameBlocksAndAnswers() throws IOException {
-    requireTheSame(Seeds.random("stores_fedWithTheSameLog_haveTheSameBlocksAndAnswers"), false, 40);
+    SplittableRandom random = Seeds.random("stores_fedWithTheSameLog_haveTheSameBlocksAndAnswers");
+    requireTheSame(log(random, false, Rounds.of(FRAMES / 2, FRAMES)), random, 40);
   }
 
   /** Without overflow series: sums of logarithms that are added up there differ in the last bit. */
   @Test
   void stores_fedWithTheSameSpans_makeTheSameMetrics() throws IOException {
-    requireTheSame(Seeds.random("stores_fedWithTheSameSpans_makeTheSameMetrics"), true, 1_000_000);
+    SplittableRandom random = Seeds.random("stores_fedWithTheSameSpans_makeTheSameMetrics");
+    requireTheSame(log(random, true, Rounds.of(FRAMES / 5, FRAMES)), random, 1_000_000);
   }
 
-  private static void requireTheSame(SplittableRandom random, boolean hasSpans, int maxSeries)
+  /** This log ends just after size retention has dropped all but a few large blocks. */
+  @Test
+  void stores_withFewBlocksLeftByRetention_areTheSame() throws IOException {
+    SplittableRandom random =
+        Seeds.random("stores_fedWithTheSameSpans_makeTheSameMetrics", 0x2926fdb133f686aeL);
+    requireTheSame(log(random, true, FRAMES), random, 1_000_000);
+  }
+
+  private static void requireTheSame(List<IngestFrame> log, SplittableRandom random, int maxSeries)
       throws IOException {
-    List<IngestFrame> log = log(random, hasSpans, FRAMES);
 
     Path calm = FaultFileSystem.create().path("/metrics");
     VirtualClock clock = new VirtualClock(StoreHarness.START);
@@ -148,12 +158,13 @@ class SameLogTest {
     right.checkpoint();
 
     assertThat(interrupted.kills).isGreaterThanOrEqualTo(KILLS);
-    assertThat(sealed(interrupted.files.path("/metrics"))).isEqualTo(sealed(calm));
+    assertThat(sealed(interrupted.files.path("/metrics"))).isNotEmpty().isEqualTo(sealed(calm));
     for (int tenant = 0; tenant <= TENANTS; tenant++) {
       assertThat(StoreHarness.read(right, "tenant-" + tenant, StoreHarness.everything()))
           .isEqualTo(StoreHarness.read(left, "tenant-" + tenant, StoreHarness.everything()));
     }
-    assertThat(left.statistics().blocks()).isGreaterThan(10);
+    // The number of blocks is no measure of the work done: it falls with each merge and each drop.
+    assertThat(left.statistics().compactions()).isGreaterThan(log.size() / 10);
     left.close();
     right.close();
   }
