@@ -10,6 +10,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.Fault;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -23,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class LogIndexCrashTest {
 
   private static final int FRAMES = 24;
-  private static final int CRASHES = Integer.getInteger("heliograph.test.crashes", 60);
+  private static final int CRASHES =
+      Integer.getInteger("heliograph.test.crashes", Rounds.of(20, 60));
 
   private static final LogIndexConfig CONFIG = SmallConfig.of(16, Duration.ofSeconds(45));
 

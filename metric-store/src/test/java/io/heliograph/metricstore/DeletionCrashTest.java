@@ -6,6 +6,7 @@ import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.Fault;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class DeletionCrashTest {
 
-  private static final int CRASHES = 150;
+  private static final int CRASHES = Rounds.of(30, 150);
   private static final int STEPS = 80;
   private static final String TENANT = "tenant";
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.Fault;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 class MetricStoreCrashTest {
 
-  private static final int CRASHES = 150;
+  private static final int CRASHES = Rounds.of(30, 150);
   private static final int FRAMES = 120;
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.tracestore.search.NumberRange;
@@ -36,7 +37,7 @@ class TraceSearchRandomizedTest {
   @Test
   void search_pageByPageWhileSpansArrive_agreesWithReference() {
     try (TestStore store = new TestStore(TestStore.SMALL, FaultFileSystem.create())) {
-      for (int round = 0; round < 45; round++) {
+      for (int round = 0; round < Rounds.of(20, 45); round++) {
         for (int i = random.nextInt(8); i >= 0; i--) {
           send(store);
         }

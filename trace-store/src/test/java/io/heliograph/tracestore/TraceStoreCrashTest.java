@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.Fault;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -28,7 +29,8 @@ import org.junit.jupiter.api.Test;
  */
 class TraceStoreCrashTest {
 
-  private static final int CRASHES = Integer.getInteger("heliograph.test.crashes", 80);
+  private static final int CRASHES =
+      Integer.getInteger("heliograph.test.crashes", Rounds.of(16, 80));
 
   private final SplittableRandom random = Seeds.random("TraceStoreCrashTest");
   private final RandomTraces traces = new RandomTraces(random, 15);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.ingestlog.LogEntry.Gap;
 import io.heliograph.ingestlog.LogEntry.GapReason;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -24,7 +25,7 @@ public abstract class LogConsumerContractTest {
   /** Frames that a history has, time frames not counted. */
   private static final int FRAMES = 120;
 
-  private static final int HISTORIES = 8;
+  private static final int HISTORIES = Rounds.of(2, 8);
 
   private final SplittableRandom random = Seeds.random(getClass().getSimpleName());
 

@@ -8,6 +8,7 @@ import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.LogContents;
 import io.heliograph.ingestlog.TestFrames;
 import io.heliograph.kafkabrokers.LocalBrokers;
+import io.heliograph.testkit.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -118,7 +119,7 @@ class BrokerLossIT {
                 0,
                 1,
                 TimeUnit.MILLISECONDS);
-        for (int move = 0; move < 15; move++) {
+        for (int move = 0; move < Rounds.of(6, 15); move++) {
           Collections.rotate(replicas, 1);
           moveLeader(admin, replicas);
           long before = sent.get();

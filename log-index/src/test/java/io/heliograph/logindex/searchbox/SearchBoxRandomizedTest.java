@@ -1,5 +1,6 @@
 package io.heliograph.logindex.searchbox;
 
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -7,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class SearchBoxRandomizedTest {
 
-  private static final int ROUNDS = 30_000;
+  private static final int ROUNDS = Rounds.of(3_000, 30_000);
 
   private static final List<String> PIECES =
       List.of(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What is in the parts is what was in the request, but for items that fit in no part. */
 class RequestCutterRandomizedTest {
 
-  private static final int REQUESTS = 400;
+  private static final int REQUESTS = Rounds.of(80, 400);
 
   /** Of lengths and tags, which the cutter reserves for. */
   private static final int FRAMING_BYTES_MAX = 60;

@@ -11,6 +11,7 @@ import io.heliograph.api.v1.SpanMetrics;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceSummary;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import io.opentelemetry.proto.trace.v1.ScopeSpans;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ChangesRandomizedTest {
 
   private static final long SECOND = 1_000_000_000;
-  private static final int ROUNDS = 12;
+  private static final int ROUNDS = Rounds.of(4, 12);
   private static final int REQUESTS = 15;
 
   private final SplittableRandom random = Seeds.random("ChangesRandomizedTest");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.storage.file.StorageException;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.Fault;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 class DocumentStoreCrashTest {
 
-  private static final int HISTORIES = 60;
+  private static final int HISTORIES = Rounds.of(15, 60);
   private static final int FRAMES = 400;
   private static final int DOCUMENTS = 12;
 

@@ -2,6 +2,7 @@ package io.heliograph.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,8 +23,8 @@ class KillIT {
   private static final int CHECK_EVERY = 5;
   private static final int SENDERS = 3;
 
-  /** What a start takes at most, and a stop. */
-  private static final int START_MILLIS = 1_500;
+  /** With fewer kills, writing the JVM's AOT cache takes longer than it saves. */
+  private static final int KILLS_FOR_AOT_CACHE = 10;
 
   private static final int STOP_MILLIS = 500;
 
@@ -35,25 +36,23 @@ class KillIT {
   @Test
   @Timeout(1_200)
   void acknowledged_items_are_found_exactly_once_after_every_kill() throws Exception {
-    int kills = Integer.getInteger(KILLS, 10);
+    int kills = Integer.getInteger(KILLS, Rounds.of(3, 10));
     QuickJava java = QuickJava.open(directory.resolve("java"));
     try (ServerProcess process = new ServerProcess(java, directory.resolve("data"), directory)) {
-      process.learn();
+      if (kills >= KILLS_FOR_AOT_CACHE) {
+        process.learn();
+      }
       for (int kill = 1; kill <= kills; kill++) {
         process.start();
-        switch (random.nextInt(5)) {
-          case 0 -> process.killWithin(Duration.ofMillis(random.nextInt(START_MILLIS)));
-          case 1, 2 -> {
-            send(process);
-            process.stopAndKillWithin(Duration.ofMillis(random.nextInt(STOP_MILLIS)));
-          }
-          default -> killWhileSending(process);
+        switch (kill % 5) {
+          case 1, 4 -> killWhileSending(process);
+          case 3 -> killWhileStarting(process);
+          default -> killWhileStopping(process);
         }
-        if (kill % CHECK_EVERY == 0) {
+        if (kill % CHECK_EVERY == 0 || kill == kills) {
           check(process);
         }
       }
-      check(process);
     }
     assertThat(items.acknowledgedCount()).isPositive();
     Tally.note("kills", kills, items.acknowledgedCount() * NumberedRequests.ITEMS);
@@ -67,7 +66,11 @@ class KillIT {
     }
   }
 
-  private void send(ServerProcess process) throws Exception {
+  private void killWhileStarting(ServerProcess process) throws Exception {
+    process.killWithin(Duration.ofMillis(random.nextLong(process.lastStartTime().toMillis() + 1)));
+  }
+
+  private void killWhileStopping(ServerProcess process) throws Exception {
     process.awaitReady();
     try (ServerClient client = process.client()) {
       int count = 1 + random.nextInt(100);
@@ -75,6 +78,7 @@ class KillIT {
         assertThat(items.sendNext(client)).as("acknowledged").isTrue();
       }
     }
+    process.stopAndKillWithin(Duration.ofMillis(random.nextInt(STOP_MILLIS)));
   }
 
   private void check(ServerProcess process) throws Exception {

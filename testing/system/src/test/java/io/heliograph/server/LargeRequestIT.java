@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.otlp.OtlpValues;
 import io.heliograph.testkit.requests.LargeRequest;
@@ -23,6 +24,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
@@ -38,7 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class LargeRequestIT {
 
-  private static final int BYTES = 30 << 20;
+  /** Both are above Armeria's default limit of 10 MiB. */
+  private static final int BYTES = Rounds.of(11, 30) << 20;
+
+  private static final int GRPC_SENDERS = Rounds.of(2, 4);
   private static final int SPANS = 18_000;
   private static final String PROTOBUF = "application/x-protobuf";
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
@@ -47,7 +52,7 @@ class LargeRequestIT {
   @TempDir static Path directory;
 
   @Test
-  void requests_of_30_megabytes_are_taken_on_every_path() throws Exception {
+  void large_requests_are_taken_on_every_path() throws Exception {
     try (HeliographServer server = RunningServer.start(directory);
         HttpClient client = HttpClient.newHttpClient()) {
       for (LargeRequest request :
@@ -75,13 +80,10 @@ class LargeRequestIT {
       process.start("-Xmx512m", "-XX:+ExitOnOutOfMemoryError");
       process.awaitReady();
       List<Callable<Boolean>> senders =
-          List.of(
-              () -> isTaken(client, request),
-              () -> isTaken(client, request),
-              () -> isTaken(client, request),
-              () -> isTaken(client, request),
-              () -> client.post("/v1/traces", PROTOBUF, body) == 200,
-              () -> client.post("/v1/traces", PROTOBUF, gzip, "content-encoding", "gzip") == 200);
+          new ArrayList<>(Collections.nCopies(GRPC_SENDERS, () -> isTaken(client, request)));
+      senders.add(() -> client.post("/v1/traces", PROTOBUF, body) == 200);
+      senders.add(
+          () -> client.post("/v1/traces", PROTOBUF, gzip, "content-encoding", "gzip") == 200);
       List<Future<?>> sent = new ArrayList<>();
       for (Callable<Boolean> sender : senders) {
         sent.add(

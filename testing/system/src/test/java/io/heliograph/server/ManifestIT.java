@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.heliograph.api.v1.GetSeriesRequest;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.otlp.OtlpTruth;
 import io.heliograph.testkit.otlp.OtlpValues;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(300)
 class ManifestIT {
 
-  private static final int SEEDS = 3;
+  private static final int SEEDS = Rounds.of(1, 3);
   private static final int TRACES = 60;
   private static final int EXPORTS = 12;
   private static final SplittableRandom random = Seeds.random("ManifestIT");

@@ -62,7 +62,9 @@ public final class QuickJava {
 
   /** Runs the program with what the JVM has learnt, if it has. */
   public List<String> command(Class<?> program, String... arguments) {
-    return command("-XX:AOTCache=" + cache(), program, arguments);
+    // Naming a missing cache would also turn off the JDK's own class data archive.
+    String cacheOption = Files.exists(cache()) ? "-XX:AOTCache=" + cache() : "-Xshare:auto";
+    return command(cacheOption, program, arguments);
   }
 
   private Path cache() {

@@ -27,6 +27,8 @@ final class ServerProcess implements AutoCloseable {
   private final int httpPort = ReservedPorts.next();
   private final int queryPort = ReservedPorts.next();
   private @Nullable Process process;
+  private long startedNanos;
+  private Duration lastStartTime = Duration.ZERO;
 
   ServerProcess(QuickJava java, Path dataDirectory, Path outputDirectory) {
     this(java, dataDirectory, outputDirectory, Map.of());
@@ -64,6 +66,7 @@ final class ServerProcess implements AutoCloseable {
   }
 
   private void start(List<String> command) throws IOException {
+    startedNanos = System.nanoTime();
     process =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
@@ -94,6 +97,12 @@ final class ServerProcess implements AutoCloseable {
           .atMost(START_PATIENCE)
           .until(() -> isReady(client));
     }
+    lastStartTime = Duration.ofNanos(System.nanoTime() - startedNanos);
+  }
+
+  /** How long the last start took that {@link #awaitReady} waited for. */
+  Duration lastStartTime() {
+    return lastStartTime;
   }
 
   private boolean isReady(ServerClient client) throws IOException, InterruptedException {

@@ -8,6 +8,7 @@ import io.heliograph.ingestlog.LogContents;
 import io.heliograph.ingestlog.TestFrames;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.file.StorageException;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.Fault;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.Test;
  */
 class FileIngestLogCrashTest {
 
-  private static final int POWER_LOSSES = Integer.getInteger("heliograph.test.powerLosses", 3_000);
+  private static final int POWER_LOSSES =
+      Integer.getInteger("heliograph.test.powerLosses", Rounds.of(600, 3_000));
 
   /** What clients and consumers know: it survives every crash. */
   private static final class World {

@@ -8,6 +8,7 @@ import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.partition.PartitionDirectories;
 import io.heliograph.storage.partition.format.PartitionId;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.Fault;
@@ -93,7 +94,9 @@ class DeletionCrashTest {
     assertThat(PartitionDirectories.children(whole.path("/store/" + TENANT)))
         .as("old partitions are deleted")
         .allMatch(child -> PartitionId.ofDirectoryName(child.getFileName().toString()).isPresent());
-    for (int round = 0; round < Integer.getInteger("heliograph.test.crashes", 50); round++) {
+    for (int round = 0;
+        round < Integer.getInteger("heliograph.test.crashes", Rounds.of(20, 50));
+        round++) {
       FaultFileSystem files = FaultFileSystem.create();
       long at = random.nextLong(whole.operations());
       files.failOperation(at, Fault.CRASH);

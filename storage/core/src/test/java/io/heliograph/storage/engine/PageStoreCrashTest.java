@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.Fault;
@@ -26,7 +27,8 @@ class PageStoreCrashTest {
 
   private static final String TENANT = "a";
   private static final int FRAMES = 90;
-  private static final int CRASHES = Integer.getInteger("heliograph.test.crashes", 50);
+  private static final int CRASHES =
+      Integer.getInteger("heliograph.test.crashes", Rounds.of(15, 50));
 
   private final SplittableRandom random = Seeds.random("PageStoreCrashTest");
   private final VirtualClock clock = new VirtualClock(Instant.parse("2026-01-01T00:00:00Z"));

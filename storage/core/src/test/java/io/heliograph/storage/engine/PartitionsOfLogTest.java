@@ -7,6 +7,7 @@ import io.heliograph.storage.engine.shard.PageStoreConfig;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.format.PartitionManifest;
 import io.heliograph.storage.partition.format.PartitionState;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class PartitionsOfLogTest {
 
   private static final String[] TENANTS = {"a", "b", "c"};
-  private static final int FRAMES = 1_500;
+  private static final int FRAMES = Rounds.of(750, 1_500);
 
   private static final PageStoreConfig CONFIG =
       new PageStoreConfig(

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.heliograph.server.NumberedRequests;
 import io.heliograph.server.Tally;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.Operation;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ class StorageCrashTest {
   @Test
   void acknowledged_items_are_found_exactly_once_after_every_power_loss() throws Exception {
     SplittableRandom random = Seeds.random("StorageCrashTest");
-    int losses = Integer.getInteger(LOSSES, 2_000);
+    int losses = Integer.getInteger(LOSSES, Rounds.of(300, 2_000));
     Stages stages = new Stages();
     List<Callable<Long>> histories = new ArrayList<>();
     for (int left = losses; left > 0; left -= LOSSES_OF_HISTORY) {

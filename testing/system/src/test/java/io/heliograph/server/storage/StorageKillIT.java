@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.server.NumberedRequests;
 import io.heliograph.server.QuickJava;
 import io.heliograph.server.Tally;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,9 @@ class StorageKillIT {
   /** So that there is never so much data that reading it takes long. */
   private static final int KILLS_OF_HISTORY = 21;
 
+  /** One in each stage, and one in a start that finds data. */
+  private static final int SHORT_KILLS = KillStage.values().length + 1;
+
   private final Map<KillStage, Integer> stages = new ConcurrentSkipListMap<>();
 
   @TempDir Path directory;
@@ -40,7 +44,7 @@ class StorageKillIT {
   @Timeout(3_600)
   void acknowledged_items_are_found_exactly_once_after_every_kill() throws Exception {
     SplittableRandom random = Seeds.random("StorageKillIT");
-    int kills = Integer.getInteger(KILLS, KILLS_OF_HISTORY);
+    int kills = Integer.getInteger(KILLS, Rounds.of(SHORT_KILLS, KILLS_OF_HISTORY));
     QuickJava java = QuickJava.open(directory.resolve("java"));
     history(java, "learning", random.nextLong()).learn();
     List<Callable<Long>> histories = new ArrayList<>();

@@ -10,6 +10,7 @@ import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.server.NumberedRequests;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.VirtualClock;
 import java.time.Duration;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
 class StoresOnOneLogTest {
 
   private static final int FRAMES = 2_000;
-  private static final int KILLS = 100;
+  private static final int KILLS = Rounds.of(25, 100);
 
   /** Requests after which rows are deleted. */
   private static final long DELETION_INTERVAL = 25L * NumberedRequests.ROUND;
