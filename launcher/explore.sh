@@ -1,12 +1,18 @@
-# The part of soak that looks for new failures: unit tests with new seeds, and the fuzzers.
+# The part of soak that looks for new failures: Java tests with new seeds, and the fuzzers.
 
-# Runs all unit tests $1 times, each time with a new seed.
+# Runs all Java tests $1 times in their long form, each time with a new seed. This includes the tests
+# that need versitygw, Prometheus and promtool.
 soak_seeds() {
+  [ "$1" -gt 0 ] || return 0
+  say "building versitygw, Prometheus and promtool"
+  "$root/testing/install-programs.sh" "$root/target/programs" ||
+    fail "testing/install-programs.sh failed, see above; it needs Go (--seeds 0 skips this part)"
+  PATH=$root/target/programs:$PATH
   round=1
   while [ "$round" -le "$1" ]; do
     seed=$(new_seed)
-    say "unit tests with seed $seed: $round of $1"
-    explore "seed-$seed" "-Dheliograph.test.seed=$seed" -DskipITs verify
+    say "Java tests with seed $seed: $round of $1"
+    explore "seed-$seed" "-Dheliograph.test.seed=$seed" -Dheliograph.test.long=true verify
     round=$((round + 1))
   done
 }
@@ -40,7 +46,7 @@ explore() {
   mkdir -p "$root/target/soak"
   log=target/soak/failed-$1.log
   shift
-  "$root/mvnw" -q -f "$root/pom.xml" --batch-mode "$@" >"$root/$log" 2>&1 ||
+  "$root/mvnw" -q -f "$root/pom.xml" --batch-mode -Dheliograph.warmJavac "$@" >"$root/$log" 2>&1 ||
     fail "a test failed, see $log; to repeat it: ${JAZZER_FUZZ:+JAZZER_FUZZ=1 }./mvnw $*"
   rm "$root/$log"
 }

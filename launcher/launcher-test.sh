@@ -464,13 +464,16 @@ soak_explores() {
   printf '%s\n' '  @FuzzTest' '  void reads(byte[] bytes) {' >"$work/clone/proto/src/test/AFuzzer.java"
   mkdir -p "$work/clone/target/released"
   cp -R "$work/clone/proto" "$work/clone/target/released/"
+  printf '#!/bin/sh\nmkdir "$@"\n' >"$work/clone/testing/install-programs.sh"
+  chmod +x "$work/clone/testing/install-programs.sh"
   set -- soak --storage-kills 0 --kills 0 --power-losses 0 --zone-rounds 0
   heliograph "$@" --seeds 2 --fuzz-seconds 0 && [ "$(builds)" = 2 ] &&
-    grep -q -e '-Dheliograph.test.seed=[0-9a-f]\{16\} ' "$work/clone/last-build" &&
+    grep -q -e '-Dheliograph.test.seed=[0-9a-f]\{16\} -Dheliograph.test.long=true ' "$work/clone/last-build" &&
+    [ -d "$work/clone/target/programs" ] &&
     heliograph "$@" --seeds 0 --fuzz-seconds 7 && [ "$(builds)" = 3 ] &&
     grep -q -e '-pl proto -am -Dtest=AFuzzer#reads .*max_duration=7s' "$work/clone/last-build"
 }
-test_that "soak runs the unit tests with new seeds, and each fuzzer" soak_explores
+test_that "soak runs the long tests with new seeds, and each fuzzer" soak_explores
 
 soak_wants_numbers() {
   ! heliograph soak --kills many && grep -q "kills: 'many' (expected: a number)" "$work/stderr"

@@ -21,7 +21,8 @@ root and ip of iproute2, and is skipped without them.
   --kills N          real SIGKILLs of a server that is sent to
   --power-losses N   power losses of log and stores on a fault-injecting file system
   --restart          forget what earlier runs have done
-  --seeds N          runs of all unit tests, each with a new seed (3)
+  --seeds N          runs of all Java tests in their long form, each with a new seed (3); builds
+                     versitygw, Prometheus and promtool for them, which needs Go
   --fuzz-seconds N   time for each fuzzer (300)
   --zone-rounds N    rounds of nine faults in the zones, some minutes each (1)
   --zones-only       nothing but the zones

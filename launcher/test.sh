@@ -3,7 +3,7 @@
 test_usage() {
   cat <<'END'
 Usage: heliograph test [--quick | MODULE...] [--third-party DIR] [--seed HEX] [--coverage]
-                       [--allowed-skips FILE]
+                       [--allowed-skips FILE] [--long]
 
 Without a module, builds and tests everything: Java, packages, clients and the UI.
 
@@ -13,6 +13,7 @@ Without a module, builds and tests everything: Java, packages, clients and the U
   --seed HEX         another seed for randomized tests than the fixed default
   --coverage         write a report to target/site/jacoco in each Java module
   --allowed-skips F  fail on a skipped test that matches no regular expression in this file
+  --long             the long form of Java's randomized and crash tests, which soak runs
 END
 }
 
@@ -43,6 +44,7 @@ read_test_options() {
         maven_options="$maven_options -Dheliograph.test.seed=$2"
         shift
         ;;
+      --long) maven_options="$maven_options -Dheliograph.test.long=true" ;;
       -h | --help) test_usage && exit ;;
       -*) fail "unknown option: $1 (./heliograph test --help lists them)" ;;
       *)
@@ -175,7 +177,7 @@ verify_java() {
   java_output=$stamps/java.txt
   mkdir -p "$stamps"
   # shellcheck disable=SC2086 # options are separated by spaces
-  maven "$java_output" --fail-at-end ${maven_options:-} \
+  maven "$java_output" --fail-at-end -Dheliograph.warmJavac ${maven_options:-} \
     "-Dheliograph.test.thirdParty=${third_party:-}" "$@" verify
   status=0
   maven_has_passed "$java_output" || status=1
