@@ -24,6 +24,9 @@ import picocli.CommandLine.Command;
       ExplainCommand.class,
       GrowthCommand.class,
       HostileCommand.class,
+      QueriesCommand.class,
+      DashboardCommand.class,
+      DetectionCommand.class,
       GaugesCommand.class,
       AllCommand.class
     })

@@ -88,12 +88,24 @@ final class BenchOptions {
 
   /** An empty directory of this name, on the disk that is measured. */
   Path workDirectory(String name) throws IOException {
-    Path base = work == null ? root().resolve("bench/target/bench") : work;
-    Path directory = base.toAbsolutePath().resolve(name);
-    if (Files.exists(directory)) {
-      DirectoryTree.delete(directory);
-    }
+    Path directory = keptDirectory(name);
+    DirectoryTree.delete(directory);
     return Files.createDirectories(directory);
+  }
+
+  /** The same directory, with the files of an earlier run. */
+  Path keptDirectory(String name) throws IOException {
+    Path base = work == null ? root().resolve("bench/target/bench") : work;
+    return Files.createDirectories(base.toAbsolutePath().resolve(name));
+  }
+
+  /** Builds otlpload, for a command that has no other source of data. */
+  Otlpload otlpload() throws IOException, InterruptedException {
+    Path sources =
+        Otlpload.find(root())
+            .orElseThrow(() ->
+                new IOException("cannot build bench/otlpload: install Go and put it on the PATH"));
+    return Otlpload.build(sources, workDirectory("otlpload"));
   }
 
   /** The directory of third-party data sets, if one was given. */

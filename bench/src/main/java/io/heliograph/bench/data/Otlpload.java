@@ -10,7 +10,19 @@ import java.util.Optional;
 /** The Go program that makes the data sets which the peers were measured with. */
 public final class Otlpload {
 
-  private Otlpload() {}
+  private final Path program;
+
+  private Otlpload(Path program) {
+    this.program = program;
+  }
+
+  /** Compiles the sources into a program in {@code directory}. */
+  public static Otlpload build(Path sources, Path directory)
+      throws IOException, InterruptedException {
+    Path program = directory.toAbsolutePath().resolve("otlpload");
+    execute(sources, List.of("go", "build", "-o", program.toString(), "."));
+    return new Otlpload(program);
+  }
 
   /** The folder of its sources in the clone {@code root}; empty if Go is not installed. */
   public static Optional<Path> find(Path root) {
@@ -21,12 +33,9 @@ public final class Otlpload {
 
   static void generate(Path sources, Path directory, DataSetSize size, long seed)
       throws IOException, InterruptedException {
-    Path program = directory.resolve("otlpload");
-    run(sources, List.of("go", "build", "-o", program.toString(), "."));
     List<String> command =
         new ArrayList<>(
             List.of(
-                program.toString(),
                 "gen",
                 "-seed=" + seed,
                 "-traces=" + size.traces(),
@@ -40,10 +49,17 @@ public final class Otlpload {
       command.add("-metric-batch=" + items);
       command.add("-batch-delay=" + DataSet.SPAN.toSeconds() + "s");
     }
-    run(sources, command);
+    build(sources, directory).run(command);
   }
 
-  private static void run(Path directory, List<String> command)
+  /** Runs one of the program's commands to its end. */
+  public void run(List<String> arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(program.toString()));
+    command.addAll(arguments);
+    execute(program.resolveSibling("."), command);
+  }
+
+  private static void execute(Path directory, List<String> command)
       throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(command)

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A server that others run, where its program is on the PATH. */
-enum Peer {
+public enum Peer {
   VICTORIA_TRACES(
       "VictoriaTraces", "victoria-traces", Signal.TRACES, "/insert/opentelemetry/v1/traces"),
   VICTORIA_LOGS("VictoriaLogs", "victoria-logs", Signal.LOGS, "/insert/opentelemetry/v1/logs"),
@@ -16,16 +16,17 @@ enum Peer {
       "VictoriaMetrics", "victoria-metrics", Signal.METRICS, "/opentelemetry/v1/metrics"),
   PROMETHEUS("Prometheus", "prometheus", Signal.METRICS, "/api/v1/otlp/v1/metrics") {
     @Override
-    List<String> options(Path directory, int port) {
+    public List<String> options(Path directory, int port) {
       return List.of(
           "--config.file=/dev/null",
           "--storage.tsdb.path=" + directory,
           "--web.listen-address=127.0.0.1:" + port,
-          "--web.enable-otlp-receiver");
+          "--web.enable-otlp-receiver",
+          "--web.enable-remote-write-receiver");
     }
 
     @Override
-    String readyPath() {
+    public String readyPath() {
       return "/-/ready";
     }
   };
@@ -43,34 +44,34 @@ enum Peer {
   }
 
   /** The peers that take a signal. */
-  static List<Peer> of(Signal signal) {
+  public static List<Peer> of(Signal signal) {
     return Stream.of(values()).filter(peer -> peer.signal == signal).toList();
   }
 
   /** Its options, to listen on a port and to store in a directory; by default VictoriaMetrics'. */
-  List<String> options(Path directory, int port) {
+  public List<String> options(Path directory, int port) {
     return List.of("-storageDataPath=" + directory, "-httpListenAddr=127.0.0.1:" + port);
   }
 
   /** Where it says that it is ready. */
-  String readyPath() {
+  public String readyPath() {
     return "/health";
   }
 
   /** Where it takes export requests. */
-  URI address(int port) {
+  public URI address(int port) {
     return URI.create("http://127.0.0.1:" + port + path);
   }
 
-  boolean isInstalled() {
+  public boolean isInstalled() {
     return Programs.isOnPath(program);
   }
 
-  String program() {
+  public String program() {
     return program;
   }
 
-  String title() {
+  public String title() {
     return title;
   }
 }

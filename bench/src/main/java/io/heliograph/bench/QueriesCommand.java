@@ -1,0 +1,80 @@
+package io.heliograph.bench;
+
+import io.heliograph.bench.data.DataSet;
+import io.heliograph.bench.race.QueryRace;
+import io.heliograph.bench.race.RaceOptions;
+import io.heliograph.bench.result.Circumstances;
+import io.heliograph.bench.result.Section;
+import io.heliograph.ingestlog.Signal;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Measures the latency of LogQL, TraceQL and PromQL queries against the peers. */
+@Command(
+    name = "queries",
+    description = "LogQL, TraceQL and PromQL against the peers on the PATH, on the same data.",
+    mixinStandardHelpOptions = true)
+final class QueriesCommand implements Callable<Integer> {
+
+  private static final double QUICK_SHARE = 0.02;
+
+  @Mixin private BenchOptions options = new BenchOptions();
+
+  @Option(
+      names = "--signal",
+      paramLabel = "NAME",
+      split = ",",
+      defaultValue = "logs,traces,metrics",
+      description = "signals to measure (${DEFAULT-VALUE})")
+  private List<Signal> signals = new ArrayList<>();
+
+  @Option(
+      names = "--scale",
+      paramLabel = "FACTOR",
+      defaultValue = "1",
+      description = "1 is 4 million log records, 3.6 million spans and 50,000 series")
+  private double scale;
+
+  @Option(
+      names = "--only",
+      paramLabel = "TEXT",
+      description = "only queries with TEXT in their name")
+  private String only = "";
+
+  @Option(
+      names = "--reuse-data",
+      description = "keep the servers' data from the last run with this scale and seed")
+  private boolean reusesData;
+
+  @Override
+  public Integer call() throws Exception {
+    RaceOptions race =
+        options.isQuick()
+            ? new RaceOptions(
+                scale * QUICK_SHARE, options.seed(), only, Duration.ZERO, Duration.ZERO)
+            : new RaceOptions(
+                scale, options.seed(), only, Duration.ofSeconds(4), Duration.ofMillis(700));
+    String scaleText = BigDecimal.valueOf(race.scale()).stripTrailingZeros().toPlainString();
+    Circumstances circumstances =
+        options.circumstances("otlpload, seed " + options.seed() + ", scale " + scaleText);
+    QueryRace queries = new QueryRace(BenchOptions.server(), options.otlpload(), race);
+    List<Section> sections = new ArrayList<>();
+    for (Signal signal : signals) {
+      String name =
+          "queries-" + DataSet.nameOf(signal) + "-x" + scaleText + "-seed" + options.seed();
+      sections.addAll(
+          queries.run(
+              signal, reusesData ? options.keptDirectory(name) : options.workDirectory(name)));
+    }
+    String result =
+        BenchOptions.resultName("queries", signals) + (scale == 1 ? "" : "-x" + scaleText);
+    options.write(result, "Queries against the peers", circumstances, sections);
+    return 0;
+  }
+}

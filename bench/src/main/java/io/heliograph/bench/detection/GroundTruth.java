@@ -1,0 +1,14 @@
+package io.heliograph.bench.detection;
+
+import java.util.List;
+
+/**
+ * The facts about a fleet that its alerts are scored against.
+ *
+ * @param callsPerSecond of each service's busiest operation
+ */
+record GroundTruth(
+    CallTree calls,
+    List<Double> callsPerSecond,
+    List<InjectedFault> faults,
+    List<HarmlessEvents.Spike> spikes) {}

@@ -1,0 +1,84 @@
+package io.heliograph.bench.race;
+
+import io.heliograph.bench.ingest.Peer;
+import io.heliograph.bench.process.MeasuredProcess;
+import io.heliograph.bench.process.Ports;
+import io.heliograph.bench.server.ServerUnderTest;
+import io.heliograph.ingestlog.Signal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A running server in the race. Immutable.
+ *
+ * @param title of its column in the results
+ * @param root URL of its query port
+ * @param destination the option that makes otlpload send the signal to it
+ * @param store the directory of the signal's data
+ */
+record Competitor(
+    String title, MeasuredProcess process, String root, String destination, Path store) {
+
+  static final String HELIOGRAPH = "Heliograph";
+
+  private static final Duration IDLE_PERIOD = Duration.ofSeconds(5);
+  private static final Duration IDLE_CPU = Duration.ofMillis(250);
+  private static final int MOST_IDLE_PERIODS = 120;
+
+  static Competitor of(ServerUnderTest server, Signal signal) {
+    String destination =
+        signal == Signal.METRICS
+            ? "-url=" + server.prometheusApi() + "/write"
+            : "-grpc=127.0.0.1:" + server.grpcPort();
+    return new Competitor(
+        HELIOGRAPH, server.process(), server.queryPort(), destination, server.store(signal));
+  }
+
+  /** Starts a peer with its default settings. The caller closes the process. */
+  static Competitor start(Peer peer, Signal signal, Path directory)
+      throws IOException, InterruptedException {
+    int port = Ports.free();
+    Path data = Files.createDirectories(directory).resolve("data");
+    List<String> command = new ArrayList<>(List.of(peer.program()));
+    command.addAll(peer.options(data, port));
+    MeasuredProcess process = MeasuredProcess.start(command, directory.resolve("server.out"));
+    try {
+      Ports.awaitOk(process, port, peer.readyPath());
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      process.close();
+      throw e;
+    }
+    String root = "http://127.0.0.1:" + port;
+    String destination =
+        signal == Signal.METRICS
+            ? "-url=" + root + "/api/v1/write"
+            : "-http-url=" + peer.address(port);
+    return new Competitor(peer.title(), process, root, destination, data);
+  }
+
+  HttpQuery request(Signal signal, RaceQuery query, Seconds range) {
+    return title.equals(HELIOGRAPH)
+        ? HttpQuery.ofHeliograph(root, signal, query, range)
+        : HttpQuery.ofPeer(root, signal, query, range);
+  }
+
+  long cpuNanos() {
+    return process.cpuTime().nanos();
+  }
+
+  /** Waits until the server has stopped indexing, merging and compiling; ten minutes at most. */
+  void awaitIdle() throws InterruptedException {
+    for (int i = 0; i < MOST_IDLE_PERIODS; i++) {
+      long before = cpuNanos();
+      TimeUnit.NANOSECONDS.sleep(IDLE_PERIOD.toNanos());
+      if (cpuNanos() - before < IDLE_CPU.toNanos()) {
+        return;
+      }
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package io.heliograph.bench.race;
+
+import com.google.common.io.Closer;
+import io.heliograph.bench.data.DataSet;
+import io.heliograph.bench.data.Otlpload;
+import io.heliograph.bench.ingest.Peer;
+import io.heliograph.bench.process.ServerCommand;
+import io.heliograph.bench.result.Section;
+import io.heliograph.bench.server.ServerUnderTest;
+import io.heliograph.ingestlog.Signal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Fills Heliograph and its peers with the same data, then runs the same queries on each in turn,
+ * with default settings and result caches bypassed. Confined to one thread.
+ */
+public final class QueryRace {
+
+  static final int ROUNDS = 3;
+
+  private static final long HOUR = Duration.ofHours(1).toSeconds();
+
+  /** Samples of a series per request: the fill is not measured. */
+  private static final int FILL_BATCH = 8;
+
+  private final ServerCommand command;
+  private final Otlpload otlpload;
+  private final RaceOptions options;
+
+  public QueryRace(ServerCommand command, Otlpload otlpload, RaceOptions options) {
+    this.command = command;
+    this.otlpload = otlpload;
+    this.options = options;
+  }
+
+  /**
+   * Runs the race of one signal.
+   *
+   * @param directory for the servers' data; servers that an earlier run filled are not filled again
+   */
+  public List<Section> run(Signal signal, Path directory) throws IOException, InterruptedException {
+    RaceTable table = new RaceTable();
+    try (Closer peers = Closer.create();
+        ServerUnderTest heliograph =
+            ServerUnderTest.start(command, directory.resolve("heliograph"), List.of())) {
+      List<Competitor> servers = new ArrayList<>(List.of(Competitor.of(heliograph, signal)));
+      for (Peer peer : Peer.of(signal)) {
+        if (peer.isInstalled()) {
+          Competitor started = Competitor.start(peer, signal, directory.resolve(peer.program()));
+          peers.register(started.process()::close);
+          servers.add(started);
+        } else {
+          table.addNote(
+              "%s was skipped: `%s` is not on the PATH.".formatted(peer.title(), peer.program()));
+        }
+      }
+      Seconds range = queried(signal, fill(signal, servers, directory));
+      for (Competitor server : servers) {
+        server.awaitIdle();
+      }
+      for (RaceQuery query : RaceQueries.of(signal)) {
+        if (query.name().contains(options.only())) {
+          race(signal, query, range, servers, table);
+        }
+      }
+      List<Section> sections = new ArrayList<>();
+      sections.add(table.section(title(signal), signal == Signal.METRICS ? "≥ 1.5x" : "≥ 2x"));
+      if (signal == Signal.LOGS) {
+        sections.add(LogsPage.measure(servers.getFirst(), range, options));
+      }
+      return sections;
+    }
+  }
+
+  /** Fills the servers that are still empty, and returns the time of the newest data. */
+  private long fill(Signal signal, List<Competitor> servers, Path directory)
+      throws IOException, InterruptedException {
+    Path endFile = directory.resolve("end");
+    if (!Files.exists(endFile)) {
+      Instant end = Instant.now().truncatedTo(ChronoUnit.MINUTES).minus(Duration.ofMinutes(10));
+      Files.writeString(endFile, end.toString());
+    }
+    long end = Instant.parse(Files.readString(endFile)).getEpochSecond();
+    List<Competitor> empty =
+        servers.stream().filter(server -> !Files.exists(filled(directory, server))).toList();
+    if (empty.isEmpty()) {
+      return end;
+    }
+    System.err.println("queries: sending " + DataSet.nameOf(signal));
+    Workload workload = new Workload(otlpload, directory.resolve("requests"), options.seed());
+    switch (signal) {
+      case LOGS -> workload.sendLogs(size(signal), new Seconds(end - HOUR, end), empty);
+      case TRACES -> workload.sendTraces(size(signal), new Seconds(end - HOUR, end), empty);
+      case METRICS ->
+          workload.sendMetrics(size(signal), FILL_BATCH, new Seconds(end - 4 * HOUR, end), empty);
+    }
+    for (Competitor server : empty) {
+      Files.createFile(filled(directory, server));
+    }
+    return end;
+  }
+
+  private static Path filled(Path directory, Competitor server) {
+    return directory.resolve(server.title() + ".filled");
+  }
+
+  /** Rates need five minutes of samples before the range; the last spans start after its end. */
+  private static Seconds queried(Signal signal, long end) {
+    return signal == Signal.METRICS
+        ? new Seconds(end - 4 * HOUR + 300, end)
+        : new Seconds(end - HOUR, end + 120);
+  }
+
+  /** The number of log records, traces or hosts. */
+  private long size(Signal signal) {
+    long unit =
+        switch (signal) {
+          case LOGS -> 4_000_000;
+          case TRACES -> 120_000;
+          case METRICS -> 500;
+        };
+    return Math.max(1, Math.round(unit * options.scale()));
+  }
+
+  private String title(Signal signal) {
+    return switch (signal) {
+      case LOGS -> String.format(Locale.ROOT, "LogQL, %,d records in an hour", size(signal));
+      case TRACES ->
+          String.format(
+              Locale.ROOT, "TraceQL metrics, about %,d spans in an hour", size(signal) * 30);
+      case METRICS ->
+          String.format(Locale.ROOT, "PromQL, %,d series of four hours", size(signal) * 100);
+    };
+  }
+
+  private void race(
+      Signal signal, RaceQuery query, Seconds range, List<Competitor> servers, RaceTable table)
+      throws InterruptedException {
+    System.err.println("queries: " + query.name());
+    Map<Competitor, Latencies> running = new LinkedHashMap<>();
+    servers.forEach(server -> running.put(server, new Latencies(server)));
+    for (int round = 0; round <= ROUNDS; round++) {
+      for (Map.Entry<Competitor, Latencies> entry : new LinkedHashMap<>(running).entrySet()) {
+        Competitor server = entry.getKey();
+        List<HttpQuery> request = List.of(server.request(signal, query, range).withoutCache());
+        try {
+          if (round == 0) {
+            new Latencies(server).record(request, options.warmUp());
+          } else {
+            entry.getValue().record(request, options.round());
+          }
+        } catch (IOException e) {
+          table.addFailure(query.name(), server.title(), String.valueOf(e.getMessage()));
+          running.remove(server);
+        }
+      }
+    }
+    Map<String, RaceTable.Cost> costs = new LinkedHashMap<>();
+    running.forEach((server, latencies) ->
+        costs.put(
+            server.title(),
+            new RaceTable.Cost(latencies.medianMillis(), latencies.meanCpuMillis())));
+    table.add(query.name(), costs);
+  }
+}

@@ -1,0 +1,18 @@
+package io.heliograph.bench.race;
+
+/**
+ * One query, in Heliograph's language for its signal and in the peer's. Immutable.
+ *
+ * @param name of its row in the results
+ * @param text LogQL, TraceQL or PromQL; {@code $range} stands for the whole time range
+ * @param logsql the same for VictoriaLogs or VictoriaTraces; empty for PromQL
+ * @param stepSeconds of a range query, or {@link #INSTANT}
+ */
+record RaceQuery(String name, String text, String logsql, int stepSeconds) {
+
+  static final int INSTANT = 0;
+
+  boolean isInstant() {
+    return stepSeconds == INSTANT;
+  }
+}

@@ -1,0 +1,66 @@
+package io.heliograph.bench.race;
+
+import io.heliograph.bench.result.Figure;
+import io.heliograph.bench.result.Section;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+
+/** The results of one signal, with the speedup over the fastest peer. Confined to one thread. */
+final class RaceTable {
+
+  /** The median latency and the mean CPU time of a query on one server. */
+  record Cost(double millis, double cpuMillis) {}
+
+  private static final String SPEEDUP = "speedup";
+
+  private final List<Figure> figures = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private final List<Double> speedups = new ArrayList<>();
+  private boolean hasFailed;
+
+  /**
+   * Adds a row.
+   *
+   * @param costs by the server's title; a server whose query failed is missing
+   */
+  void add(String query, Map<String, Cost> costs) {
+    costs.forEach((server, cost) -> {
+      figures.add(Figure.of(server, query, cost.millis(), "ms"));
+      figures.add(Figure.of(server + " CPU", query, cost.cpuMillis(), "ms"));
+    });
+    Cost ours = costs.get(Competitor.HELIOGRAPH);
+    OptionalDouble fastestPeer =
+        costs.entrySet().stream()
+            .filter(entry -> !entry.getKey().equals(Competitor.HELIOGRAPH))
+            .mapToDouble(entry -> entry.getValue().millis())
+            .min();
+    if (ours != null && fastestPeer.isPresent()) {
+      double speedup = fastestPeer.getAsDouble() / ours.millis();
+      speedups.add(speedup);
+      figures.add(Figure.of(SPEEDUP, query, speedup, "ms").withTarget("≥ 0.8x"));
+    }
+  }
+
+  void addFailure(String query, String server, String reason) {
+    hasFailed |= server.equals(Competitor.HELIOGRAPH);
+    notes.add("**%s failed** on \"%s\": %s".formatted(server, query, reason));
+  }
+
+  void addNote(String note) {
+    notes.add(note);
+  }
+
+  /** The table. It has no mean if a query failed on Heliograph, which would flatter it. */
+  Section section(String title, String target) {
+    List<Figure> all = new ArrayList<>(figures);
+    if (!speedups.isEmpty()) {
+      double mean = Math.exp(speedups.stream().mapToDouble(Math::log).average().orElseThrow());
+      all.add(
+          Figure.of(SPEEDUP, "geometric mean", hasFailed ? Double.NaN : mean, "x")
+              .withTarget(target));
+    }
+    return new Section(title, all, notes);
+  }
+}

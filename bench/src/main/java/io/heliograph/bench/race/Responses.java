@@ -1,0 +1,51 @@
+package io.heliograph.bench.race;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.util.Set;
+
+/** Keeps a response that is fast because it is empty or partial out of the results. */
+final class Responses {
+
+  private static final JsonFactory JSON = new JsonFactory();
+
+  /** The arrays of series in the Prometheus, Loki and Tempo APIs. */
+  private static final Set<String> RESULTS = Set.of("result", "series");
+
+  private Responses() {}
+
+  /**
+   * Checks a response of any API that the benchmarks call.
+   *
+   * @throws IOException if it is empty, has warnings, or is marked as partial
+   */
+  static void requireComplete(byte[] body) throws IOException {
+    boolean hasValues = false;
+    try (JsonParser parser = JSON.createParser(body)) {
+      for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+        if (token != JsonToken.FIELD_NAME) {
+          continue;
+        }
+        hasValues = true;
+        String name = parser.currentName();
+        JsonToken value = parser.nextToken();
+        if (value == JsonToken.START_ARRAY) {
+          boolean isEmpty = parser.nextToken() == JsonToken.END_ARRAY;
+          if (isEmpty && RESULTS.contains(name)) {
+            throw new IOException("empty response");
+          }
+          if (!isEmpty && name.equals("warnings")) {
+            throw new IOException("partial response: " + parser.getText());
+          }
+        } else if (name.equals("status") && parser.getText().equals("PARTIAL")) {
+          throw new IOException("partial response");
+        }
+      }
+    }
+    if (!hasValues) {
+      throw new IOException("empty response");
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.heliograph.bench.race;
+
+import io.heliograph.bench.data.DataSet;
+import io.heliograph.bench.data.Otlpload;
+import io.heliograph.bench.process.DirectoryTree;
+import io.heliograph.ingestlog.Signal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Generates seeded data with otlpload and sends it to servers. Confined to one thread. */
+final class Workload {
+
+  private static final int SCRAPE_SECONDS = 15;
+
+  private final Otlpload otlpload;
+  private final Path directory;
+  private final long seed;
+
+  /**
+   * @param directory for the generated requests, which are deleted once they are sent
+   */
+  Workload(Otlpload otlpload, Path directory, long seed) {
+    this.otlpload = otlpload;
+    this.directory = directory;
+    this.seed = seed;
+  }
+
+  /**
+   * Sends the same log records, which belong to one trace in a thousand records, to each server.
+   */
+  void sendLogs(long records, Seconds range, List<Competitor> servers)
+      throws IOException, InterruptedException {
+    send(Signal.LOGS, Math.max(1, records / 1000), records, range, servers);
+  }
+
+  /** Sends the same traces, of about 30 spans each, to each server. */
+  void sendTraces(long traces, Seconds range, List<Competitor> servers)
+      throws IOException, InterruptedException {
+    send(Signal.TRACES, traces, 0, range, servers);
+  }
+
+  private void send(
+      Signal signal, long traces, long records, Seconds range, List<Competitor> servers)
+      throws IOException, InterruptedException {
+    otlpload.run(
+        List.of(
+            "gen",
+            "-seed=" + seed,
+            "-traces=" + traces,
+            "-logs=" + records,
+            "-series=0",
+            "-samples-per-series=1",
+            "-span=" + range.length() + "s",
+            "-start=" + range.first(),
+            "-out=" + directory));
+    for (Competitor server : servers) {
+      otlpload.run(
+          List.of(
+              "send",
+              "-in=" + directory,
+              "-signal=" + DataSet.nameOf(signal),
+              "-populate=false",
+              server.destination()));
+    }
+    DirectoryTree.delete(directory);
+  }
+
+  /**
+   * Sends the same samples, of 100 series per host, to each server by remote write.
+   *
+   * @param batch samples of a series per request
+   */
+  void sendMetrics(long hosts, int batch, Seconds range, List<Competitor> servers)
+      throws IOException, InterruptedException {
+    for (Competitor server : servers) {
+      otlpload.run(
+          List.of(
+              "remote-write",
+              "-seed=" + seed,
+              "-hosts=" + hosts,
+              "-samples=" + range.length() / SCRAPE_SECONDS,
+              "-batch=" + batch,
+              "-end=" + range.last(),
+              server.destination()));
+    }
+  }
+}
