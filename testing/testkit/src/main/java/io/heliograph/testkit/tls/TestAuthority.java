@@ -1,37 +1,41 @@
 package io.heliograph.testkit.tls;
 
-import static io.heliograph.testkit.tls.Der.hex;
-import static io.heliograph.testkit.tls.Der.oid;
-import static io.heliograph.testkit.tls.Der.sequence;
-import static io.heliograph.testkit.tls.Der.value;
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
-import java.security.MessageDigest;
 import java.security.PublicKey;
-import java.security.Signature;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,12 +51,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestAuthority {
 
-  private static final byte[] ECDSA_WITH_SHA256 = sequence(oid("2a8648ce3d040302"));
-  private static final byte[] SERVER_AUTH = oid("2b06010505070301");
-  private static final byte[] CLIENT_AUTH = oid("2b06010505070302");
-  private static final byte[] TRUE = hex("0101ff");
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+  /** An extension of a certificate. */
+  private record Claim(ASN1ObjectIdentifier type, boolean isCritical, ASN1Encodable value) {}
+
+  private record Validity(Instant from, Instant until) {
+
+    static Validity current() {
+      Instant now = Instant.now();
+      return new Validity(now.minus(Duration.ofDays(1)), now.plus(Duration.ofDays(365)));
+    }
+  }
+
   private static final AtomicLong SERIALS = new AtomicLong();
 
   private final String name;
@@ -63,17 +72,16 @@ public final class TestAuthority {
   private TestAuthority(String name, @Nullable TestAuthority parent) {
     this.name = name;
     this.keys = keys("EC");
-    Instant now = Instant.now();
     this.certificate =
         sign(
             parent == null ? name : parent.name,
             parent == null ? keys : parent.keys,
             name,
             keys.getPublic(),
-            validity(now.minus(Duration.ofDays(1)), now.plus(Duration.ofDays(365))),
-            // Basic constraints: an authority. Key usage: signs certificates and revocations.
-            sequence(oid("551d13"), TRUE, value(Der.OCTET_STRING, sequence(TRUE))),
-            sequence(oid("551d0f"), TRUE, value(Der.OCTET_STRING, hex("03020106"))));
+            Validity.current(),
+            new Claim(Extension.basicConstraints, true, new BasicConstraints(true)),
+            new Claim(
+                Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign)));
     if (parent != null) {
       intermediates.add(certificate);
       intermediates.addAll(parent.intermediates);
@@ -110,31 +118,27 @@ public final class TestAuthority {
 
   /** For these names and addresses; good for a client too. */
   public TestCertificate server(String... hosts) {
-    Instant now = Instant.now();
-    return server("EC", now.minus(Duration.ofDays(1)), now.plus(Duration.ofDays(365)), hosts);
+    Validity current = Validity.current();
+    return server("EC", current.from(), current.until(), hosts);
   }
 
   /**
    * @param algorithm of the key: {@code EC}, {@code RSA} or another that Java makes
    */
   public TestCertificate server(String algorithm, Instant from, Instant until, String... hosts) {
-    byte[][] names = Arrays.stream(hosts).map(TestAuthority::generalName).toArray(byte[][]::new);
+    GeneralName[] names =
+        Arrays.stream(hosts).map(TestAuthority::generalName).toArray(GeneralName[]::new);
     return issue(
         hosts[0],
         keys(algorithm),
-        validity(from, until),
-        extension("551d25", sequence(SERVER_AUTH, CLIENT_AUTH)),
-        extension("551d11", sequence(names)));
+        new Validity(from, until),
+        purposes(KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth),
+        new Claim(Extension.subjectAlternativeName, false, new GeneralNames(names)));
   }
 
   /** For a client only. */
   public TestCertificate client(String name) {
-    Instant now = Instant.now();
-    return issue(
-        name,
-        keys("EC"),
-        validity(now.minus(Duration.ofDays(1)), now.plus(Duration.ofDays(365))),
-        extension("551d25", sequence(CLIENT_AUTH)));
+    return issue(name, keys("EC"), Validity.current(), purposes(KeyPurposeId.id_kp_clientAuth));
   }
 
   /** Trusts this authority alone, and shows nothing. */
@@ -166,9 +170,9 @@ public final class TestAuthority {
     }
   }
 
-  private TestCertificate issue(String subject, KeyPair pair, byte[] valid, byte[]... extensions) {
+  private TestCertificate issue(String subject, KeyPair pair, Validity valid, Claim... claims) {
     List<X509Certificate> chain = new ArrayList<>(intermediates);
-    chain.addFirst(sign(name, keys, subject, pair.getPublic(), valid, extensions));
+    chain.addFirst(sign(name, keys, subject, pair.getPublic(), valid, claims));
     return new TestCertificate(pair.getPrivate(), List.copyOf(chain));
   }
 
@@ -177,54 +181,44 @@ public final class TestAuthority {
       KeyPair issuerKeys,
       String subject,
       PublicKey key,
-      byte[] validity,
-      byte[]... extensions) {
+      Validity validity,
+      Claim... claims) {
     try {
+      X509v3CertificateBuilder builder =
+          new JcaX509v3CertificateBuilder(
+              new X500Principal("CN=" + issuer),
+              BigInteger.valueOf(SERIALS.incrementAndGet()),
+              Date.from(validity.from()),
+              Date.from(validity.until()),
+              new X500Principal("CN=" + subject),
+              key);
+      for (Claim claim : claims) {
+        builder.addExtension(claim.type(), claim.isCritical(), claim.value());
+      }
       // Strict verifiers, such as Python's, want the identifiers of both keys.
-      List<byte[]> all = new ArrayList<>(List.of(extensions));
-      all.add(extension("551d0e", value(Der.OCTET_STRING, identifier(key))));
-      all.add(extension("551d23", sequence(value(0x80, identifier(issuerKeys.getPublic())))));
-      byte[] signed =
-          sequence(
-              value(0xa0, Der.integer(2)),
-              Der.integer(SERIALS.incrementAndGet()),
-              ECDSA_WITH_SHA256,
-              new X500Principal("CN=" + issuer).getEncoded(),
-              validity,
-              new X500Principal("CN=" + subject).getEncoded(),
-              key.getEncoded(),
-              value(0xa3, sequence(all.toArray(byte[][]::new))));
-      Signature signature = Signature.getInstance("SHA256withECDSA");
-      signature.initSign(issuerKeys.getPrivate());
-      signature.update(signed);
-      byte[] whole =
-          sequence(signed, ECDSA_WITH_SHA256, value(Der.BIT_STRING, hex("00"), signature.sign()));
-      return (X509Certificate)
-          CertificateFactory.getInstance("X.509")
-              .generateCertificate(new ByteArrayInputStream(whole));
-    } catch (GeneralSecurityException e) {
+      JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
+      builder.addExtension(
+          Extension.subjectKeyIdentifier, false, identifiers.createSubjectKeyIdentifier(key));
+      builder.addExtension(
+          Extension.authorityKeyIdentifier,
+          false,
+          identifiers.createAuthorityKeyIdentifier(issuerKeys.getPublic()));
+      return new JcaX509CertificateConverter()
+          .getCertificate(
+              builder.build(
+                  new JcaContentSignerBuilder("SHA256withECDSA").build(issuerKeys.getPrivate())));
+    } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  private static byte[] identifier(PublicKey key) throws GeneralSecurityException {
-    return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), 20);
+  private static Claim purposes(KeyPurposeId... purposes) {
+    return new Claim(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
   }
 
-  private static byte[] extension(String id, byte[] content) {
-    return sequence(oid(id), value(Der.OCTET_STRING, content));
-  }
-
-  private static byte[] generalName(String host) {
-    return host.contains(":") || host.matches("[0-9.]+")
-        ? value(0x87, InetAddress.ofLiteral(host).getAddress())
-        : value(0x82, host.getBytes(US_ASCII));
-  }
-
-  private static byte[] validity(Instant from, Instant until) {
-    return sequence(
-        value(Der.UTC_TIME, TIME.format(from).getBytes(US_ASCII)),
-        value(Der.UTC_TIME, TIME.format(until).getBytes(US_ASCII)));
+  private static GeneralName generalName(String host) {
+    return new GeneralName(
+        IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
   }
 
   private static KeyPair keys(String algorithm) {
