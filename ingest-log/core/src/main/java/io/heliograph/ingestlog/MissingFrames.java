@@ -1,7 +1,5 @@
 package io.heliograph.ingestlog;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.heliograph.ingestlog.LogEntry.Gap;
 import io.heliograph.ingestlog.LogEntry.GapReason;
 import io.heliograph.storage.encoding.ByteInput;
@@ -111,7 +109,7 @@ final class MissingFrames {
       out.varint(gap.fromOffset());
       out.varint(gap.toOffset());
       out.u8(gap.reason().code());
-      out.byteString(gap.detail().getBytes(UTF_8));
+      out.string(gap.detail());
       out.u64(gap.afterUnixNanos());
       out.u64(gap.beforeUnixNanos());
     }
@@ -126,7 +124,7 @@ final class MissingFrames {
               in.varint(),
               in.varint(),
               GapReason.ofCode(in.u8()),
-              new String(in.byteString(), UTF_8),
+              in.string(),
               in.u64(),
               in.u64()));
     }

@@ -134,7 +134,7 @@ public final class Term {
 
   static String key(byte[] term) {
     ByteInput in = new ByteInput(term, 1);
-    return new String(in.byteString(), UTF_8);
+    return in.string();
   }
 
   /** OTLP bytes of the AnyValue that an attribute's term was made of. */

@@ -1,7 +1,5 @@
 package io.heliograph.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import java.time.Duration;
@@ -64,7 +62,7 @@ record HeartbeatHistory(LeaseState lease, List<Long> epochs, Map<String, Heard> 
 
   void encode(ByteOutput out) {
     out.varint(lease.epoch());
-    out.byteString(lease.holder().getBytes(UTF_8));
+    out.string(lease.holder());
     out.u64(lease.sinceUnixNanos());
     out.u64(lease.changedOffset());
     out.varint(epochs.size());
@@ -77,8 +75,7 @@ record HeartbeatHistory(LeaseState lease, List<Long> epochs, Map<String, Heard> 
   }
 
   static HeartbeatHistory decode(ByteInput in) {
-    LeaseState lease =
-        new LeaseState(in.varint(), new String(in.byteString(), UTF_8), in.u64(), in.u64());
+    LeaseState lease = new LeaseState(in.varint(), in.string(), in.u64(), in.u64());
     List<Long> epochs = new ArrayList<>();
     for (int left = in.count(); left > 0; left--) {
       epochs.add(in.varint());

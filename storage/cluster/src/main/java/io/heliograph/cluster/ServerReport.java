@@ -1,7 +1,5 @@
 package io.heliograph.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import java.time.Duration;
@@ -42,15 +40,15 @@ public record ServerReport(Identity identity, Duration lag, String trouble, List
   }
 
   void encode(ByteOutput out) {
-    text(out, identity.name());
-    text(out, identity.address());
-    text(out, identity.version());
+    out.string(identity.name());
+    out.string(identity.address());
+    out.string(identity.version());
     out.u64(identity.startUnixNanos());
     out.varint(lag.toMillis());
-    text(out, trouble);
+    out.string(trouble);
     out.varint(stores.size());
     for (Store store : stores) {
-      text(out, store.name());
+      out.string(store.name());
       out.varint(store.appliedOffset());
       out.varint(store.checkpointedOffset());
       out.varint(store.lagFrames());
@@ -59,21 +57,13 @@ public record ServerReport(Identity identity, Duration lag, String trouble, List
   }
 
   static ServerReport decode(ByteInput in) {
-    Identity identity = new Identity(text(in), text(in), text(in), in.u64());
+    Identity identity = new Identity(in.string(), in.string(), in.string(), in.u64());
     Duration lag = Duration.ofMillis(in.varint());
-    String trouble = text(in);
+    String trouble = in.string();
     List<Store> stores = new ArrayList<>();
     for (int left = in.count(); left > 0; left--) {
-      stores.add(new Store(text(in), in.varint(), in.varint(), in.varint(), in.varint()));
+      stores.add(new Store(in.string(), in.varint(), in.varint(), in.varint(), in.varint()));
     }
     return new ServerReport(identity, lag, trouble, stores);
-  }
-
-  private static void text(ByteOutput out, String text) {
-    out.byteString(text.getBytes(UTF_8));
-  }
-
-  private static String text(ByteInput in) {
-    return new String(in.byteString(), UTF_8);
   }
 }

@@ -35,11 +35,11 @@ public record DocumentChange(
     byte[] bytes = json == null ? new byte[0] : json.getBytes(UTF_8);
     ByteOutput out = new ByteOutput(bytes.length + 256);
     out.u8(json == null ? DELETE : PUT);
-    Texts.write(out, key.kind());
-    Texts.write(out, key.name());
-    Texts.write(out, key.owner());
+    out.string(key.kind());
+    out.string(key.name());
+    out.string(key.owner());
     out.varint(baseVersion);
-    Texts.write(out, principal);
+    out.string(principal);
     out.bytes(bytes);
     return new IngestFrame(
         FrameKind.DOCUMENT,
@@ -71,9 +71,9 @@ public record DocumentChange(
     if (operation != PUT && operation != DELETE) {
       throw new DamagedBytesException("change: " + operation + " (expected: 1 or 2)");
     }
-    DocumentKey key = new DocumentKey(Texts.read(in), Texts.read(in), Texts.read(in));
+    DocumentKey key = new DocumentKey(in.string(), in.string(), in.string());
     long baseVersion = in.varint();
-    String principal = Texts.read(in);
+    String principal = in.string();
     if (!key.isValid() || !DocumentKey.isOwner(principal)) {
       throw new DamagedBytesException("document: " + key + " (expected: names that are allowed)");
     }

@@ -55,13 +55,13 @@ record FileCatalogue(
     out.varint(refusals.size());
     new TreeMap<>(refusals)
         .forEach((tenant, refused) -> {
-          Texts.write(out, tenant);
+          out.string(tenant);
           out.varint(refused.size());
           refused.forEach(refusal -> encode(refusal, out));
         });
     out.varint(forgotten.size());
     for (Forgotten document : forgotten) {
-      Texts.write(out, document.tenant());
+      out.string(document.tenant());
       encode(document.key(), out);
     }
     out.varint(entries.size());
@@ -76,22 +76,22 @@ record FileCatalogue(
   }
 
   private static void encode(DocumentKey key, ByteOutput out) {
-    Texts.write(out, key.kind());
-    Texts.write(out, key.name());
-    Texts.write(out, key.owner());
+    out.string(key.kind());
+    out.string(key.name());
+    out.string(key.owner());
   }
 
   private static void encode(Entry entry, ByteOutput out) {
     DocumentVersion version = entry.version();
     UUID requestId = entry.requestId();
-    Texts.write(out, entry.tenant());
+    out.string(entry.tenant());
     encode(version.key(), out);
     out.varint(version.version());
     out.u64(version.changedUnixNanos());
-    Texts.write(out, version.principal());
+    out.string(version.principal());
     out.varint(version.sizeBytes());
-    Texts.write(out, version.title());
-    Texts.write(out, version.folder());
+    out.string(version.title());
+    out.string(version.folder());
     out.u8((version.isDeleted() ? DELETED : 0) | (requestId == null ? 0 : HAS_REQUEST));
     if (requestId != null) {
       out.uuid(requestId);
@@ -104,7 +104,7 @@ record FileCatalogue(
     LogState log = LogState.decode(in);
     Map<String, List<Refusal>> refusals = new TreeMap<>();
     for (int i = in.count(); i > 0; i--) {
-      String tenant = Texts.read(in);
+      String tenant = in.string();
       List<Refusal> refused = new ArrayList<>();
       for (int j = in.count(); j > 0; j--) {
         refused.add(new Refusal(in.uuid(), in.varint(), in.u8() == 1));
@@ -113,7 +113,7 @@ record FileCatalogue(
     }
     List<Forgotten> forgotten = new ArrayList<>();
     for (int i = in.count(); i > 0; i--) {
-      forgotten.add(new Forgotten(Texts.read(in), key(in)));
+      forgotten.add(new Forgotten(in.string(), key(in)));
     }
     List<Entry> entries = new ArrayList<>();
     for (int i = in.count(); i > 0; i--) {
@@ -123,18 +123,18 @@ record FileCatalogue(
   }
 
   private static DocumentKey key(ByteInput in) {
-    return new DocumentKey(Texts.read(in), Texts.read(in), Texts.read(in));
+    return new DocumentKey(in.string(), in.string(), in.string());
   }
 
   private static Entry entry(ByteInput in) {
-    String tenant = Texts.read(in);
+    String tenant = in.string();
     DocumentKey key = key(in);
     long number = in.varint();
     long changed = in.u64();
-    String principal = Texts.read(in);
+    String principal = in.string();
     int sizeBytes = in.size();
-    String title = Texts.read(in);
-    String folder = Texts.read(in);
+    String title = in.string();
+    String folder = in.string();
     int flags = in.u8();
     UUID requestId = (flags & HAS_REQUEST) == 0 ? null : in.uuid();
     DocumentVersion version =

@@ -1,7 +1,5 @@
 package io.heliograph.ingestlog.aside;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
@@ -35,26 +33,22 @@ record Label(
   }
 
   void encode(ByteOutput out) {
-    out.byteString(consumer.getBytes(UTF_8));
+    out.string(consumer);
     out.uuid(incarnation);
     out.varint(position.partition());
     out.varint(position.offset());
     out.uuid(returnId);
-    out.byteString(build.getBytes(UTF_8));
-    out.byteString(summary.getBytes(UTF_8));
+    out.string(build);
+    out.string(summary);
   }
 
   static Label decode(ByteInput in) {
     return new Label(
-        text(in),
+        in.string(),
         in.uuid(),
         new LogPosition(in.size(), in.varint()),
         in.uuid(),
-        text(in),
-        text(in));
-  }
-
-  private static String text(ByteInput in) {
-    return new String(in.byteString(), UTF_8);
+        in.string(),
+        in.string());
   }
 }

@@ -1,7 +1,5 @@
 package io.heliograph.ingestlog.aside;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.base.Throwables;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
@@ -61,7 +59,7 @@ final class SetAsideFile {
 
   private static void encode(IngestFrame frame, Throwable error, ByteOutput out) {
     out.u8(frame.kind().code());
-    out.byteString(frame.tenant().getBytes(UTF_8));
+    out.string(frame.tenant());
     out.u64(frame.receivedUnixNanos());
     out.varint(frame.formatVersion());
     UUID requestId = frame.requestId();
@@ -70,7 +68,7 @@ final class SetAsideFile {
       out.uuid(requestId);
     }
     String trace = Throwables.getStackTraceAsString(error);
-    out.byteString(trace.substring(0, Math.min(trace.length(), ERROR_LENGTH_MAX)).getBytes(UTF_8));
+    out.string(trace.substring(0, Math.min(trace.length(), ERROR_LENGTH_MAX)));
     out.byteString(frame.payload(), frame.payloadOffset(), frame.payloadLength());
   }
 
@@ -127,7 +125,7 @@ final class SetAsideFile {
 
   private static IngestFrame frame(ByteInput in, UUID requestId) {
     FrameKind kind = FrameKind.ofCode(in.u8());
-    String tenant = new String(in.byteString(), UTF_8);
+    String tenant = in.string();
     long received = in.u64();
     int formatVersion = in.size();
     in.skip(in.u8() == 0 ? 0 : 2 * Long.BYTES);

@@ -14,7 +14,7 @@ final class Fields {
   private Fields() {}
 
   static void text(ByteOutput out, String text) {
-    out.byteString(text.getBytes(UTF_8));
+    out.string(text);
   }
 
   static String text(ByteInput in) {

@@ -1,5 +1,7 @@
 package io.heliograph.storage.encoding;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -72,6 +74,11 @@ public final class ByteInput {
   /** A copy of a byte string that has its length before it. */
   public byte[] byteString() {
     return bytes(size());
+  }
+
+  /** A string that {@link ByteOutput#string} wrote. */
+  public String string() {
+    return new String(byteString(), UTF_8);
   }
 
   public int u8() {

@@ -1,5 +1,7 @@
 package io.heliograph.storage.encoding;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -124,6 +126,11 @@ public final class ByteOutput {
   public void byteString(byte[] source, int offset, int count) {
     varint(count);
     bytes(source, offset, count);
+  }
+
+  /** A string as a byte string of UTF-8. */
+  public void string(String value) {
+    byteString(value.getBytes(UTF_8));
   }
 
   /** Bytes that {@link #varint} writes. */

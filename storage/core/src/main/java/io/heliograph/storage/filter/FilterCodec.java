@@ -1,7 +1,5 @@
 package io.heliograph.storage.filter;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
@@ -96,7 +94,7 @@ public final class FilterCodec {
 
   private static void put(int code, Field field, String text, ByteOutput out) {
     put(code, field, out);
-    out.byteString(text.getBytes(UTF_8));
+    out.string(text);
   }
 
   private static void putAll(int code, List<Filter> parts, ByteOutput out) {
@@ -114,7 +112,7 @@ public final class FilterCodec {
       }
     }
     out.u8(levels);
-    out.byteString(field.name().getBytes(UTF_8));
+    out.string(field.name());
   }
 
   private static void put(Value value, ByteOutput out) {
@@ -158,11 +156,11 @@ public final class FilterCodec {
       case COMPARE -> new Filter.Compare(field(in), COMPARISONS.get(in.u8()), value(in));
       case IN -> new Filter.In(field(in), list(in, FilterCodec::value));
       case EXISTS -> new Filter.Exists(field(in));
-      case REGEX -> new Filter.Regex(field(in), text(in));
-      case SUBSTRING -> new Filter.Substring(field(in), text(in), in.u8() != 0);
-      case WORD -> new Filter.Word(field(in), text(in));
-      case PHRASE -> new Filter.Phrase(field(in), text(in));
-      case WORD_PREFIX -> new Filter.WordPrefix(field(in), text(in));
+      case REGEX -> new Filter.Regex(field(in), in.string());
+      case SUBSTRING -> new Filter.Substring(field(in), in.string(), in.u8() != 0);
+      case WORD -> new Filter.Word(field(in), in.string());
+      case PHRASE -> new Filter.Phrase(field(in), in.string());
+      case WORD_PREFIX -> new Filter.WordPrefix(field(in), in.string());
       default -> throw new DamagedBytesException("filter: " + code + " (expected: 0 to 12)");
     };
   }
@@ -178,7 +176,7 @@ public final class FilterCodec {
   private static Field field(ByteInput in) {
     int levels = in.u8();
     if (levels == 0) {
-      return Field.intrinsic(text(in));
+      return Field.intrinsic(in.string());
     }
     Set<Level> found = EnumSet.noneOf(Level.class);
     for (Level level : Level.values()) {
@@ -186,7 +184,7 @@ public final class FilterCodec {
         found.add(level);
       }
     }
-    return new Field.Attribute(found, text(in));
+    return new Field.Attribute(found, in.string());
   }
 
   private static Value value(ByteInput in) {
@@ -199,9 +197,5 @@ public final class FilterCodec {
       case BINARY -> new Value.Binary(Bytes.copyOf(in.byteString()));
       default -> throw new DamagedBytesException("value: " + code + " (expected: 0 to 4)");
     };
-  }
-
-  private static String text(ByteInput in) {
-    return new String(in.byteString(), UTF_8);
   }
 }

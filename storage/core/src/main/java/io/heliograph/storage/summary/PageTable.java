@@ -1,7 +1,5 @@
 package io.heliograph.storage.summary;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.DamagedBytesException;
@@ -45,7 +43,7 @@ final class PageTable {
     encodeBounds(page.minLogOffset(), page.maxLogOffset(), out);
     out.varint(page.ranges().size());
     for (PageRange range : page.ranges()) {
-      out.byteString(range.name().getBytes(UTF_8));
+      out.string(range.name());
       encodeBounds(range.min(), range.max(), out);
     }
   }
@@ -64,7 +62,7 @@ final class PageTable {
     PageRange frames = decodeBounds("log", in);
     List<PageRange> ranges = new ArrayList<>();
     for (int left = in.count(); left > 0; left--) {
-      ranges.add(decodeBounds(new String(in.byteString(), UTF_8), in));
+      ranges.add(decodeBounds(in.string(), in));
     }
     return new PageSummary(rows, times.min(), times.max(), frames.min(), frames.max(), ranges);
   }

@@ -1,7 +1,5 @@
 package io.heliograph.storage.summary;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.Checksum;
@@ -93,7 +91,7 @@ record SummaryHead(
     out.varint(indexBytes);
     out.u8(termBits);
     out.u8(identifierBits);
-    out.byteString(identifierField.getBytes(UTF_8));
+    out.string(identifierField);
     out.u8(whole.isPresent() ? 1 : 0);
     whole.ifPresent(pages -> PageTable.encode(pages, out));
     int length = out.length();
@@ -151,7 +149,7 @@ record SummaryHead(
         in.varint(),
         HashBuckets.decodeBits(in, places.get(index(Section.TERMS))),
         HashBuckets.decodeBits(in, places.get(index(Section.IDENTIFIERS))),
-        new String(in.byteString(), UTF_8).intern(),
+        in.string().intern(),
         in.u8() == 0 ? Optional.empty() : Optional.of(PageTable.decodeSummary(in)));
   }
 

@@ -1,6 +1,5 @@
 package io.heliograph.alertingruntime.detection.scoring;
 
-import io.heliograph.alertingruntime.detection.step.Texts;
 import io.heliograph.detection.Decision;
 import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.Incident;
@@ -83,9 +82,9 @@ public final class Shadow {
     out.byteString(detector.encode());
     out.varint(incidents.size());
     incidents.forEach((id, found) -> {
-      Texts.write(out, id);
+      out.string(id);
       out.varint(found.services.size());
-      found.services.forEach(service -> Texts.write(out, service));
+      found.services.forEach(service -> out.string(service));
       out.u64(found.startUnixSeconds);
       out.u64(found.closedUnixSeconds);
     });
@@ -102,10 +101,10 @@ public final class Shadow {
     Detector detector = Detector.decode(settings, in.byteString());
     Map<String, Found> incidents = new LinkedHashMap<>();
     for (int left = in.count(); left > 0; left--) {
-      String id = Texts.read(in);
+      String id = in.string();
       TreeSet<String> services = new TreeSet<>();
       for (int names = in.count(); names > 0; names--) {
-        services.add(Texts.read(in));
+        services.add(in.string());
       }
       incidents.put(id, new Found(List.copyOf(services), in.u64(), in.u64()));
     }

@@ -65,14 +65,14 @@ public final class EntryOperations {
     encode(entered, out);
     out.varint(versions.size());
     versions.forEach((service, known) -> {
-      Texts.write(out, service);
+      out.string(service);
       encode(known, out);
     });
   }
 
   private static void encode(SortedSet<String> texts, ByteOutput out) {
     out.varint(texts.size());
-    texts.forEach(text -> Texts.write(out, text));
+    texts.forEach(text -> out.string(text));
   }
 
   public static EntryOperations decode(ByteInput in) {
@@ -80,7 +80,7 @@ public final class EntryOperations {
     decode(in, decoded.entered);
     for (int left = in.count(); left > 0; left--) {
       SortedSet<String> known = new TreeSet<>();
-      decoded.versions.put(Texts.read(in), known);
+      decoded.versions.put(in.string(), known);
       decode(in, known);
     }
     return decoded;
@@ -88,7 +88,7 @@ public final class EntryOperations {
 
   private static void decode(ByteInput in, SortedSet<String> texts) {
     for (int left = in.count(); left > 0; left--) {
-      texts.add(Texts.read(in));
+      texts.add(in.string());
     }
   }
 }
