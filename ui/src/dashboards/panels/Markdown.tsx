@@ -1,10 +1,30 @@
+import { Fragment, useMemo, type ReactNode } from "react";
 import { LinkedText, OutsideLink } from "../../controls/LinkedText";
 import { plainText } from "../../controls/plainText";
 import { interpolate, type Chosen } from "../interpolate";
-import { blocksOf, inlinesOf, type Block } from "./markdownBlocks";
+import { parseMarkdown, type MarkdownNode } from "./markdownTree";
 import css from "../dashboards.module.css";
 
-/** A text panel: Markdown as elements of this page, never as HTML of its author. Values of variables are text in it, not Markdown. */
+/** Elements that are rendered with their own tag and no attributes. */
+const PLAIN_TAGS = [
+  "p",
+  "blockquote",
+  "ul",
+  "li",
+  "strong",
+  "em",
+  "s",
+  "table",
+  "thead",
+  "tbody",
+  "tr",
+  "td",
+] as const;
+
+/**
+ * A text panel. The parsed Markdown becomes React elements, so the author cannot inject HTML.
+ * Variables are substituted after parsing, so their values are text, not Markdown.
+ */
 export default function Markdown({
   text,
   chosen,
@@ -12,87 +32,54 @@ export default function Markdown({
   readonly text: string;
   readonly chosen: Chosen;
 }) {
+  const nodes = useMemo(() => parseMarkdown(text), [text]);
   return (
     <div className={css.text} tabIndex={0} role="region" aria-label="Text">
-      {blocksOf(text).map((block, index) => (
-        <Part key={index} block={block} chosen={chosen} />
-      ))}
+      {renderAll(nodes, chosen, false)}
     </div>
   );
 }
 
-function Part({ block, chosen }: { readonly block: Block; readonly chosen: Chosen }) {
-  const line = (text: string) => <Line text={text} chosen={chosen} />;
-  switch (block.kind) {
-    case "heading":
-      return <h3>{line(block.text)}</h3>;
-    case "code":
-      return <pre className="mono">{plainText(interpolate(block.text, chosen, "text"))}</pre>;
-    case "text":
-      return <p>{line(block.text)}</p>;
-    case "quote":
-      return <blockquote>{line(block.text)}</blockquote>;
-    case "rule":
-      return <hr />;
-    case "list": {
-      const items = block.items.map((item, index) => <li key={index}>{line(item)}</li>);
-      return block.isNumbered ? <ol>{items}</ol> : <ul>{items}</ul>;
-    }
-    case "table":
-      return (
-        <table>
-          <thead>
-            <tr>
-              {block.head.map((cell, index) =>
-                cell === "" ? <td key={index}>{cell}</td> : <th key={index}>{line(cell)}</th>,
-              )}
-            </tr>
-          </thead>
-          <tbody>
-            {block.rows.map((row, place) => (
-              <tr key={place}>
-                {row.map((cell, index) => (
-                  <td key={index}>{line(cell)}</td>
-                ))}
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      );
-  }
+function renderAll(nodes: readonly MarkdownNode[], chosen: Chosen, inLink: boolean): ReactNode {
+  return nodes.map((node, index) => (
+    <Fragment key={index}>{render(node, chosen, inLink)}</Fragment>
+  ));
 }
 
-function Line({ text, chosen }: { readonly text: string; readonly chosen: Chosen }) {
-  return inlinesOf(text).map((one, index) => {
-    const words = interpolate(one.text, chosen, "text");
-    if (one.address !== undefined) {
-      return (
-        <OutsideLink key={index} address={interpolate(one.address, chosen, "percentencode")}>
-          {plainText(words)}
-        </OutsideLink>
-      );
+function render({ token, children }: MarkdownNode, chosen: Chosen, inLink: boolean): ReactNode {
+  const text = () => interpolate(token.content, chosen, "text");
+  const content = () => renderAll(children, chosen, inLink);
+  switch (token.type) {
+    case "text":
+      return inLink ? plainText(text()) : <LinkedText text={text()} />;
+    case "softbreak":
+    case "hardbreak":
+      return "\n";
+    case "code_inline":
+      return <code className="mono">{plainText(text())}</code>;
+    case "fence":
+      return <pre className="mono">{plainText(text())}</pre>;
+    case "hr":
+      return <hr />;
+    case "heading_open":
+      // The page has an h1 and the panel an h2.
+      return children.length > 0 && <h3>{content()}</h3>;
+    case "ordered_list_open":
+      return <ol start={Number(token.attrGet("start") ?? 1)}>{content()}</ol>;
+    case "th_open":
+      // Screen readers need a name for each header cell.
+      return children.length > 0 ? <th>{content()}</th> : <td>{content()}</td>;
+    case "link_open":
+    case "image": {
+      // The content security policy blocks images from other origins, so an image becomes a link.
+      const target = String(token.attrGet("href") ?? token.attrGet("src"));
+      const address = interpolate(target, chosen, "percentencode");
+      const label = children.length > 0 ? renderAll(children, chosen, true) : plainText(address);
+      return inLink ? label : <OutsideLink address={address}>{label}</OutsideLink>;
     }
-    switch (one.style) {
-      case "code":
-        return (
-          <code key={index} className="mono">
-            {plainText(words)}
-          </code>
-        );
-      case "strong":
-        return (
-          <strong key={index}>
-            <Line text={one.text} chosen={chosen} />
-          </strong>
-        );
-      case "emphasis":
-        return (
-          <em key={index}>
-            <Line text={one.text} chosen={chosen} />
-          </em>
-        );
-      case undefined:
-        return <LinkedText key={index} text={words} />;
+    default: {
+      const Tag = PLAIN_TAGS.find((tag) => tag === token.tag);
+      return Tag === undefined || token.hidden ? content() : <Tag>{content()}</Tag>;
     }
-  });
+  }
 }
