@@ -11,7 +11,7 @@ Without a module, builds and tests everything: Java, packages, clients and the U
   --quick            lint and unit tests of the modules changed on this branch, and their dependents
   --third-party DIR  other projects' conformance suites (CONTRIBUTING.md); skipped without it
   --seed HEX         another seed for randomized tests than the fixed default
-  --coverage         write a report to target/site/jacoco in each Java module
+  --coverage         write reports to MODULE/target/site/jacoco and ui/test-output/coverage
   --allowed-skips F  fail on a skipped test that matches no regular expression in this file
   --long             the long form of Java's randomized and crash tests, which soak runs
 END
@@ -23,10 +23,11 @@ read_test_options() {
   third_party=
   allowed_skips=
   maven_options=
+  ui_options=
   while [ $# -gt 0 ]; do
     case $1 in
       --quick) quick=yes ;;
-      --coverage) maven_options="$maven_options -Pcoverage" ;;
+      --coverage) maven_options="$maven_options -Pcoverage" ui_options=--coverage ;;
       --third-party)
         [ -d "${2:-}" ] || fail "--third-party: '${2:-}' is not a directory"
         third_party=$(cd "$2" && pwd)
@@ -280,7 +281,7 @@ test_ui() {
   (
     [ -z "${query:-}" ] || export HELIOGRAPH_URL="http://127.0.0.1:$query"
     if [ $# -eq 0 ]; then build_ui; else install_ui; fi &&
-      npm --prefix "$root/ui" run test -- "${1:---built}"
+      npm --prefix "$root/ui" run test -- "${1:---built}" ${ui_options:+"$ui_options"}
   ) || status=$?
   # shellcheck disable=SC2046 # the names are ours and have no spaces
   count_reports "$status" "the UI's test run" \

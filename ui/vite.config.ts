@@ -51,6 +51,12 @@ export default defineConfig(({ command }) => ({
   },
   worker: { format: "es" },
   test: {
+    coverage: {
+      include: ["src/**/*.{ts,tsx}"],
+      exclude: ["src/api/generated/**"],
+      reporter: ["text-summary", "lcov"],
+      reportsDirectory: "test-output/coverage",
+    },
     projects: [
       {
         extends: true,

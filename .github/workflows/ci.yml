@@ -43,8 +43,13 @@ jobs:
           name: reports
           path: |
             **/target/*-reports/
+            ui/test-output/*.xml
+      - uses: actions/upload-artifact@v4
+        with:
+          name: coverage
+          path: |
             **/target/site/jacoco/
-            ui/test-output/
+            ui/test-output/coverage/
 
   package:
     runs-on: ubuntu-24.04

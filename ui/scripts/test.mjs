@@ -1,38 +1,43 @@
-// Everything that says whether the UI is right, in the order of what is cheap: types, lint, units, build, budget, browser.
-// With --built, dist is up to date. With --quick, the run ends after the unit tests.
-import { spawnSync } from "node:child_process";
+// Runs all checks of the UI: types, lint, unit tests, build, size budget and browser tests.
+//   --quick     stop after the unit tests
+//   --built     dist is up to date
+//   --coverage  write the unit tests' coverage to test-output/coverage
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 
-const vitest = (project) => [
-  "npx",
-  "vitest",
-  "run",
-  "--project",
-  project,
-  "--reporter=default",
-  "--reporter=junit",
-  `--outputFile.junit=test-output/${project}.xml`,
-];
+const has = (option) => process.argv.includes(option);
+const npmRun = (script, ...args) => ["npm", "run", "--silent", script, "--", ...args];
+const vitest = (project, ...args) =>
+  npmRun(
+    `test:${project}`,
+    "--reporter=default",
+    "--reporter=junit",
+    `--outputFile.junit=test-output/${project}.xml`,
+    ...args,
+  );
 
-const BUILD = ["npm", "run", "--silent", "build", "--", "--logLevel", "warn"];
-
-const QUICK_STEPS = [
-  ["npm", "run", "--silent", "typecheck"],
-  ["npm", "run", "--silent", "lint"],
-  vitest("unit"),
-];
-
-const ALL_STEPS = [
-  ...QUICK_STEPS,
-  ...(process.argv.includes("--built") ? [] : [BUILD]),
-  ["node", "scripts/budget.mjs"],
-  vitest("browser"),
-];
-
-for (const [command, ...args] of process.argv.includes("--quick") ? QUICK_STEPS : ALL_STEPS) {
-  const { status } = spawnSync(command, args, { stdio: "inherit" });
-  if (status !== 0) {
-    console.error(`ui test: failed in: ${[command, ...args].join(" ")}`);
-    process.exit(status ?? 1);
+await runAll(npmRun("generate"));
+await runAll(
+  npmRun("typecheck"),
+  npmRun("lint"),
+  vitest("unit", ...(has("--coverage") ? ["--coverage"] : [])),
+);
+if (!has("--quick")) {
+  if (!has("--built")) {
+    await runAll(npmRun("build", "--logLevel", "warn"));
   }
+  await runAll(["node", "scripts/budget.mjs"], vitest("browser"));
 }
 console.log("ui test: all steps passed");
+
+/** Runs commands in parallel. If one fails, exits after all have ended. */
+async function runAll(...commands) {
+  const exits = await Promise.all(
+    commands.map(([program, ...args]) => once(spawn(program, args, { stdio: "inherit" }), "exit")),
+  );
+  const failed = commands.filter((_, index) => exits[index][0] !== 0);
+  if (failed.length > 0) {
+    failed.forEach((command) => console.error(`ui test: failed in: ${command.join(" ")}`));
+    process.exit(1);
+  }
+}
