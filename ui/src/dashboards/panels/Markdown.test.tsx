@@ -1,7 +1,9 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
+import { Random } from "../../../bench/random";
 import type { Chosen } from "../interpolate";
 import Markdown from "./Markdown";
+import { parseMarkdown } from "./markdownTree";
 
 /** The panel's HTML without its frame and its classes. */
 function html(text: string, chosen: Chosen = {}): string {
@@ -58,4 +60,28 @@ test("variable values are text, and are percent-encoded in addresses", () => {
 test("deep nesting does not overflow the stack", () => {
   const stars = "*".repeat(20_000);
   expect(html(`${stars}deep${stars}`)).toMatch(/^<p>(<strong>){31}deep(<\/strong>){31}<\/p>$/);
+});
+
+test("a list with more items than a call can have arguments", () => {
+  const [list] = parseMarkdown("-\n".repeat(150_000));
+  expect(list.children.length).toBe(150_000);
+});
+
+test("random text yields only known elements and http links", () => {
+  const pieces = [
+    ...String.raw`* _ ~~ # > - 1. | -|- [ ![ ] ]( ) ]: < \ &lt; " a $v`.split(" "),
+    ..."` ``` <script> <img https://a javascript:a [a](https://a/$v) [a]($v)".split(" "),
+    " ",
+    "\n",
+    "\n\n",
+  ];
+  const element =
+    /<\/?(?:p|h3|blockquote|[uo]l|li|strong|em|s|code|pre|t(?:able|head|body|[rhd]))>|<hr\/>|<ol start="\d+">/g;
+  const anchor = /<a href="https:\/\/[^"]*" target="_blank" rel="noreferrer">|<\/a>/g;
+  const random = new Random(1);
+  for (let round = 0; round < 200; round++) {
+    const text = Array.from({ length: 30 }, () => random.pick(pieces)).join("");
+    const rendered = html(text, { v: ['"><script>'] });
+    expect(rendered.replace(element, "").replace(anchor, ""), text).not.toMatch(/[<>]/);
+  }
 });
