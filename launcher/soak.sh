@@ -11,7 +11,7 @@ power of a simulated machine N times (100000), and finds after each that what wa
 exactly once. What is done is kept in target/soak: a run that was stopped goes on there. The result is
 written to bench/results/soak.md.
 
-Then it runs the unit tests with new seeds, and each fuzzer.
+Then it runs the unit tests with new seeds, each fuzzer, and the slow checks of the UI.
 
 Then three zones, each with a Kafka broker and a server in a network namespace, are cut off, killed,
 paused and emptied in turn; how soon the others go on is written to bench/results/zones.md. That needs
@@ -78,6 +78,7 @@ run_soak() {
     . "$parts/explore.sh"
     soak_seeds "$seeds"
     soak_fuzzers "$fuzz_seconds"
+    soak_ui
   fi
   if [ "$zone_rounds" -gt 0 ]; then
     # shellcheck source=launcher/brokers.sh
@@ -86,6 +87,14 @@ run_soak() {
     . "$parts/zones.sh"
     soak_zones "$zone_rounds"
   fi
+}
+
+# The browser tests with their slow checks, which ui/README.md lists.
+soak_ui() {
+  has_ui || return 0
+  build_all
+  say "testing the UI's accessibility and layout on every page"
+  npm --prefix "$root/ui" run test:soak || fail "a browser test failed, see above"
 }
 
 soak_crashes() {

@@ -23,6 +23,19 @@ function shortName(name: string, file: string): string {
   return `_${mark}${number.toString(36)}`;
 }
 
+const browserTests = {
+  environment: "node",
+  include: ["test/**/*.test.ts"],
+  testTimeout: 180_000,
+  hookTimeout: 180_000,
+  // Each file has a browser of its own, which keeps a core busy.
+  maxWorkers: 2,
+  // The files keep no state in modules, so a worker loads Playwright and the fixtures only once.
+  isolate: false,
+  // Pages are slower where several are drawn at once.
+  expect: { poll: { timeout: 60_000 } },
+};
+
 export default defineConfig(({ command }) => ({
   // Scripts and styles find each other below any path.
   base: command === "build" ? "./" : "/",
@@ -64,28 +77,22 @@ export default defineConfig(({ command }) => ({
           name: "unit",
           environment: "node",
           include: ["src/**/*.test.{ts,tsx}"],
+          // Isolates files in VM contexts: a process per file took longer than its tests.
+          pool: "vmThreads",
           testTimeout: 60_000,
           expect: { poll: { timeout: 30_000 } },
         },
       },
+      { extends: true, test: { ...browserTests, name: "browser" } },
       {
         extends: true,
-        test: {
-          name: "browser",
-          environment: "node",
-          include: ["test/**/*.test.ts"],
-          testTimeout: 180_000,
-          hookTimeout: 180_000,
-          // Each file has a browser of its own, which keeps a core busy.
-          maxWorkers: 2,
-          // Pages are slower where several are drawn at once.
-          expect: { poll: { timeout: 60_000 } },
-        },
+        test: { ...browserTests, name: "soak", env: { HELIOGRAPH_TEST_TIER: "soak" } },
       },
       {
         extends: true,
         test: {
           name: "bench",
+          env: { HELIOGRAPH_TEST_TIER: "bench" },
           environment: "node",
           include: ["bench/**/*.bench.ts"],
           testTimeout: 300_000,

@@ -7,7 +7,8 @@ import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
 import { goByKeys } from "./support/keys";
 import { violations } from "./support/look";
-import { hasPrograms, START_MILLIS, startServer, type Program } from "./support/programs";
+import { hasPrograms, NO_HOOK_TIMEOUT, startServer, type Program } from "./support/programs";
+import { isSoak } from "./support/tier";
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const loginHeading = (page: Page) => page.getByRole("heading", { name: "Log in", exact: true });
@@ -22,8 +23,14 @@ const stored = (page: Page) =>
     ]),
   );
 
-/** A picture in each theme, and axe finds nothing wrong. Not by the top bar's button, which the login lacks and a dialog covers. */
+/**
+ * Checks a page with axe in both themes: the login in every run, others in the soak run. The theme
+ * is set directly, because the login has no top bar and a dialog covers it.
+ */
 async function look(page: Page, name: string): Promise<void> {
+  if (!isSoak && name !== "access-login") {
+    return;
+  }
   for (const theme of ["light", "dark"]) {
     await page.evaluate((chosen) => {
       document.documentElement.dataset.theme = chosen;
@@ -44,7 +51,7 @@ describe.skipIf(!hasChromium)("access", () => {
 
   beforeAll(async () => {
     browser = await openBrowser({ width: 1280, height: 800 });
-    page = await browser.context.newPage();
+    page = await browser.blankTab();
   });
   afterAll(() => browser?.close());
 
@@ -98,9 +105,8 @@ describe.skipIf(!hasChromium)("access", () => {
     beforeAll(async () => {
       server = await startServer({ "auth.enabled": "true" });
       url = server.url;
-      await server.ready();
       adminToken = readFileSync(join(server.directory, "admin.token"), "utf8").trim();
-    }, START_MILLIS + 10_000);
+    }, NO_HOOK_TIMEOUT);
     afterAll(() => server?.stop());
 
     async function logIn(token: string): Promise<void> {
@@ -188,6 +194,7 @@ describe.skipIf(!hasChromium)("access", () => {
         .fill("up", { timeout: 5_000 })
         .catch(() => undefined);
       await loginHeading(page).waitFor();
+      await page.getByText("Your session has ended. The page waits").waitFor();
       await logIn(adminToken);
       await page.getByRole("dialog").waitFor();
       expect(await page.getByRole("dialog").getByLabel("Name").first().inputValue()).toBe(

@@ -12,9 +12,9 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
   let page: Page;
 
   beforeAll(async () => {
-    server = await FixtureServer.start(tradingStore(Date.now(), 120), DIST);
+    server = await FixtureServer.start(tradingStore(Date.now(), 40), DIST);
     browser = await openBrowser({ width: 1280, height: 800 });
-    page = await browser.context.newPage();
+    page = await browser.blankTab();
   });
   afterAll(async () => {
     await browser?.close();

@@ -2,10 +2,18 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
-import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
+import {
+  DIST,
+  hasChromium,
+  openBrowser,
+  screenshot,
+  settle,
+  type OpenBrowser,
+} from "./support/browser";
 import { goByKeys } from "./support/keys";
 import { testLooks } from "./support/look";
 import { outOfReach } from "./support/reach";
+import { sampleOf } from "./support/tier";
 
 const GRAFANA = {
   schemaVersion: 39,
@@ -136,12 +144,12 @@ describe.skipIf(!hasChromium)("dashboards", () => {
   let other: Page;
 
   beforeAll(async () => {
-    server = await FixtureServer.start(tradingStore(Date.now(), 240), DIST);
+    server = await FixtureServer.start(tradingStore(Date.now(), 40), DIST);
     [anna, bob] = [
       await openBrowser({ width: 1280, height: 800 }),
       await openBrowser({ width: 1280, height: 800 }),
     ];
-    [page, other] = [await anna.context.newPage(), await bob.context.newPage()];
+    [page, other] = [await anna.context.newPage(), await bob.blankTab()];
     await page.addInitScript(() => localStorage.setItem("heliograph.principal", "Анна"));
     await other.addInitScript(() => localStorage.setItem("heliograph.principal", "Bob"));
   });
@@ -176,7 +184,6 @@ describe.skipIf(!hasChromium)("dashboards", () => {
         .getByRole("link")
         .evaluateAll((links) => links.map((one) => one.getAttribute("href"))),
     ).toEqual(["https://wiki.example/orders"]);
-    await page.waitForTimeout(500);
     await screenshot(page, "dashboard-dark");
   });
 
@@ -198,7 +205,6 @@ describe.skipIf(!hasChromium)("dashboards", () => {
     await page.getByLabel("Preview").getByText("fix-gateway takes").waitFor();
     await button("Threshold").click();
     await page.getByLabel("From").fill("5");
-    await page.waitForTimeout(1_000);
     await screenshot(page, "dashboard-panel-dark");
     await button("Numbers").click();
     await page.getByLabel("Preview").locator("b.errorText").first().waitFor();
@@ -448,10 +454,10 @@ describe.skipIf(!hasChromium)("dashboards", () => {
 
   test("on a phone nothing of them is out of reach", async () => {
     await page.setViewportSize({ width: 390, height: 844 });
-    for (const { name, path, ready } of looks) {
+    for (const { name, path, ready } of sampleOf(looks, "dashboard-edited")) {
       await page.goto(server.url + path);
       await page.waitForSelector(ready);
-      await page.waitForTimeout(300);
+      await settle(page);
       await screenshot(page, `phone-${name}`);
       expect([name, ...(await outOfReach(page))]).toEqual([name]);
     }

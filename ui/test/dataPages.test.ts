@@ -4,6 +4,7 @@ import { FixtureServer } from "./fixture/server";
 import { FixtureStore, tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
 import { testLooks } from "./support/look";
+import { sampleOf } from "./support/tier";
 
 /** Logs, metrics, alerts, dashboards and settings in both themes, full and empty, and at 200 % zoom. */
 describe.skipIf(!hasChromium)("pages of data", () => {
@@ -12,7 +13,7 @@ describe.skipIf(!hasChromium)("pages of data", () => {
   let browser: OpenBrowser;
 
   beforeAll(async () => {
-    server = await FixtureServer.start(tradingStore(Date.now(), 240), DIST);
+    server = await FixtureServer.start(tradingStore(Date.now(), 40), DIST);
     empty = await FixtureServer.start(new FixtureStore(), DIST);
     browser = await openBrowser();
   });
@@ -98,9 +99,9 @@ describe.skipIf(!hasChromium)("pages of data", () => {
   }
 
   test("at 200 % zoom nothing is cut off at the side, and the page's first control is in sight", async () => {
-    const page = await browser.context.newPage();
+    const page = await browser.blankTab();
     await page.setViewportSize({ width: 800, height: 500 });
-    for (const { name, path, ready } of pages.slice(0, 12)) {
+    for (const { name, path, ready } of sampleOf(pages.slice(0, 12), "metrics-chart")) {
       await page.goto(server.url + path);
       await page.waitForSelector(ready, { state: "attached" });
       expect(
@@ -109,15 +110,13 @@ describe.skipIf(!hasChromium)("pages of data", () => {
       ).toBeLessThanOrEqual(800);
       await screenshot(page, `zoom-${name}`);
     }
-    await page.close();
   });
 
   test("what a store could not take is named, with what to do", async () => {
-    const page = await browser.context.newPage();
+    const page = await browser.blankTab();
     await page.goto(`${server.url}/settings/storage`);
     await page.getByText("data/metrics/set-aside/metrics-0-41.frame").waitFor();
     await page.getByText(/Keep these files, and report the error/).waitFor();
-    await page.close();
   });
 
   test("no page complained", () => expect(browser.complaints).toEqual([]));

@@ -1,5 +1,5 @@
 import type { Page, Request } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { errorJson, FixtureServer } from "./fixture/server";
 import { FixtureStore, tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
@@ -12,13 +12,12 @@ describe.skipIf(!hasChromium)("flows", () => {
   let page: Page;
 
   beforeAll(async () => {
-    server = await FixtureServer.start(tradingStore(Date.now(), 240), DIST);
+    server = await FixtureServer.start(tradingStore(Date.now(), 100), DIST);
     browser = await openBrowser();
   });
   beforeEach(async () => {
-    page = await browser.context.newPage();
+    page = await browser.blankTab();
   });
-  afterEach(() => page.close());
   afterAll(async () => {
     await browser?.close();
     await server?.close();
@@ -74,7 +73,12 @@ describe.skipIf(!hasChromium)("flows", () => {
   });
 
   test("older results come by cursor, the longest first when asked", async () => {
-    await page.goto(`${server.url}/traces`);
+    const large = await FixtureServer.start(tradingStore(Date.now(), 240), DIST);
+    onTestFinished(async () => {
+      await browser.blankTab();
+      await large.close();
+    });
+    await page.goto(`${large.url}/traces`);
     await results().first().waitFor();
     const list = page.getByRole("region", { name: "Traces" });
     await list.evaluate((element) => element.scrollTo(0, 1e6));
@@ -170,6 +174,9 @@ describe.skipIf(!hasChromium)("flows", () => {
   });
 
   test("a click on a page's link waits for no code: it has come while nothing else was to do", async () => {
+    const preloading = await openBrowser(undefined, true);
+    onTestFinished(() => preloading.close());
+    page = await preloading.blankTab();
     await page.goto(`${server.url}/`);
     await page.waitForFunction(() =>
       performance
@@ -236,7 +243,7 @@ describe.skipIf(!hasChromium)("an empty system", () => {
   test("from the first page to the test trace in the waterfall in one click", async () => {
     const server = await FixtureServer.start(new FixtureStore(), DIST);
     const browser = await openBrowser();
-    const page = await browser.context.newPage();
+    const page = await browser.blankTab();
     const foreign: string[] = [];
     page.on(
       "request",

@@ -2,7 +2,14 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { int, resource, text } from "./fixture/orders";
 import { FixtureServer } from "./fixture/server";
 import { FixtureStore } from "./fixture/store";
-import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
+import {
+  DIST,
+  hasChromium,
+  openBrowser,
+  screenshot,
+  settle,
+  type OpenBrowser,
+} from "./support/browser";
 
 const MARKUP = "<img src=x onerror=\"document.title='owned';alert(1)\"><script>alert(2)</script>";
 const LINK = "javascript:alert(3)";
@@ -14,6 +21,7 @@ const SPAN = "cd".repeat(8);
 describe.skipIf(!hasChromium)("hostile telemetry", () => {
   let server: FixtureServer;
   let browser: OpenBrowser;
+  const dialogs: string[] = [];
 
   beforeAll(async () => {
     const store = new FixtureStore();
@@ -78,6 +86,10 @@ describe.skipIf(!hasChromium)("hostile telemetry", () => {
     });
     server = await FixtureServer.start(store, DIST);
     browser = await openBrowser();
+    browser.context.on("dialog", (dialog) => {
+      dialogs.push(dialog.message());
+      void dialog.dismiss();
+    });
   });
   afterAll(async () => {
     await browser?.close();
@@ -100,18 +112,13 @@ describe.skipIf(!hasChromium)("hostile telemetry", () => {
     ["query from the URL", `/traces?q=${encodeURIComponent(MARKUP)}`],
   ];
   test.each(pages)("%s shows it as text", async (name, path, act) => {
-    const page = await browser.context.newPage();
-    const dialogs: string[] = [];
-    page.on("dialog", (dialog) => {
-      dialogs.push(dialog.message());
-      void dialog.dismiss();
-    });
+    const page = await browser.blankTab();
     await page.goto(server.url + path);
     await page.getByText("onerror").first().waitFor({ state: "attached" });
     if (act) {
       await page.getByLabel(act).first().click();
     }
-    await page.waitForTimeout(300);
+    await settle(page);
     await screenshot(page, `hostile-${name.replaceAll(" ", "-")}`);
     const found = await page.evaluate(() => ({
       images: document.querySelectorAll("#root img").length,
@@ -124,7 +131,6 @@ describe.skipIf(!hasChromium)("hostile telemetry", () => {
     expect(dialogs).toEqual([]);
     // oxlint-disable-next-line no-control-regex
     expect(await page.locator("#root").innerText()).not.toMatch(/[\u0000-\u0008\u001b\u202e]/);
-    await page.close();
   });
 
   test("the content security policy had nothing to stop", () =>

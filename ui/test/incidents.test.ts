@@ -11,9 +11,9 @@ describe.skipIf(!hasChromium)("incidents", () => {
   let page: Page;
 
   beforeAll(async () => {
-    server = await FixtureServer.start(tradingStore(Date.now(), 240), DIST);
+    server = await FixtureServer.start(tradingStore(Date.now(), 40), DIST);
     browser = await openBrowser({ width: 1280, height: 800 });
-    page = await browser.context.newPage();
+    page = await browser.blankTab();
     await page.addInitScript(() => localStorage.setItem("heliograph.principal", "Anna"));
   });
   afterAll(async () => {

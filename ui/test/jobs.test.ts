@@ -1,5 +1,5 @@
 import type { Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
@@ -11,13 +11,12 @@ describe.skipIf(!hasChromium)("jobs", () => {
   let page: Page;
 
   beforeAll(async () => {
-    server = await FixtureServer.start(tradingStore(Date.now(), 240), DIST);
+    server = await FixtureServer.start(tradingStore(Date.now(), 100), DIST);
     browser = await openBrowser({ width: 1280, height: 800 });
   });
   beforeEach(async () => {
-    page = await browser.context.newPage();
+    page = await browser.blankTab();
   });
-  afterEach(() => page.close());
   afterAll(async () => {
     await browser?.close();
     await server?.close();

@@ -94,7 +94,7 @@ describe.skipIf(lens === undefined)("Zipkin's page", () => {
     const traceId = randomBytes(16).toString("hex");
     await sendTrace(traceId);
     const browser = await openBrowser();
-    const page = await browser.context.newPage();
+    const page = await browser.blankTab();
     await serveLens(page, lens!);
     await page.goto(`${url}/zipkin/?serviceName=lens-shop`);
     await page.getByRole("button", { name: "Run query" }).click();

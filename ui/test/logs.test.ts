@@ -1,5 +1,5 @@
 import type { Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { ManyLogs } from "./fixture/manyLogs";
 import { FixtureServer } from "./fixture/server";
 import { FixtureStore, tradingStore } from "./fixture/store";
@@ -22,16 +22,15 @@ describe.skipIf(!hasChromium)("logs", () => {
   let page: Page;
 
   beforeAll(async () => {
-    server = await FixtureServer.start(tradingStore(Date.now(), 240), DIST);
+    server = await FixtureServer.start(tradingStore(Date.now(), 100), DIST);
     const store = new FixtureStore();
     store.many = new ManyLogs(MILLION, BigInt(NEWEST_MILLIS) * 1_000_000n, 800_000n);
     many = await FixtureServer.start(store, DIST);
     browser = await openBrowser();
   });
   beforeEach(async () => {
-    page = await browser.context.newPage();
+    page = await browser.blankTab();
   });
-  afterEach(() => page.close());
   afterAll(async () => {
     await browser?.close();
     await server?.close();
@@ -124,7 +123,6 @@ describe.skipIf(!hasChromium)("logs", () => {
   });
 
   test("the address has the place also where its records come late", async () => {
-    await page.close();
     page = await pageWithClock();
     await page.goto(many.url + MILLION_LOGS);
     await page.getByText(/1.00.M records/).waitFor();
@@ -145,7 +143,7 @@ describe.skipIf(!hasChromium)("logs", () => {
     const drag = await frameTimes(page, 30, (frame) =>
       list().evaluate(
         (element, share) => element.scrollTo(0, element.scrollHeight * share),
-        frame / 30,
+        ((frame * 7) % 30) / 30,
       ),
     );
     console.log(
@@ -163,17 +161,18 @@ describe.skipIf(!hasChromium)("logs", () => {
       .getByText(/live record/)
       .first()
       .waitFor();
-    const tail = await frameTimes(page, 60, () => page.waitForTimeout(30));
+    const tail = await frameTimes(page, 60, () => Promise.resolve());
     console.log(
       `live tail at 5,000/s: ${tail.median.toFixed(1)} ms a frame, worst ${tail.worst.toFixed(1)}`,
     );
+    await expect.poll(() => page.getByText(/records\/s, lag/).textContent()).toMatch(/ dropped$/);
     expect(await rows().count()).toBeLessThan(ROWS_MAX);
-    expect(await page.getByText(/records\/s, lag/).textContent()).toMatch(/ dropped$/);
     await page.keyboard.press("j");
     await page.keyboard.press("Enter");
-    await page.getByText(/new records, held back while one is open/).waitFor();
+    const notice = page.getByText(/new records, held back while one is open/);
+    const firstCount = await notice.textContent();
     const held = await rows().first().textContent();
-    await page.waitForTimeout(300);
+    await expect.poll(() => notice.textContent()).not.toBe(firstCount);
     expect(await rows().first().textContent()).toBe(held);
     await screenshot(page, "logs-live-dark");
     await page.getByText("Show them").click();

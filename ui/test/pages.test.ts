@@ -4,7 +4,7 @@ import { FixtureStore, tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
 import { testLooks } from "./support/look";
 
-/** Every page in both themes: it shows its data, axe finds nothing, the console stays silent. Pictures go to test-output. */
+/** Every page shows its data and logs no error. testLooks says which ones axe checks. */
 describe.skipIf(!hasChromium)("pages", () => {
   let server: FixtureServer;
   let empty: FixtureServer;
@@ -13,7 +13,7 @@ describe.skipIf(!hasChromium)("pages", () => {
   let failingSpan: string;
 
   beforeAll(async () => {
-    const store = tradingStore(Date.now(), 240);
+    const store = tradingStore(Date.now(), 100);
     server = await FixtureServer.start(store, DIST);
     empty = await FixtureServer.start(new FixtureStore(), DIST);
     browser = await openBrowser();

@@ -1,8 +1,16 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
-import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
+import {
+  DIST,
+  hasChromium,
+  openBrowser,
+  screenshot,
+  settle,
+  type OpenBrowser,
+} from "./support/browser";
 import { outOfReach } from "./support/reach";
+import { sampleOf } from "./support/tier";
 
 /** On a phone nothing is out of reach. */
 describe.skipIf(!hasChromium)("phone", () => {
@@ -11,7 +19,7 @@ describe.skipIf(!hasChromium)("phone", () => {
   let failingTrace: string;
 
   beforeAll(async () => {
-    const store = tradingStore(Date.now(), 240);
+    const store = tradingStore(Date.now(), 100);
     server = await FixtureServer.start(store, DIST);
     browser = await openBrowser({ width: 390, height: 844 });
     failingTrace =
@@ -50,16 +58,15 @@ describe.skipIf(!hasChromium)("phone", () => {
     },
     { name: "settings", path: () => "/settings/queries", ready: "text=What was asked" },
   ];
-  for (const { name, path, ready } of pages) {
+  for (const { name, path, ready } of sampleOf(pages, "traces", "trace", "logs")) {
     test(name, async () => {
-      const page = await browser.context.newPage();
+      const page = await browser.blankTab();
       await page.goto(server.url + path());
       await page.waitForSelector(ready);
-      await page.waitForTimeout(300);
+      await settle(page);
       await screenshot(page, `phone-${name}`);
       expect(await outOfReach(page)).toEqual([]);
       await page.getByRole("button", { name: /Last 15 min/ }).click({ trial: true });
-      await page.close();
     });
   }
 });

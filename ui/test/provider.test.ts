@@ -1,15 +1,26 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import {
+  afterAll,
+  afterEach,
+  beforeAll,
+  beforeEach,
+  describe,
+  expect,
+  onTestFinished,
+  test,
+  vi,
+} from "vitest";
 import { hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
 import {
   hasPrograms,
-  START_MILLIS,
+  NO_HOOK_TIMEOUT,
   startProvider,
   startServer,
   type Program,
 } from "./support/programs";
+import { isSoak } from "./support/tier";
 
 const API = "/api/heliograph/v1";
 const LOGS = "/logs?q=reserved";
@@ -22,27 +33,22 @@ const SHORT_SESSION_SECONDS = 25;
 describe.skipIf(!hasChromium || !hasPrograms)("logins with a provider", () => {
   let provider: Program;
   let server: Program;
-  let hasty: Program;
+  let settings: Record<string, string>;
   let browser: OpenBrowser;
   let page: Page;
 
   beforeAll(async () => {
     provider = await startProvider();
-    const settings = {
+    settings = {
       "auth.enabled": "true",
       "auth.oidc.issuer": provider.url,
       "auth.oidc.roles": "staff=viewer,developers=editor",
     };
     server = await startServer(settings);
-    hasty = await startServer({
-      ...settings,
-      "auth.session-duration": `${SHORT_SESSION_SECONDS}s`,
-    });
-    await Promise.all([provider, server, hasty].map((program) => program.ready()));
     await sendLog(server);
-  }, START_MILLIS + 10_000);
+  }, NO_HOOK_TIMEOUT);
   afterAll(async () => {
-    await Promise.all([provider, server, hasty].map((program) => program?.stop()));
+    await Promise.all([provider, server].map((program) => program?.stop()));
   });
 
   beforeEach(async () => {
@@ -52,7 +58,7 @@ describe.skipIf(!hasChromium || !hasPrograms)("logins with a provider", () => {
       ({ hostname }) => !["localhost", "127.0.0.1"].includes(hostname),
       (route) => route.abort(),
     );
-    page = await browser.context.newPage();
+    page = await browser.blankTab();
   });
   afterEach(() => browser.close());
 
@@ -138,24 +144,32 @@ describe.skipIf(!hasChromium || !hasPrograms)("logins with a provider", () => {
     expect(await sessionCookie()).toBeUndefined();
   });
 
-  test("a session that ends leads to the login page", async () => {
-    await logIn(hasty.url + LOGS, "viewer@example.com", "staff");
-    await page.getByRole("button", { name: "viewer@example.com" }).waitFor();
-    const session = (await sessionCookie())!;
-    await expect
-      .poll(() => readStatus(hasty, session), {
-        timeout: 2_000 * SHORT_SESSION_SECONDS,
-        interval: 500,
-      })
-      .toBe(401);
-    // The page learns it with its next request, which it may have made by itself.
-    await page
-      .getByRole("link", { name: "Services", includeHidden: true })
-      .first()
-      .dispatchEvent("click");
-    await loginPage().waitFor();
-    await page.getByText("Your session has ended. The page waits").waitFor();
-  });
+  // This waits for a real server's clock. access.test.ts ends a session without waiting.
+  if (isSoak) {
+    test("a session that expires leads to the login page", async () => {
+      const hasty = await startServer({
+        ...settings,
+        "auth.session-duration": `${SHORT_SESSION_SECONDS}s`,
+      });
+      onTestFinished(() => hasty.stop());
+      await logIn(hasty.url + LOGS, "viewer@example.com", "staff");
+      await page.getByRole("button", { name: "viewer@example.com" }).waitFor();
+      const session = (await sessionCookie())!;
+      await expect
+        .poll(() => readStatus(hasty, session), {
+          timeout: 2_000 * SHORT_SESSION_SECONDS,
+          interval: 500,
+        })
+        .toBe(401);
+      // The page learns it with its next request, which it may have made by itself.
+      await page
+        .getByRole("link", { name: "Services", includeHidden: true })
+        .first()
+        .dispatchEvent("click");
+      await loginPage().waitFor();
+      await page.getByText("Your session has ended. The page waits").waitFor();
+    });
+  }
 });
 
 async function readStatus(server: Program, session: string): Promise<number> {

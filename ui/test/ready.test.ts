@@ -141,7 +141,7 @@ describe.skipIf(url === undefined)("ready-made dashboards of a running server", 
           }),
         });
       await Promise.all([note("<b>deployed</b>", "today"), note("of another", "old")]);
-      const page = await browser.context.newPage();
+      const page = await browser.blankTab();
       await page.goto(`${url}/services/today?${RANGE}`);
       const heap = page.getByRole("region", { name: "Heap", exact: true });
       await heap.getByText("a used").waitFor();

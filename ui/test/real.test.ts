@@ -10,7 +10,7 @@ if (url === undefined) {
 describe.skipIf(!hasChromium || url === undefined)("a running server", () => {
   test("the test trace is sent, stored, found and shown with its logs, exemplar and metrics", async () => {
     const browser = await openBrowser();
-    const page = await browser.context.newPage();
+    const page = await browser.blankTab();
     await page.goto(`${url}/send`);
     await page.getByRole("button", { name: "Send test trace" }).click();
     await page.waitForURL(/\/trace\/[0-9a-f]{32}/);
@@ -51,7 +51,7 @@ describe.skipIf(!hasChromium || url === undefined)("a running server", () => {
       await openBrowser({ width: 1280, height: 800 }),
       await openBrowser({ width: 1280, height: 800 }),
     ];
-    const [page, other] = [await anna.context.newPage(), await bob.context.newPage()];
+    const [page, other] = [await anna.blankTab(), await bob.blankTab()];
     await page.addInitScript(() => localStorage.setItem("heliograph.principal", "Zoë"));
     const title = `Test ${Date.now()}`;
     const save = (on: typeof page) => on.getByRole("button", { name: "Save", exact: true });

@@ -1,5 +1,5 @@
 import type { Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { landscapeStore } from "./fixture/landscape";
 import { errorJson, FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
@@ -16,9 +16,8 @@ describe.skipIf(!hasChromium)("search and services", () => {
     browser = await openBrowser();
   });
   beforeEach(async () => {
-    page = await browser.context.newPage();
+    page = await browser.blankTab();
   });
-  afterEach(() => page.close());
   afterAll(async () => {
     await browser?.close();
     await server?.close();
@@ -189,7 +188,8 @@ describe.skipIf(!hasChromium)("search and services", () => {
   });
 
   test("Back finds the list where it was left", async () => {
-    await page.goto(`${server.url}/traces`);
+    // The list must stay long while the fixture's traces age.
+    await page.goto(`${server.url}/traces?from=now-1h`);
     await results().first().waitFor();
     const list = page.getByRole("region", { name: "Traces" });
     const top = await results().first().getAttribute("data-trace");

@@ -23,7 +23,7 @@ describe.skipIf(!hasChromium)("servers", () => {
 
   async function open(path: string, status: object | undefined): Promise<Page> {
     server.store.cluster = status;
-    const page = await browser.context.newPage();
+    const page = await browser.blankTab();
     await page.goto(server.url + path);
     return page;
   }
@@ -41,7 +41,6 @@ describe.skipIf(!hasChromium)("servers", () => {
     expect(await page.getByRole("link", { name: /servers/i }).count()).toBe(0);
     await page.goto(`${server.url}/settings/servers`);
     await page.getByText("This server runs alone").waitFor();
-    await page.close();
   });
 
   test("the keyboard leads from the top bar to them, and the page follows the loss of a zone", async () => {
@@ -69,7 +68,6 @@ describe.skipIf(!hasChromium)("servers", () => {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
       390,
     );
-    await page.close();
   });
 
   test("with a cluster the ingest log has no size and no budget", async () => {
@@ -78,7 +76,6 @@ describe.skipIf(!hasChromium)("servers", () => {
     expect(await page.getByRole("complementary", { name: "Pace" }).innerText()).not.toMatch(
       /fsync|% of/,
     );
-    await page.close();
   });
 
   test("storage says that there is no object store, or what is in it and what is not", async () => {
@@ -92,7 +89,6 @@ describe.skipIf(!hasChromium)("servers", () => {
       /8.640.*2 · 2.*\d+ min ago/s,
     );
     await page.getByText("they lack requests or are damaged: 1.").waitFor();
-    await page.close();
   });
 
   const stored = () => {
@@ -125,7 +121,6 @@ describe.skipIf(!hasChromium)("servers", () => {
     await page.getByText(/records\/s, lag/).waitFor();
     await expect.poll(() => cursors).toEqual(["", "here", "here", "further"]);
     expect(await page.getByText("before the loss").count()).toBe(1);
-    await page.close();
   });
 
   test("no page complained but of the server that was behind", () =>

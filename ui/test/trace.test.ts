@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { int, resource } from "./fixture/orders";
 import { FixtureServer } from "./fixture/server";
 import { resourceSpans, type FixtureSpan } from "./fixture/spans";
@@ -76,9 +76,8 @@ describe.skipIf(!hasChromium)("a trace", () => {
     failing = store.spans.find((one) => one.name === "Posting/PostExecution" && one.error)!;
   });
   beforeEach(async () => {
-    page = await browser.context.newPage();
+    page = await browser.blankTab();
   });
-  afterEach(() => page.close());
   afterAll(async () => {
     await browser?.close();
     await server?.close();
@@ -200,7 +199,6 @@ describe.skipIf(!hasChromium)("a trace", () => {
   });
 
   test("a view that settles while the next page is on its way leaves that page's address alone", async () => {
-    await page.close();
     page = await pageWithClock();
     const release = await holdBack(page, "**/ServicesPage-*.js");
     await open();
@@ -273,10 +271,12 @@ describe.skipIf(!hasChromium)("a trace", () => {
   });
 
   test("spans that come late are announced, and shown when asked for", async () => {
+    page = await pageWithClock();
     const now = BigInt(Date.now()) * 1_000_000n;
     server.store.addSpans([span(FRESH, 1, 0, now, 5_000)]);
     await open("", FRESH);
     server.store.addSpans([span(FRESH, 2, 1, now + 100n, 50)]);
+    await page.clock.fastForward(5_000);
     await page.getByText("1 more span has arrived").waitFor();
     expect(await rowCount()).toBe(1);
     await page.getByRole("button", { name: "Show it" }).click();

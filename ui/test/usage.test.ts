@@ -71,7 +71,7 @@ describe.skipIf(!hasChromium)("usage", () => {
   });
 
   test("it tells how near limits are and what dropping saves; who may not know the tenants sees no word of them", async () => {
-    const page = await browser.context.newPage();
+    const page = await browser.blankTab();
     await page.route("**/AdminService/ListTenantUsage", (route) =>
       route.fulfill({ status: 403, json: { error: { message: "not an administrator" } } }),
     );
@@ -93,7 +93,6 @@ describe.skipIf(!hasChromium)("usage", () => {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
       390,
     );
-    await page.close();
   });
 
   testLooks(() => browser, {

@@ -6,6 +6,7 @@ import { FixtureServer } from "./fixture/server";
 import { FixtureStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
 import { measureWaterfall } from "./support/measure";
+import { isSoak } from "./support/tier";
 
 const TRACES: readonly { readonly name: string; readonly spans: number; readonly shape?: Shape }[] =
   [
@@ -34,7 +35,7 @@ describe.skipIf(!hasChromium)("waterfall", () => {
     });
     server = await FixtureServer.start(store, DIST);
     browser = await openBrowser();
-    page = await browser.context.newPage();
+    page = await browser.blankTab();
   });
   afterAll(async () => {
     await browser?.close();
@@ -137,7 +138,8 @@ describe.skipIf(!hasChromium)("waterfall", () => {
     expect(await said()).toContain(" error,");
   });
 
-  for (const name of ["10k", "100k"]) {
+  // These print times, which mean something only in the soak run's browser.
+  for (const name of isSoak ? ["10k", "100k"] : []) {
     test(`${name}: times, from the navigation inside the loaded app`, async () => {
       await open("100");
       const times = await measureWaterfall(page, ids.get(name) ?? "");

@@ -7,5 +7,5 @@ export async function pageWithClock(): Promise<Page> {
   const browser = await openBrowser();
   onTestFinished(() => browser.close());
   await browser.context.clock.install();
-  return browser.context.newPage();
+  return browser.blankTab();
 }

@@ -1,4 +1,8 @@
 import type { CDPSession, Page } from "playwright-core";
+import { isSoak } from "./tier";
+
+/** Enough to check that a list stays virtualized. The soak run measures all frames. */
+const FRAMES_MAX = isSoak ? Infinity : 8;
 
 /** Times of the page's main thread in milliseconds: what others do on the machine does not count. */
 export interface FrameTimes {
@@ -15,7 +19,7 @@ export async function frameTimes(
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
   const times: number[] = [];
-  for (let frame = 0; frame < frames; frame++) {
+  for (let frame = 0; frame < Math.min(frames, FRAMES_MAX); frame++) {
     const before = await busyMillis(session);
     await act(frame);
     await page.evaluate(

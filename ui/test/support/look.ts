@@ -1,7 +1,11 @@
 import axe, { type RunOptions } from "axe-core";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { screenshot, type OpenBrowser } from "./browser";
+import { screenshot, settle, type OpenBrowser } from "./browser";
+import { isSoak } from "./tier";
+
+/** Pages that axe checks in every run: lists, the waterfall, a form and a dialog. */
+const ALWAYS_AUDITED = new Set(["traces", "trace", "alert-new", "dashboard-edited"]);
 
 /** A page and how it is known to be there; what there is to do before it is looked at. */
 interface Look {
@@ -14,33 +18,28 @@ interface Look {
 }
 
 /**
- * Two tests of a page: as it opens, in the dark theme, and after a change to the light one. Each takes a picture, and axe
- * finds nothing wrong; after the change it looks at colours alone, since nothing else has changed.
+ * Tests that a page opens and shows its data. In the soak run, and for a few pages in every run,
+ * axe then checks it in the dark theme, and checks its colours in the light one.
  */
 export function testLooks(browser: () => OpenBrowser, { name, url, ready, prepare }: Look): void {
-  let page: Page;
+  const isAudited = isSoak || ALWAYS_AUDITED.has(name);
 
-  test(`${name} in dark`, async () => {
-    page = await browser().context.newPage();
-    await page.addInitScript(() => localStorage.setItem("heliograph.theme", "dark"));
+  test(isAudited ? `${name} is accessible in both themes` : `${name} opens`, async () => {
+    const page = await browser().blankTab();
     await page.goto(url());
     await page.waitForSelector(ready);
     await prepare?.(page);
-    await page.waitForTimeout(300);
-    await screenshot(page, `${name}-dark`);
-    expect(await violations(page, {})).toEqual([]);
-  });
-
-  test(`${name} in light`, async () => {
-    await page.getByRole("button", { name: "Theme: dark" }).dispatchEvent("click");
-    await page.evaluate(
-      () => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))),
-    );
-    await screenshot(page, `${name}-light`);
-    expect(await violations(page, { runOnly: ["color-contrast", "link-in-text-block"] })).toEqual(
-      [],
-    );
-    await page.close();
+    await settle(page);
+    if (isAudited) {
+      await screenshot(page, `${name}-dark`);
+      const inDark = await violations(page, {});
+      await page.getByRole("button", { name: "Theme: dark" }).dispatchEvent("click");
+      await settle(page);
+      await screenshot(page, `${name}-light`);
+      const inLight = await violations(page, { runOnly: ["color-contrast", "link-in-text-block"] });
+      await page.getByRole("button", { name: "Theme: light" }).dispatchEvent("click");
+      expect({ inDark, inLight }).toEqual({ inDark: [], inLight: [] });
+    }
   });
 }
 
