@@ -158,19 +158,17 @@ describe.skipIf(!hasChromium)("access", () => {
     });
 
     test("the audit log tells of it", async () => {
+      // Records are written in the background.
+      const headers = { authorization: `Bearer ${adminToken}`, "x-scope-orgid": "_audit" };
+      await expect
+        .poll(async () => (await fetch(`${url}/api/heliograph/v1/logs`, { headers })).text(), {
+          interval: 500,
+        })
+        .toContain("AccessService/CreateToken: ok");
       await page.getByRole("link", { name: "Audit log" }).click();
       await page.waitForURL(/tenant=_audit/);
       await page.goto(`${page.url()}&q=CreateToken`);
-      // Records are written in the background.
-      await expect
-        .poll(
-          async () => {
-            await button(page, "Refresh").click();
-            return page.getByText("AccessService/CreateToken: ok").count();
-          },
-          { interval: 2_000 },
-        )
-        .toBeGreaterThan(0);
+      await page.getByText("AccessService/CreateToken: ok").first().waitFor();
       expect(await page.getByTitle("Tenant", { exact: true }).innerText()).toContain("_audit");
       await screenshot(page, "access-audit");
     });

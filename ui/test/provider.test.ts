@@ -10,7 +10,6 @@ import {
   expect,
   onTestFinished,
   test,
-  vi,
 } from "vitest";
 import { hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
 import {
@@ -203,9 +202,8 @@ async function sendLog(server: Program): Promise<void> {
     headers,
     body: JSON.stringify({ resourceLogs }),
   });
-  const search = `${server.url}${API}/logs`;
-  await vi.waitUntil(
-    async () => (await (await fetch(search, { headers })).text()).includes(LOG_LINE),
-    { timeout: 30_000, interval: 200 },
-  );
+  const found = await fetch(`${server.url}${API}/logs`, {
+    headers: { ...headers, "x-heliograph-consistency": "strong" },
+  });
+  expect(await found.text()).toContain(LOG_LINE);
 }

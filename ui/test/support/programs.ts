@@ -66,6 +66,9 @@ export async function startServer(settings: Record<string, string>): Promise<Pro
     "query-address": "127.0.0.1:0",
     "external-url": url,
     "self-telemetry": "false",
+    // The first query of a new JVM is slow, and must not return a partial result.
+    "query.timeout": "2m",
+    "query.strong-read-timeout": "2m",
     ...settings,
   };
   const options = Object.entries(all).flatMap(([key, value]) => ["--set", `${key}=${value}`]);
