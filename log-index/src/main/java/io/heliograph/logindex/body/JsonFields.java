@@ -1,5 +1,6 @@
 package io.heliograph.logindex.body;
 
+import io.heliograph.storage.filter.EscapedText;
 import io.heliograph.storage.page.Bytes;
 
 /**
@@ -65,7 +66,7 @@ final class JsonFields {
   private int object(byte[] text, int from, int end, int place, int depth) {
     int at = space(text, from + 1, end);
     while (at < end && text[at] == '"') {
-      int keyEnd = closingQuote(text, at, end);
+      int keyEnd = EscapedText.closingQuote(text, at + 1, end);
       int colon = keyEnd < 0 ? end : space(text, keyEnd + 1, end);
       if (colon == end || text[colon] != ':') {
         return DAMAGED;
@@ -80,7 +81,7 @@ final class JsonFields {
   }
 
   private int afterKey(int place, byte[] text, int from, int to) {
-    if (!hasBackslash(text, from, to)) {
+    if (!EscapedText.hasEscapes(text, from, to)) {
       return path.after(place, text, from, to);
     }
     Bytes key = JsonText.unescaped(text, from, to);
@@ -107,7 +108,7 @@ final class JsonFields {
   }
 
   private int string(byte[] text, int from, int end, int place, int depth) {
-    int close = closingQuote(text, from, end);
+    int close = EscapedText.closingQuote(text, from + 1, end);
     if (close < 0) {
       return DAMAGED;
     }
@@ -117,7 +118,7 @@ final class JsonFields {
 
   /** Reads the content of a string. */
   void text(byte[] text, int from, int to, int place, int depth) {
-    if (hasBackslash(text, from, to)) {
+    if (EscapedText.hasEscapes(text, from, to)) {
       Bytes content = JsonText.unescaped(text, from, to);
       plainText(content.unsafeArray(), 0, content.length(), place, depth);
     } else {
@@ -154,7 +155,7 @@ final class JsonFields {
     do {
       switch (text[at]) {
         case '"' -> {
-          int close = closingQuote(text, at, end);
+          int close = EscapedText.closingQuote(text, at + 1, end);
           if (close < 0) {
             return DAMAGED;
           }
@@ -172,28 +173,6 @@ final class JsonFields {
       }
     } while (open > 0 && at < end);
     return open == 0 ? at : DAMAGED;
-  }
-
-  /** Where the string that begins at {@code from} ends, or a negative number. */
-  static int closingQuote(byte[] text, int from, int end) {
-    for (int at = from + 1; at < end; at++) {
-      if (text[at] == '"') {
-        return at;
-      }
-      if (text[at] == '\\') {
-        at++;
-      }
-    }
-    return DAMAGED;
-  }
-
-  static boolean hasBackslash(byte[] text, int from, int to) {
-    for (int at = from; at < to; at++) {
-      if (text[at] == '\\') {
-        return true;
-      }
-    }
-    return false;
   }
 
   static int space(byte[] text, int from, int end) {

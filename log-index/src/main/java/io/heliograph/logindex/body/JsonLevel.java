@@ -1,5 +1,6 @@
 package io.heliograph.logindex.body;
 
+import io.heliograph.storage.filter.EscapedText;
 import io.heliograph.storage.filter.VisibleText;
 import io.heliograph.storage.page.Bytes;
 
@@ -24,7 +25,8 @@ final class JsonLevel {
     int at = from + 1;
     while (at < end) {
       int key = JsonFields.space(text, at, end);
-      int keyEnd = key < end && text[key] == '"' ? JsonFields.closingQuote(text, key, end) : -1;
+      int keyEnd =
+          key < end && text[key] == '"' ? EscapedText.closingQuote(text, key + 1, end) : -1;
       int colon = keyEnd < 0 ? end : JsonFields.space(text, keyEnd + 1, end);
       int value = colon < end ? JsonFields.space(text, colon + 1, end) : end;
       if (value >= end || text[colon] != ':') {
@@ -49,11 +51,11 @@ final class JsonLevel {
     if (text[from] != '"') {
       return ofNumber(text, from, end);
     }
-    int close = JsonFields.closingQuote(text, from, end);
+    int close = EscapedText.closingQuote(text, from + 1, end);
     if (close < 0) {
       return 0;
     }
-    if (!JsonFields.hasBackslash(text, from + 1, close)) {
+    if (!EscapedText.hasEscapes(text, from + 1, close)) {
       return LevelNames.severity(text, from + 1, close);
     }
     // Some programs colour the level in JSON, too.

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.body;
 
+import io.heliograph.storage.filter.EscapedText;
 import io.heliograph.storage.filter.VisibleText;
 import io.heliograph.storage.page.Bytes;
 
@@ -37,7 +38,7 @@ final class LineLevel {
     int at = from;
     while (at < end) {
       if (text[at] == '"') {
-        at = Math.max(at, JsonFields.closingQuote(text, at, end)) + 1;
+        at = Math.max(at, EscapedText.closingQuote(text, at + 1, end)) + 1;
       } else if (text[at] == '{' && JsonFields.begins(text, at, end)) {
         return JsonLevel.of(text, at, end);
       } else if (!isPart(text[at])) {
@@ -92,7 +93,7 @@ final class LineLevel {
 
   private static int endOfValue(byte[] text, int from, int end) {
     if (from < end && text[from] == '"') {
-      int close = JsonFields.closingQuote(text, from, end);
+      int close = EscapedText.closingQuote(text, from + 1, end);
       return close < 0 ? end : close + 1;
     }
     int at = from;

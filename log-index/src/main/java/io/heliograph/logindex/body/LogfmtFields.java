@@ -1,5 +1,7 @@
 package io.heliograph.logindex.body;
 
+import io.heliograph.storage.filter.EscapedText;
+
 /**
  * Finds the values at a path in text that has {@code key=value} somewhere. A value is in quotation
  * marks, or goes up to the next space without a comma or semicolon at its end, or is JSON. Confined
@@ -80,7 +82,7 @@ final class LogfmtFields {
   }
 
   private int closingQuote(byte[] text, int from, int end) {
-    int close = from < lastString ? JsonFields.closingQuote(text, from, end) : -1;
+    int close = from < lastString ? EscapedText.closingQuote(text, from + 1, end) : -1;
     if (close < 0) {
       lastString = Math.min(lastString, from);
     }

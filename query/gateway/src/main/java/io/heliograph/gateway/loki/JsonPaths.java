@@ -2,9 +2,9 @@ package io.heliograph.gateway.loki;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.logql.literal.EscapedText;
 import io.heliograph.logql.literal.JsonCursor;
 import io.heliograph.logql.literal.JsonCursor.Kind;
+import io.heliograph.storage.filter.EscapedText;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

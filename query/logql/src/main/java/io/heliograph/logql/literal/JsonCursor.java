@@ -1,5 +1,7 @@
 package io.heliograph.logql.literal;
 
+import io.heliograph.storage.filter.EscapedText;
+
 /**
  * Reads a JSON document from its begin to its end without making objects of it. A document that is
  * damaged ends where the damage is: then there are no more keys, elements or values. Confined to

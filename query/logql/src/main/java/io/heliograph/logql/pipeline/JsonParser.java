@@ -2,9 +2,9 @@ package io.heliograph.logql.pipeline;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.logql.literal.EscapedText;
 import io.heliograph.logql.literal.JsonCursor;
 import io.heliograph.logql.literal.JsonCursor.Kind;
+import io.heliograph.storage.filter.EscapedText;
 
 /**
  * Makes labels of everything in a JSON object but arrays. Of a damaged one, those before the damage

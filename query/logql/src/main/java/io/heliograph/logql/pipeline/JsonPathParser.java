@@ -2,11 +2,11 @@ package io.heliograph.logql.pipeline;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.logql.literal.EscapedText;
 import io.heliograph.logql.literal.JsonCursor;
 import io.heliograph.logql.literal.JsonCursor.Kind;
 import io.heliograph.logql.literal.JsonPath;
 import io.heliograph.logql.syntax.Stage.Extraction;
+import io.heliograph.storage.filter.EscapedText;
 import io.heliograph.storage.page.Bytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

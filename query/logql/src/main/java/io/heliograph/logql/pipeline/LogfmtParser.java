@@ -2,8 +2,8 @@ package io.heliograph.logql.pipeline;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.logql.literal.EscapedText;
 import io.heliograph.logql.syntax.Stage;
+import io.heliograph.storage.filter.EscapedText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.heliograph.logql.pipeline;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.logql.literal.EscapedText;
+import io.heliograph.storage.filter.EscapedText;
 import org.jspecify.annotations.Nullable;
 
 /** The value of a label, which may be a part of a line until it is asked for. */

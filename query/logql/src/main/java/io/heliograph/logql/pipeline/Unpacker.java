@@ -1,8 +1,8 @@
 package io.heliograph.logql.pipeline;
 
-import io.heliograph.logql.literal.EscapedText;
 import io.heliograph.logql.literal.JsonCursor;
 import io.heliograph.logql.literal.JsonCursor.Kind;
+import io.heliograph.storage.filter.EscapedText;
 import java.util.Optional;
 
 /**

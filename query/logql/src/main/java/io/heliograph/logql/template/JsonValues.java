@@ -2,8 +2,8 @@ package io.heliograph.logql.template;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.logql.literal.EscapedText;
 import io.heliograph.logql.literal.JsonCursor;
+import io.heliograph.storage.filter.EscapedText;
 import io.heliograph.templates.Values;
 import java.util.ArrayList;
 import java.util.List;

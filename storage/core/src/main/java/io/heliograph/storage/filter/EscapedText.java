@@ -1,6 +1,8 @@
-package io.heliograph.logql.literal;
+package io.heliograph.storage.filter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.function.IntPredicate;
 
 /** The content of strings between quotation marks, as JSON and logfmt write them. */
 public final class EscapedText {
@@ -37,12 +39,21 @@ public final class EscapedText {
 
   /** The text that {@code source[from, to)} stands for; an unknown escape stands for itself. */
   public static String decode(byte[] source, int from, int to) {
+    return decode(source, from, to, code -> true);
+  }
+
+  /**
+   * The same, for a caller that leaves some escapes as they are.
+   *
+   * @param isDecoded tests the character of an escape with four hexadecimal digits
+   */
+  public static String decode(byte[] source, int from, int to, IntPredicate isDecoded) {
     String escaped = new String(source, from, to - from, UTF_8);
     StringBuilder text = new StringBuilder(escaped.length());
     int at = 0;
     while (at < escaped.length()) {
       char letter = escaped.charAt(at);
-      int length = letter == '\\' ? escape(escaped, at, text) : 0;
+      int length = letter == '\\' ? escape(escaped, at, isDecoded, text) : 0;
       if (length == 0) {
         text.append(letter);
       }
@@ -52,7 +63,7 @@ public final class EscapedText {
   }
 
   /** Appends what the escape at {@code at} stands for and returns its length; 0 if it is none. */
-  private static int escape(String escaped, int at, StringBuilder text) {
+  private static int escape(String escaped, int at, IntPredicate isDecoded, StringBuilder text) {
     char kind = at + 1 < escaped.length() ? escaped.charAt(at + 1) : ' ';
     int place = ESCAPES.indexOf(kind);
     if (place >= 0) {
@@ -60,7 +71,7 @@ public final class EscapedText {
       return 2;
     }
     int code = kind == 'u' ? hexadecimal(escaped, at + 2) : -1;
-    if (code < 0) {
+    if (code < 0 || !isDecoded.test(code)) {
       return 0;
     }
     text.append((char) code);
