@@ -5,7 +5,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.store.PageStoreConsumer;
 import io.heliograph.ingestlog.store.PublishedFrames;
+import io.heliograph.logindex.answer.Aggregated;
 import io.heliograph.logindex.answer.AnswerStatistics;
+import io.heliograph.logindex.answer.KnownKeys;
 import io.heliograph.logindex.answer.LogAnswer;
 import io.heliograph.logindex.answer.LogContext;
 import io.heliograph.logindex.answer.LogHistogram;
@@ -19,10 +21,13 @@ import io.heliograph.logindex.pattern.PatternsRead;
 import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.logindex.record.RecordRows;
 import io.heliograph.logindex.record.RecordServices;
+import io.heliograph.logindex.search.MatchedPage;
+import io.heliograph.logindex.search.RecordPredicate;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.RecordSource;
 import io.heliograph.logindex.search.RecordsInOrder;
 import io.heliograph.logindex.search.TimeCounts;
+import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.shard.PageStoreEnvironment;
@@ -43,6 +48,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * All log records, by tenant: {@link #consumer} takes them from the ingest log, all else finds
@@ -61,6 +67,7 @@ public final class LogIndex implements AutoCloseable {
   private final PageStore<RecordRows> store;
   private final PageStoreEnvironment environment;
   private final SeenKeys seenKeys = new SeenKeys(this);
+  private final KeyCatalog keyCatalog = new KeyCatalog();
 
   private LogIndex(PageStoreConsumer<RecordRows> consumer, PageStoreEnvironment environment) {
     this.consumer = consumer;
@@ -108,6 +115,36 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /**
+   * The same for a caller that tests the records itself: the scan's filter only chooses pages.
+   *
+   * @param test runs on several pages at once
+   * @throws IllegalArgumentException as {@link #search}
+   */
+  public AnswerStatistics scan(
+      String tenant,
+      LogScan scan,
+      RecordPredicate test,
+      SearchBudget budget,
+      RecordsInOrder.Visitor visitor) {
+    return read(tenant, budget, reads -> reads.scan(scan, test, visitor));
+  }
+
+  /**
+   * Adds pages to accumulators, in any order and on all cores.
+   *
+   * @param pages only chooses pages: an accumulator gets all their visible rows in the range
+   * @throws IllegalArgumentException as {@link #search}
+   */
+  public <A extends Accumulator<MatchedPage, A>> Aggregated<A> aggregate(
+      String tenant, TimeRange range, Filter pages, SearchBudget budget, Supplier<A> accumulators) {
+    RecordQuery query = RecordQuery.wholePages(pages, range, ScanOrder.OLDEST_FIRST);
+    return count(
+        tenant,
+        budget,
+        source -> new Aggregated<>(source.aggregate(query, accumulators), source.statistics()));
+  }
+
+  /**
    * How many pages a search for these records has to read, as the index says.
    *
    * @throws IllegalArgumentException as {@link #search}
@@ -136,7 +173,7 @@ public final class LogIndex implements AutoCloseable {
    */
   public LogStreams streams(String tenant, TimeRange range, Filter filter, SearchBudget budget) {
     RecordQuery query = RecordQuery.of(filter, range, ScanOrder.OLDEST_FIRST);
-    return count(tenant, budget, source -> new StreamsRead(source).streams(query));
+    return count(tenant, budget, source -> StreamCounts.count(source, query));
   }
 
   /**
@@ -264,6 +301,16 @@ public final class LogIndex implements AutoCloseable {
   /** The attribute keys of the pages that have a record in the range. */
   public LogKeys keys(String tenant, TimeRange range, SearchBudget budget) {
     return read(tenant, budget, reads -> reads.keys(range));
+  }
+
+  /**
+   * A superset of {@link #keys}, mostly from a cache. Empty if a page could not be read or the
+   * budget ran out.
+   */
+  public Optional<KnownKeys> knownKeys(String tenant, TimeRange range, SearchBudget budget) {
+    try (SearchSnapshot snapshot = store.snapshot(tenant)) {
+      return keyCatalog.keys(snapshot, range, budget);
+    }
   }
 
   /**

@@ -11,6 +11,7 @@ import io.heliograph.logindex.search.FoundRecord;
 import io.heliograph.logindex.search.QueryHash;
 import io.heliograph.logindex.search.RecordContext;
 import io.heliograph.logindex.search.RecordKey;
+import io.heliograph.logindex.search.RecordPredicate;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.RecordRanking;
 import io.heliograph.logindex.search.RecordSource;
@@ -55,6 +56,13 @@ final class LogReads {
     RecordSource source = new RecordSource(snapshot, budget);
     RecordsInOrder.show(
         source, RecordQuery.of(scan.filter(), scan.range(), order(scan.order())), visitor);
+    return source.statistics();
+  }
+
+  AnswerStatistics scan(LogScan scan, RecordPredicate test, RecordsInOrder.Visitor visitor) {
+    RecordSource source = new RecordSource(snapshot, budget);
+    RecordQuery pages = RecordQuery.wholePages(scan.filter(), scan.range(), order(scan.order()));
+    RecordsInOrder.show(source, pages.where(test), visitor);
     return source.statistics();
   }
 

@@ -16,6 +16,7 @@ import io.heliograph.storage.page.ColumnKey;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -177,19 +178,14 @@ public final class RecordPage implements ColumnResolver {
     return bodies;
   }
 
-  /** Shows the body of a row if it is a text; false if it is something else or nothing. */
-  public boolean showBodyText(int row, TextSink sink) {
-    return bodies().showText(row, sink);
+  /** The size of each row's body in bytes: of the text if it is one, else as it was sent. */
+  public int[] bodyLengths() {
+    return bodies().lengths();
   }
 
-  /** The body of a row as an encoded AnyValue; empty if it has none. */
-  public Bytes body(int row) {
-    return bodies().encoded(row);
-  }
-
-  /** Bytes of a body: of the text if it is one, else as it was sent. */
-  public int bodyLength(int row) {
-    return bodies().length(row);
+  /** Writes the body of a row as a field of a LogRecord, if it has one. */
+  public void writeBody(int row, WireWriter out) {
+    bodies().write(row, out);
   }
 
   /** The bodies that are texts. */

@@ -41,8 +41,17 @@ public record RecordQuery(
    * @throws IllegalArgumentException as {@link #of}
    */
   public static RecordQuery sample(Filter filter, TimeRange range) {
-    Candidates pages = of(filter, range, ScanOrder.SCATTERED).candidates();
-    return new RecordQuery(pages, PageMatcher.of(Filter.ALL), range, ScanOrder.SCATTERED);
+    return wholePages(filter, range, ScanOrder.SCATTERED);
+  }
+
+  /**
+   * All records of the pages in which the index cannot rule out a match of a filter.
+   *
+   * @throws IllegalArgumentException as {@link #of}
+   */
+  public static RecordQuery wholePages(Filter filter, TimeRange range, ScanOrder order) {
+    return new RecordQuery(
+        of(filter, range, order).candidates(), PageMatcher.of(Filter.ALL), range, order);
   }
 
   /** The same query, restricted to the pages that are also among {@code other}. */

@@ -3,7 +3,10 @@ package io.heliograph.logindex.search;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.table.IndexSort;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -34,8 +37,11 @@ public final class RecordsInOrder {
   /** A page with rows that are still to be shown. */
   private static final class OpenPage {
     final MatchedPage page;
-    final int[] rows;
-    int next;
+    private final int[] rows;
+    private int next;
+
+    /** The key of the next row. */
+    RecordKey key;
 
     /**
      * @param rows that match, in order
@@ -43,36 +49,41 @@ public final class RecordsInOrder {
     OpenPage(MatchedPage page, int[] rows) {
       this.page = page;
       this.rows = rows;
+      this.key = page.key(rows[0]);
     }
 
-    boolean hasNext() {
-      return next < rows.length;
+    int row() {
+      return rows[next];
     }
 
-    RecordKey key() {
-      return page.key(rows[next]);
+    /** Moves to the next row; false if there is none. */
+    boolean advance() {
+      if (++next == rows.length) {
+        return false;
+      }
+      key = page.key(rows[next]);
+      return true;
     }
   }
 
   private final RecordScan scan;
-  private final Comparator<RecordKey> order;
+  private final boolean isNewestFirst;
   private final PriorityQueue<OpenPage> open;
   private final Reservation memory;
   private long openRows;
   private boolean isDone;
 
-  private RecordsInOrder(RecordScan scan, Comparator<RecordKey> order, SearchBudget budget) {
+  private RecordsInOrder(RecordScan scan, RecordQuery query, SearchBudget budget) {
     this.memory = new Reservation(budget);
     this.scan = scan;
-    this.order = order;
-    this.open = new PriorityQueue<>(Comparator.comparing(OpenPage::key, order));
+    this.isNewestFirst = query.order() == ScanOrder.NEWEST_FIRST;
+    this.open = new PriorityQueue<>(Comparator.comparing(page -> page.key, query.keyOrder()));
   }
 
   /** Shows the records of a query in its order, until the visitor has enough or the budget ends. */
   public static void show(RecordSource source, RecordQuery query, Visitor visitor) {
     SearchBudget budget = source.budget();
-    source.run(() ->
-        new RecordsInOrder(source.scan(query), query.keyOrder(), budget).show(budget, visitor));
+    source.run(() -> new RecordsInOrder(source.scan(query), query, budget).show(budget, visitor));
   }
 
   private void show(SearchBudget budget, Visitor visitor) {
@@ -80,14 +91,16 @@ public final class RecordsInOrder {
     while (!isDone && !open.isEmpty()) {
       budget.checkTime();
       OpenPage first = open.remove();
-      int row = first.rows[first.next++];
+      int row = first.row();
       scan.read(first.page, matched -> isDone = !visitor.record(matched.page(), row));
-      if (first.hasNext()) {
+      if (first.advance()) {
         open.add(first);
       } else {
         openRows -= first.page.rows().size();
       }
-      openNext();
+      if (!isDone) {
+        openNext();
+      }
     }
   }
 
@@ -101,25 +114,22 @@ public final class RecordsInOrder {
   }
 
   private Optional<MatchedPage> nextWithin() {
-    return scan.next(open.element().key().orderUnixNanos());
+    return scan.next(open.element().key.orderUnixNanos());
   }
 
   private void open(MatchedPage page) {
-    int[] matched = new int[page.rows().count()];
-    int row = -1;
-    for (int i = 0; i < matched.length; i++) {
-      row = page.rows().next(row + 1);
-      matched[i] = row;
-    }
+    int[] matched = page.rows().toArray();
+    long[] times = new long[matched.length];
+    LongColumn column = page.page().orderTimes();
+    Arrays.setAll(times, i -> column.at(matched[i]));
+    // The sort is stable, and the rows of a page are in arrival order, which breaks ties.
     int[] places =
-        IndexSort.sorted(
-            matched.length,
-            (left, right) -> order.compare(page.key(matched[left]), page.key(matched[right])));
-    for (int i = 0; i < places.length; i++) {
-      places[i] = matched[places[i]];
-    }
+        IndexSort.sorted(times.length, (left, right) -> Long.compare(times[left], times[right]));
+    int[] rows = new int[places.length];
+    Arrays.setAll(rows, i -> matched[places[isNewestFirst ? rows.length - 1 - i : i]]);
+
     openRows += page.rows().size();
     memory.growTo(ROW_BYTES * openRows);
-    open.add(new OpenPage(page, places));
+    open.add(new OpenPage(page, rows));
   }
 }

@@ -79,6 +79,11 @@ public final class TextRegex {
     budget.reserve((long) PART_BYTES * RegexSize.parts(expression));
   }
 
+  /** Whether the storage engine can compile an expression, which is well formed. */
+  public static boolean hasAutomaton(String expression) {
+    return automaton(expression).isPresent();
+  }
+
   /** Empty if the expression, which is well formed, is too large. */
   private static Optional<Regex> automaton(String expression) {
     try {

@@ -1,8 +1,14 @@
 package io.heliograph.logql.metric;
 
+import static java.util.Objects.requireNonNull;
+
+import io.heliograph.logql.page.LinePosition;
+import io.heliograph.logql.page.LinePositions;
 import io.heliograph.logql.pipeline.Execution;
+import io.heliograph.logql.pipeline.LineSelector;
 import io.heliograph.logql.pipeline.LogSource;
 import io.heliograph.logql.pipeline.Pipeline;
+import io.heliograph.logql.pipeline.SeriesLabels;
 import io.heliograph.logql.syntax.LogQuery;
 import io.heliograph.logql.syntax.Printer;
 import io.heliograph.logql.syntax.RangeAggregation;
@@ -12,7 +18,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -25,8 +30,8 @@ final class LogReading {
   private static final int CLOCK_INTERVAL = 1 << 10;
 
   private final List<RangeAggregation> aggregations = new ArrayList<>();
-  private final IdentityHashMap<RangeAggregation, RangeEvaluation> evaluations =
-      new IdentityHashMap<>();
+  private final IdentityHashMap<RangeAggregation, RangePartial> partials = new IdentityHashMap<>();
+
   private final long start;
   private long end;
   private boolean isRead;
@@ -53,47 +58,84 @@ final class LogReading {
   }
 
   /** The series of an aggregation. Lines are read when the first one is asked for. */
-  RangeEvaluation evaluation(
+  RangeResult result(
       RangeAggregation aggregation, MetricSearch search, LogSource source, Execution execution) {
     if (!isRead) {
       isRead = true;
       read(search, source, execution);
     }
-    return Optional.ofNullable(evaluations.get(aggregation)).orElseThrow();
+    return requireNonNull(partials.get(aggregation)).result(search.steps());
   }
-
-  /** A pipeline, and the aggregations of its lines. */
-  private record Branch(Pipeline pipeline, List<RangeEvaluation> evaluations) {}
 
   private void read(MetricSearch search, LogSource source, Execution execution) {
     Map<String, List<RangeAggregation>> byPipeline =
         aggregations.stream().collect(Collectors.groupingBy(one -> Printer.print(one.query())));
-    List<Branch> branches =
-        byPipeline.values().stream().map(same -> branch(same, search, execution)).toList();
-    int[] read = {0};
+    List<List<RangeAggregation>> unordered = new ArrayList<>();
+    for (List<RangeAggregation> same : byPipeline.values()) {
+      if (same.getFirst().query().hasDistinct()) {
+        readInOrder(same, search, source, execution);
+      } else {
+        unordered.add(same);
+      }
+    }
+    if (!unordered.isEmpty()) {
+      aggregate(unordered, search, source, execution);
+    }
+  }
+
+  /**
+   * @param pipelines the aggregations of each pipeline
+   */
+  private void aggregate(
+      List<List<RangeAggregation>> pipelines,
+      MetricSearch search,
+      LogSource source,
+      Execution execution) {
+    ScanPartial merged =
+        source.aggregate(
+            request(pipelines.stream().map(same -> same.getFirst().query()).toList()),
+            () ->
+                new ScanPartial(
+                    pipelines.stream()
+                        .map(same -> new PipelinePartial(same, search, execution))
+                        .toList()));
+    for (int i = 0; i < pipelines.size(); i++) {
+      keep(pipelines.get(i), merged.pipelines().get(i).partials());
+    }
+  }
+
+  /** {@code distinct} keeps the first of equal lines, so it needs them in time order. */
+  private void readInOrder(
+      List<RangeAggregation> same, MetricSearch search, LogSource source, Execution execution) {
+    LogQuery query = same.getFirst().query();
+    var groupings = same.stream().map(RangeAggregation::grouping).toList();
+    Pipeline pipeline = Pipeline.ofValues(query, groupings, execution);
+    List<SeriesLabels> series = groupings.stream().map(pipeline::series).toList();
+    List<RangePartial> results =
+        same.stream().map(one -> new RangePartial(one, search, execution.budget())).toList();
+    long[] read = {0};
     source.read(
-        request(aggregations.stream().map(RangeAggregation::query).toList()),
+        request(List.of(query)),
+        () -> new LineSelector(query, execution),
         line -> {
           if (++read[0] % CLOCK_INTERVAL == 0) {
             execution.budget().checkTime();
           }
-          for (Branch branch : branches) {
-            if (branch.pipeline.process(line)) {
-              branch.evaluations.forEach(evaluation -> evaluation.add(line.unixNanos()));
+          if (pipeline.process(line)) {
+            LinePositions sequence = row -> new LinePosition(line.unixNanos(), 0, read[0], 0);
+            for (int i = 0; i < results.size(); i++) {
+              results.get(i).add(pipeline, series.get(i), line.unixNanos(), sequence, 0);
             }
           }
           return true;
         });
+    keep(same, results);
   }
 
-  private Branch branch(List<RangeAggregation> same, MetricSearch search, Execution execution) {
-    var groupings = same.stream().map(RangeAggregation::grouping).toList();
-    Pipeline pipeline = Pipeline.ofValues(same.getFirst().query(), groupings, execution);
-    for (RangeAggregation aggregation : same) {
-      evaluations.put(
-          aggregation, new RangeEvaluation(aggregation, pipeline, search, execution.budget()));
+  private void keep(List<RangeAggregation> same, List<RangePartial> results) {
+    for (int i = 0; i < same.size(); i++) {
+      partials.put(same.get(i), results.get(i));
     }
-    return new Branch(pipeline, same.stream().map(evaluations::get).toList());
   }
 
   /** Asks for lines that pass the filters which all queries have. */

@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +28,7 @@ final class LogSeries implements SeriesSource {
   private final MetricSearch search;
   private final LogSource source;
   private final Execution execution;
+  private final Set<String> warnings = new LinkedHashSet<>();
 
   LogSeries(
       Map<String, RangeAggregation> aggregations,
@@ -37,6 +40,11 @@ final class LogSeries implements SeriesSource {
     this.source = source;
     this.execution = execution;
     plan();
+  }
+
+  /** The warnings about the series that were selected. */
+  Set<String> warnings() {
+    return warnings;
   }
 
   /** Aggregations of one selector are read together, unless an offset puts them far apart. */
@@ -71,6 +79,8 @@ final class LogSeries implements SeriesSource {
             .orElseThrow();
     RangeAggregation aggregation = requireNonNull(aggregations.get(name));
     LogReading reading = requireNonNull(readings.get(aggregation));
-    reading.evaluation(aggregation, search, source, execution).give(sink);
+    RangeResult result = reading.result(aggregation, search, source, execution);
+    result.unwrapWarning().ifPresent(warnings::add);
+    result.forEach(sink);
   }
 }

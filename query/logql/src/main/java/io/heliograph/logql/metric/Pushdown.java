@@ -95,4 +95,21 @@ final class Pushdown {
       default -> false;
     };
   }
+
+  /**
+   * Whether each series of a range aggregation in the prepared tree can become a series of the
+   * result. Below an aggregation without a grouping, such as {@code topk(10, ...)}, it cannot.
+   */
+  static boolean returnsEachSeries(Expr part) {
+    return switch (part) {
+      case Expr.VectorSelector _ -> true;
+      case Expr.Aggregation aggregation ->
+          aggregation.grouping().isPresent() && returnsEachSeries(aggregation.expression());
+      case Expr.Call call -> call.arguments().stream().anyMatch(Pushdown::returnsEachSeries);
+      case Expr.Binary binary ->
+          returnsEachSeries(binary.left()) || returnsEachSeries(binary.right());
+      case Expr.Parentheses(var inner, _) -> returnsEachSeries(inner);
+      default -> false;
+    };
+  }
 }

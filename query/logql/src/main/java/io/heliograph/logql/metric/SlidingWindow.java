@@ -1,27 +1,90 @@
 package io.heliograph.logql.metric;
 
-/** The lines of a series in one step's range. Confined to one thread. */
-interface SlidingWindow {
+/**
+ * Moves a window over the slices of a series, step by step. Confined to one thread.
+ *
+ * <p>Aggregates of a fixed size use the two-stack queue: each slice at the front holds the
+ * aggregate of itself and the later ones at the front, and the back has one aggregate. So each
+ * slice is merged a constant number of times, however long the window is, and nothing is ever
+ * subtracted.
+ */
+final class SlidingWindow {
+
+  private final SeriesSlices series;
+  private final PartialAggregate prototype;
+
+  /** The window has the slices in {@code [from, to)}; the front ends at {@link #middle}. */
+  private int from;
+
+  private int middle;
+  private int to;
+
+  /** The front's aggregates by index of the slice. */
+  private final PartialAggregate[] front;
+
+  private PartialAggregate back;
 
   /**
-   * Adds a line, which is no older than those before.
-   *
-   * @param behind the first step whose range doesn't have it any more, no less than before
+   * @param prototype any aggregate of the series' function
    */
-  void add(int behind, long unixNanos, double value);
+  SlidingWindow(SeriesSlices series, PartialAggregate prototype) {
+    this.series = series;
+    this.prototype = prototype;
+    this.front = new PartialAggregate[series.size()];
+    this.back = prototype.empty();
+  }
 
-  /** Forgets the lines that the range of a step doesn't have, nor any later one. */
-  void moveTo(int step);
+  /** Moves to the first step from {@code step} on whose window has lines; -1 if there is none. */
+  int advance(int step) {
+    while (from < series.size() && SliceCursor.endStep(series.slice(from)) <= step) {
+      from++;
+    }
+    if (from == series.size()) {
+      return -1;
+    }
+    int found = Math.max(step, SliceCursor.firstStep(series.slice(from)));
+    while (to < series.size() && SliceCursor.firstStep(series.slice(to)) <= found) {
+      if (hasFixedSize()) {
+        back.merge(series.aggregate(to));
+      }
+      to++;
+    }
+    return found;
+  }
 
-  boolean isEmpty();
+  private boolean hasFixedSize() {
+    return prototype.lineBytes() == 0;
+  }
 
-  /**
-   * The aggregate of the lines; there is at least one.
-   *
-   * @param endUnixNanos end of the range
-   */
-  double value(long endUnixNanos);
+  /** The aggregate of all lines in the window. */
+  PartialAggregate aggregate() {
+    if (to - from == 1) {
+      return series.aggregate(from);
+    }
+    PartialAggregate all = prototype.empty();
+    if (hasFixedSize()) {
+      if (from >= middle) {
+        moveBackToFront();
+      }
+      all.merge(front[from]);
+      all.merge(back);
+    } else {
+      for (int i = from; i < to; i++) {
+        all.merge(series.aggregate(i));
+      }
+    }
+    return all;
+  }
 
-  /** Memory that it takes by now, roughly. */
-  long sizeBytes();
+  private void moveBackToFront() {
+    for (int i = to - 1; i >= from; i--) {
+      front[i] = prototype.empty();
+      front[i].merge(series.aggregate(i));
+      if (i + 1 < to) {
+        front[i].merge(front[i + 1]);
+      }
+    }
+    middle = to;
+    back = prototype.empty();
+  }
 }

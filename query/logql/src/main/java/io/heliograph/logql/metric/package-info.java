@@ -1,13 +1,14 @@
 /**
- * Queries for numbers: PromQL's engine evaluates them over series that are made of lines.
+ * Metric queries: the PromQL engine evaluates them over series that are computed from log lines.
  *
- * <p>Starting point: {@link io.heliograph.logql.metric.MetricSearch}. In PromQL's tree each range
+ * <p>Starting point: {@link io.heliograph.logql.metric.MetricSearch}. In the PromQL tree each range
  * aggregation is a series selector whose name is its text; {@code Pushdown} gives it the grouping
- * above it. {@code LogSeries} gives the engine those series: {@code LogReading} reads the lines of
- * a selector once, oldest first, for all that is made of them, and a {@code SlidingWindow} for each
- * series keeps what is known of the lines in range.
+ * above it. {@code LogSeries} provides those series. {@code LogReading} scans the pages of a
+ * selector once for all its aggregations, in no order. Each worker fills a {@code RangePartial} per
+ * aggregation, with a {@code PartialAggregate} per series and slice of time. After the workers'
+ * results are merged, a {@code SlidingWindow} combines the slices of each step.
  *
- * <p>A query is confined to one thread.
+ * <p>A partial result is confined to one thread at a time, and all else to the query's thread.
  */
 @NullMarked
 package io.heliograph.logql.metric;

@@ -1,24 +1,17 @@
 package io.heliograph.logql.pipeline;
 
-import com.google.re2j.Matcher;
-import com.google.re2j.Pattern;
-import io.heliograph.logql.literal.IpRange;
 import io.heliograph.logql.literal.LinePattern;
-import io.heliograph.logql.literal.TextPredicate;
-import io.heliograph.logql.literal.TextRegex;
+import io.heliograph.logql.literal.RegexGroups;
 import io.heliograph.logql.syntax.Condition.Unit;
 import io.heliograph.logql.syntax.Stage;
-import io.heliograph.logql.syntax.Stage.LineMatch;
 import io.heliograph.logql.template.Template;
-import io.heliograph.regex.ByteSearch;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.TerminalSequence;
 import io.heliograph.templates.TemplateException;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.TreeMap;
+import java.util.Set;
 
 /** Makes stages ready to be applied. */
 final class Actions {
@@ -26,20 +19,24 @@ final class Actions {
   private Actions() {}
 
   /**
+   * @param wanted labels that the query needs; all if empty
    * @param budget pays for what the stage remembers
    */
-  static Action of(Stage stage, SearchBudget budget) {
+  static Action of(Stage stage, Optional<Set<String>> wanted, SearchBudget budget) {
     return switch (stage) {
-      case Stage.LineFilter filter -> lineFilter(filter, budget);
+      case Stage.LineFilter filter -> {
+        LineMatcher test = new LineMatcher(filter, budget);
+        yield line -> test.matches(line.text(), line.from(), line.to());
+      }
       case Stage.LabelFilter filter -> {
         LabelPredicate test = LabelPredicate.of(filter.condition(), budget);
         yield line -> test.matches(line.labels);
       }
       case Stage.Json json ->
           json.extractions().isEmpty() ? new JsonParser() : new JsonPathParser(json.extractions());
-      case Stage.Logfmt logfmt -> new LogfmtParser(logfmt);
+      case Stage.Logfmt logfmt -> new LogfmtParser(logfmt, wanted);
       case Stage.Pattern pattern -> captures(LinePattern.withLabels(pattern.pattern()));
-      case Stage.Regexp regexp -> groups(TextRegex.pattern(regexp.expression(), budget));
+      case Stage.Regexp regexp -> groups(new RegexGroups(regexp.expression(), budget));
       case Stage.Unpack unpack -> new Unpacker();
       case Stage.Decolorize decolorize -> Actions::decolorize;
       case Stage.LineFormat format -> lineFormat(Template.parse(format.template()));
@@ -47,42 +44,8 @@ final class Actions {
       case Stage.Keep keep -> new LabelChoice(keep.choices(), true, budget);
       case Stage.Drop drop -> new LabelChoice(drop.choices(), false, budget);
       case Stage.Distinct distinct -> new DistinctLines(distinct.labels(), budget);
-      case Stage.Unwrap unwrap -> line -> unwrap(unwrap.label(), unwrap.unit(), line);
+      case Stage.Unwrap unwrap -> unwrap(unwrap.label(), unwrap.unit());
     };
-  }
-
-  private static Action lineFilter(Stage.LineFilter filter, SearchBudget budget) {
-    List<TextPredicate> tests =
-        filter.sought().stream().map(sought -> test(filter.match(), sought, budget)).toList();
-    boolean isNegative = filter.match().isNegative();
-    return line -> {
-      for (TextPredicate test : tests) {
-        if (test.matches(line.text(), line.from(), line.to())) {
-          return !isNegative;
-        }
-      }
-      return isNegative;
-    };
-  }
-
-  private static TextPredicate test(LineMatch match, Stage.Sought sought, SearchBudget budget) {
-    if (sought.isAddress()) {
-      return IpRange.parse(sought.text());
-    }
-    return switch (match) {
-      case CONTAINS, NOT_CONTAINS -> containment(sought.text());
-      case REGEX, NOT_REGEX -> TextRegex.anywhere(sought.text()).test(budget);
-      case PATTERN, NOT_PATTERN -> LinePattern.withoutLabels(sought.text());
-    };
-  }
-
-  /** Every line contains an empty text. */
-  private static TextPredicate containment(String text) {
-    if (text.isEmpty()) {
-      return (line, from, to) -> true;
-    }
-    ByteSearch search = ByteSearch.of(text, false);
-    return (line, from, to) -> search.find(line, from, to) >= 0;
   }
 
   /** Makes labels of the captures of a pattern. */
@@ -99,14 +62,13 @@ final class Actions {
   }
 
   /** Makes labels of the named groups of a regular expression's first match. */
-  private static Action groups(Pattern pattern) {
-    Map<String, Integer> groups = new TreeMap<>(pattern.namedGroups());
+  private static Action groups(RegexGroups regex) {
+    List<String> names = regex.names();
     return line -> {
-      byte[] text = Arrays.copyOfRange(line.text(), line.from(), line.textEnd());
-      Matcher match = pattern.matcher(text);
-      if (match.find()) {
-        groups.forEach(
-            (name, group) -> extract(line, name, text, match.start(group), match.end(group)));
+      if (regex.find(line.text(), line.from(), line.textEnd())) {
+        for (int group = 0; group < names.size(); group++) {
+          extract(line, names.get(group), line.text(), regex.start(group), regex.end(group));
+        }
       }
       return true;
     };
@@ -114,7 +76,7 @@ final class Actions {
 
   private static void extract(CurrentLine line, String name, byte[] text, int from, int to) {
     if (to > from) {
-      line.labels.extract(name, new TextValue(text, from, to, false));
+      line.labels.extract(name, text, from, to, false);
     }
   }
 
@@ -154,16 +116,20 @@ final class Actions {
   }
 
   /** Lines without the label are left out; one whose label is no number counts 0, with an error. */
-  private static boolean unwrap(String label, Unit unit, CurrentLine line) {
-    String text = line.labels.get(label);
-    if (text.isEmpty()) {
-      return false;
-    }
-    OptionalDouble value = unit.parse(text);
-    if (value.isEmpty()) {
-      line.labels.fail("SampleExtractionErr", "label " + label + ": no " + unit.text());
-    }
-    line.setValue(value.orElse(0) / (unit == Unit.NANOSECOND ? 1e9 : 1));
-    return true;
+  private static Action unwrap(String label, Unit unit) {
+    String details = "label " + label + ": no " + unit.text();
+    double divisor = unit == Unit.NANOSECOND ? 1e9 : 1;
+    return line -> {
+      TextValue text = line.labels.value(label);
+      if (text.isEmpty()) {
+        return false;
+      }
+      OptionalDouble value = text.number(unit);
+      if (value.isEmpty()) {
+        line.labels.fail(Stage.Unwrap.FAILURE, details);
+      }
+      line.setValue(value.orElse(0) / divisor);
+      return true;
+    };
   }
 }

@@ -3,6 +3,7 @@ package io.heliograph.logql.pipeline;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.logql.template.Scope;
+import io.heliograph.promql.series.Labels;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
@@ -28,11 +29,11 @@ final class CurrentLine implements Scope {
     this.clock = clock;
   }
 
-  void begin(LogLine line) {
-    unixNanos = line.unixNanos();
-    setText(line.text(), line.offset(), line.offset() + line.length());
+  /** Begins a line; {@link #setText} gives it its text. */
+  void begin(long time, Labels stream, Labels metadata) {
+    unixNanos = time;
     value = 0;
-    labels.begin(line.stream(), line.metadata());
+    labels.begin(stream, metadata);
   }
 
   /** UTF-8, of which the line is from {@link #from} up to {@link #to}. */

@@ -59,11 +59,7 @@ final class JsonParser implements Action {
 
   private void scalar(CurrentLine line, int length, boolean isQuoted) {
     if (cursor.scalar() && cursor.stop() > cursor.start()) {
-      String name = names.text(length);
-      if (line.labels.isWanted(name)) {
-        line.labels.extract(
-            name, new TextValue(line.text(), cursor.start(), cursor.stop(), isQuoted));
-      }
+      line.labels.extract(names.text(length), line.text(), cursor.start(), cursor.stop(), isQuoted);
     }
   }
 }

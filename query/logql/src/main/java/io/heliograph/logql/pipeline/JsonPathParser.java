@@ -9,7 +9,6 @@ import io.heliograph.logql.syntax.Stage.Extraction;
 import io.heliograph.storage.filter.EscapedText;
 import io.heliograph.storage.page.Bytes;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes labels of the values at some paths in a JSON document; objects and arrays stay JSON. A
@@ -22,7 +21,12 @@ final class JsonPathParser implements Action {
   private final List<Wanted> wanted;
   private final JsonCursor cursor = new JsonCursor();
   private byte[] text = new byte[0];
-  private @Nullable TextValue found;
+
+  /** The value that was found is {@code text[foundFrom, foundTo)}; empty if there is none. */
+  private int foundFrom;
+
+  private int foundTo;
+  private boolean isFoundQuoted;
 
   JsonPathParser(List<Extraction> extractions) {
     this.wanted =
@@ -36,15 +40,15 @@ final class JsonPathParser implements Action {
   public boolean apply(CurrentLine line) {
     text = line.text();
     for (Wanted next : wanted) {
-      found = null;
+      found(0, 0, false);
       cursor.begin(text, line.from(), line.to());
       find(next.steps, 0);
       if (!cursor.isComplete()) {
         line.labels.fail(JsonParser.ERROR, JsonParser.NO_OBJECT);
         return true;
       }
-      if (found != null) {
-        line.labels.extract(next.label, found);
+      if (foundTo > foundFrom) {
+        line.labels.extract(next.label, text, foundFrom, foundTo, isFoundQuoted);
       }
     }
     return true;
@@ -99,9 +103,15 @@ final class JsonPathParser implements Action {
     int start = cursor.position();
     cursor.skip();
     if (kind == Kind.OBJECT || kind == Kind.ARRAY) {
-      found = new TextValue(text, start, cursor.position(), false);
+      found(start, cursor.position(), false);
     } else if (kind != Kind.NULL && cursor.stop() > cursor.start()) {
-      found = new TextValue(text, cursor.start(), cursor.stop(), kind == Kind.STRING);
+      found(cursor.start(), cursor.stop(), kind == Kind.STRING);
     }
+  }
+
+  private void found(int from, int to, boolean isQuoted) {
+    foundFrom = from;
+    foundTo = to;
+    isFoundQuoted = isQuoted;
   }
 }

@@ -19,6 +19,9 @@ final class LabelChoice implements Action {
 
   private final List<Conditional> conditional = new ArrayList<>();
 
+  /** The labels to drop from the current line; begins with those of {@link #always}. */
+  private final List<String> dropped = new ArrayList<>();
+
   LabelChoice(List<Choice> choices, boolean isKept, SearchBudget budget) {
     this.isKept = isKept;
     for (Choice choice : choices) {
@@ -29,10 +32,15 @@ final class LabelChoice implements Action {
         always.add(choice.label());
       }
     }
+    dropped.addAll(always);
   }
 
   @Override
   public boolean apply(CurrentLine line) {
+    if (!isKept) {
+      drop(line.labels);
+      return true;
+    }
     Set<String> meant = always;
     if (!conditional.isEmpty()) {
       meant = new HashSet<>(always);
@@ -42,11 +50,22 @@ final class LabelChoice implements Action {
         }
       }
     }
-    if (isKept) {
-      line.labels.keep(meant);
-    } else {
-      meant.forEach(line.labels::remove);
-    }
+    line.labels.keep(meant);
     return true;
+  }
+
+  /** All conditions see the labels as they were before the stage. */
+  private void drop(LineLabels labels) {
+    while (dropped.size() > always.size()) {
+      dropped.removeLast();
+    }
+    for (Conditional each : conditional) {
+      if (each.test.matches(labels)) {
+        dropped.add(each.label);
+      }
+    }
+    for (int i = 0; i < dropped.size(); i++) {
+      labels.remove(dropped.get(i));
+    }
   }
 }

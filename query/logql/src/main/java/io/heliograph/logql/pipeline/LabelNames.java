@@ -1,9 +1,8 @@
 package io.heliograph.logql.pipeline;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
+import java.util.Comparator;
+import java.util.stream.Stream;
 
 /**
  * Makes names of labels out of keys: whatever is no ASCII letter, digit or underscore becomes an
@@ -14,10 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LabelNames {
 
-  /** A power of two. */
-  private static final int KNOWN = 1 << 10;
+  private final StringCache strings = new StringCache();
 
-  private final @Nullable String[] known = new String[KNOWN];
   private byte[] name = new byte[64];
 
   /**
@@ -53,30 +50,18 @@ final class LabelNames {
     return (lower >= 'a' && lower <= 'z') || isDigit(letter) || letter == '_';
   }
 
-  /** The name of this length that was written last. */
-  String text(int length) {
-    int hash = length;
-    for (int i = 0; i < length; i++) {
-      hash = 31 * hash + name[i];
-    }
-    int place = (hash ^ (hash >>> 16)) & (KNOWN - 1);
-    String text = known[place];
-    if (text == null || !isText(text, length)) {
-      text = new String(name, 0, length, ISO_8859_1);
-      known[place] = text;
-    }
-    return text;
+  /**
+   * A substring of every key that becomes this name: its longest run of letters and digits. May be
+   * empty.
+   */
+  static String requiredInKey(String name) {
+    return Stream.of(name.split("[^a-zA-Z0-9]"))
+        .max(Comparator.comparingInt(String::length))
+        .orElse("");
   }
 
-  private boolean isText(String text, int length) {
-    if (text.length() != length) {
-      return false;
-    }
-    for (int i = 0; i < length; i++) {
-      if (text.charAt(i) != name[i]) {
-        return false;
-      }
-    }
-    return true;
+  /** The name of this length that was written last. */
+  String text(int length) {
+    return strings.of(name, 0, length);
   }
 }

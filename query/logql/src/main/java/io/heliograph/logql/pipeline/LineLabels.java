@@ -2,8 +2,10 @@ package io.heliograph.logql.pipeline;
 
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.promql.series.Labels;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,15 +20,40 @@ import org.jspecify.annotations.Nullable;
 final class LineLabels {
 
   /** The suffix for a name that a stored label has already. */
-  private static final String SUFFIX = "_extracted";
+  static final String SUFFIX = "_extracted";
 
-  /** Names that the query needs, with and without the suffix; all if empty. */
+  /** Slots that are kept from one line to the next. */
+  private static final int SLOTS_MAX = 10_000;
+
+  /** The changes that stages made to one label of the current line. */
+  private static final class Slot {
+    final String name;
+    final TextValue value;
+
+    /** Whether {@link #value} is set. */
+    boolean isGiven;
+
+    /** Whether the stored label is removed or replaced. */
+    boolean isRemoved;
+
+    /** Whether the slot is in {@link #changed}. */
+    boolean isChanged;
+
+    Slot(String name, TextValue value) {
+      this.name = name;
+      this.value = value;
+    }
+  }
+
+  /** Names that the query needs; all if empty. */
   private final Optional<Set<String>> wanted;
 
-  private final Map<String, TextValue> given = new HashMap<>();
+  private final Map<String, Slot> slots = new HashMap<>();
+  private final List<Slot> changed = new ArrayList<>();
+  private final StringCache strings = new StringCache();
 
-  /** Stored labels that are gone, or that stages gave another value. */
-  private final Set<String> removed = new HashSet<>();
+  /** The result of {@link #value} for labels that no stage gave. */
+  private final TextValue unchanged = new TextValue(strings);
 
   /** Stored labels that may be left; null if all may. */
   private @Nullable Set<String> kept;
@@ -37,17 +64,11 @@ final class LineLabels {
   private String details = "";
 
   LineLabels(Optional<Set<String>> wanted) {
-    this.wanted = wanted.map(LineLabels::withOriginals);
-  }
-
-  private static Set<String> withOriginals(Set<String> names) {
-    Set<String> all = new HashSet<>(names);
-    names.stream().filter(name -> name.endsWith(SUFFIX)).forEach(name -> all.add(original(name)));
-    return all;
+    this.wanted = wanted;
   }
 
   /** A suffixed name without its suffix. */
-  private static String original(String name) {
+  static String original(String name) {
     return name.substring(0, name.length() - SUFFIX.length());
   }
 
@@ -55,8 +76,16 @@ final class LineLabels {
   void begin(Labels ofStream, Labels ofLine) {
     stream = ofStream;
     metadata = ofLine;
-    given.clear();
-    removed.clear();
+    for (int i = 0; i < changed.size(); i++) {
+      Slot slot = changed.get(i);
+      slot.isGiven = false;
+      slot.isRemoved = false;
+      slot.isChanged = false;
+    }
+    changed.clear();
+    if (slots.size() > SLOTS_MAX) {
+      slots.clear();
+    }
     kept = null;
     error = "";
     details = "";
@@ -64,18 +93,36 @@ final class LineLabels {
 
   /** The value of a label, empty if there is none. */
   String get(String name) {
-    if (name.equals(Stage.ERROR)) {
-      return error;
-    }
-    if (name.equals(Stage.ERROR_DETAILS)) {
-      return details;
-    }
-    TextValue value = given.get(name);
-    return value != null ? value.text() : isLeft(name) ? stored(name) : "";
+    return value(name).text();
   }
 
-  private boolean isLeft(String name) {
-    return !removed.contains(name) && (kept == null || kept.contains(name));
+  /** The same without creating a string. Valid until the next call. */
+  TextValue value(String name) {
+    Slot slot = changed.isEmpty() ? null : slots.get(name);
+    if (name.equals(Stage.ERROR)) {
+      unchanged.set(error);
+    } else if (name.equals(Stage.ERROR_DETAILS)) {
+      unchanged.set(details);
+    } else if (slot != null && slot.isGiven) {
+      return slot.value;
+    } else {
+      boolean isLeft = (slot == null || !slot.isRemoved) && (kept == null || kept.contains(name));
+      unchanged.set(isLeft ? stored(name) : "");
+    }
+    return unchanged;
+  }
+
+  private Slot change(String name) {
+    Slot slot = slots.get(name);
+    if (slot == null) {
+      slot = new Slot(name, new TextValue(strings));
+      slots.put(name, slot);
+    }
+    if (!slot.isChanged) {
+      slot.isChanged = true;
+      changed.add(slot);
+    }
+    return slot;
   }
 
   /** The value that was stored, whatever became of it. */
@@ -91,24 +138,31 @@ final class LineLabels {
     return value;
   }
 
-  /** Whether a parser needs to take a label of this name from the line. */
-  boolean isWanted(String name) {
+  private boolean isWanted(String name) {
     return wanted.isEmpty() || wanted.get().contains(name);
   }
 
-  /** Adds a label that a parser found, if it is wanted. The first value of a name stays. */
-  void extract(String name, TextValue value) {
+  /**
+   * Adds a label that a parser found, if it is wanted. The first value of a name stays.
+   *
+   * @param isQuoted whether a backslash in {@code text[from, to)} begins an escape
+   */
+  void extract(String name, byte[] text, int from, int to, boolean isQuoted) {
     if (!isWanted(name) || name.isEmpty()) {
       return;
     }
     boolean isTaken = isOfErrors(name) || !stored(name).isEmpty();
     String free = isTaken ? name + SUFFIX : name;
     if (!isTaken || stored(free).isEmpty()) {
-      given.putIfAbsent(free, value);
+      Slot slot = change(free);
+      if (!slot.isGiven) {
+        slot.isGiven = true;
+        slot.value.set(text, from, to, isQuoted);
+      }
     }
   }
 
-  private static boolean isOfErrors(String name) {
+  static boolean isOfErrors(String name) {
     return name.equals(Stage.ERROR) || name.equals(Stage.ERROR_DETAILS);
   }
 
@@ -116,7 +170,9 @@ final class LineLabels {
   void set(String name, String value) {
     remove(name);
     if (!value.isEmpty()) {
-      given.put(name, new TextValue(value));
+      Slot slot = change(name);
+      slot.isGiven = true;
+      slot.value.set(value);
     }
   }
 
@@ -127,15 +183,21 @@ final class LineLabels {
     if (isOfErrors(name)) {
       details = "";
     }
-    given.remove(name);
+    Slot slot = changed.isEmpty() ? null : slots.get(name);
+    if (slot != null) {
+      slot.isGiven = false;
+    }
     if (!stored(name).isEmpty()) {
-      removed.add(name);
+      change(name).isRemoved = true;
     }
   }
 
   /** Removes all labels except {@code names} and the error labels. */
   void keep(Set<String> names) {
-    given.keySet().retainAll(names);
+    for (int i = 0; i < changed.size(); i++) {
+      Slot slot = changed.get(i);
+      slot.isGiven &= names.contains(slot.name);
+    }
     Set<String> before = kept;
     if (before == null) {
       kept = names;
@@ -161,11 +223,7 @@ final class LineLabels {
 
   /** Whether there is nothing but the labels of the stream as it was. */
   boolean isStream() {
-    return given.isEmpty()
-        && removed.isEmpty()
-        && kept == null
-        && error.isEmpty()
-        && metadata.equals(Labels.EMPTY);
+    return changed.isEmpty() && kept == null && error.isEmpty() && metadata.equals(Labels.EMPTY);
   }
 
   /** The labels of the stream that are left. */
@@ -174,32 +232,41 @@ final class LineLabels {
   }
 
   private Labels left(Labels labels) {
+    Set<String> removed = new HashSet<>();
+    for (Slot slot : changed) {
+      if (slot.isRemoved) {
+        removed.add(slot.name);
+      }
+    }
     Labels rest = removed.isEmpty() ? labels : labels.without(removed);
     return kept == null ? rest : rest.only(kept);
   }
 
   /** The line's own stored labels that are left. */
   Labels metadata() {
-    if (metadata.equals(Labels.EMPTY)) {
-      return metadata;
+    Map<String, String> own = metadata.toMap();
+    if (own.keySet().stream().allMatch(name -> stream.get(name).isEmpty())) {
+      return left(metadata);
     }
     Map<String, String> renamed = new TreeMap<>();
-    metadata
-        .toMap()
-        .forEach((name, value) -> {
-          String free = stream.get(name).isEmpty() ? name : name + SUFFIX;
-          boolean isFree = stream.get(free).isEmpty() && metadata.get(free).isEmpty();
-          if (free.equals(name) || isFree) {
-            renamed.put(free, value);
-          }
-        });
+    own.forEach((name, value) -> {
+      String free = stream.get(name).isEmpty() ? name : name + SUFFIX;
+      boolean isFree = stream.get(free).isEmpty() && metadata.get(free).isEmpty();
+      if (free.equals(name) || isFree) {
+        renamed.put(free, value);
+      }
+    });
     return left(Labels.of(renamed));
   }
 
   /** The labels that stages gave the line. */
   Map<String, String> given() {
     Map<String, String> values = new TreeMap<>();
-    given.forEach((name, value) -> values.put(name, value.text()));
+    for (Slot slot : changed) {
+      if (slot.isGiven) {
+        values.put(slot.name, slot.value.text());
+      }
+    }
     if (hasError()) {
       values.put(Stage.ERROR, error);
       values.put(Stage.ERROR_DETAILS, details);

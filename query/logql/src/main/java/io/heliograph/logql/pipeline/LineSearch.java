@@ -39,6 +39,7 @@ public record LineSearch(
     int[] read = {0};
     source.read(
         Pipeline.request(query, startUnixNanos, endUnixNanos, isNewestFirst),
+        () -> new LineSelector(query, execution),
         line -> {
           if (++read[0] % CLOCK_INTERVAL == 0) {
             execution.budget().checkTime();

@@ -1,15 +1,28 @@
 package io.heliograph.logql.pipeline;
 
+import io.heliograph.logql.page.LineAccumulator;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.promql.syntax.LabelMatcher;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Where lines are kept. Thread-safe. */
-@FunctionalInterface
 public interface LogSource {
 
-  /** Shows the lines that are asked for, in the order of their times, until the sink has enough. */
-  void read(Request request, Sink sink);
+  /**
+   * Passes the requested lines to the sink in time order, until it has enough.
+   *
+   * @param selectors creates a selector for each worker; the rows that it rejects may be skipped
+   */
+  void read(Request request, Supplier<LineSelector> selectors, Sink sink);
+
+  /**
+   * Adds the pages with the requested lines to accumulators, in any order and on several threads.
+   *
+   * @param accumulators creates an accumulator for each worker
+   * @return all accumulators, merged
+   */
+  <A extends LineAccumulator<A>> A aggregate(Request request, Supplier<A> accumulators);
 
   /** Takes lines in the thread that reads them. */
   @FunctionalInterface

@@ -1,13 +1,13 @@
 package io.heliograph.logql.pipeline;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.heliograph.logql.syntax.Stage;
+import io.heliograph.regex.ByteSearch;
 import io.heliograph.storage.filter.EscapedText;
-import java.util.ArrayList;
-import java.util.HashMap;
+import io.heliograph.storage.page.Bytes;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes labels of pairs such as {@code status=200 path="/a b"}. Text that is no pair is skipped up
@@ -15,26 +15,45 @@ import java.util.Map;
  */
 final class LogfmtParser implements Action {
 
+  /** With more keys, parsing a line costs less than searching it for each. */
+  private static final int SEARCHED_KEYS_MAX = 4;
+
+  private record NamedKey(Bytes key, String label) {}
+
   private final boolean isStrict;
   private final boolean keepsEmpty;
 
-  /** The labels that are made of a key; everything becomes one if empty. */
-  private final Map<String, List<String>> wanted = new HashMap<>();
+  /** The keys that the stage names; if there are none, every key becomes a label. */
+  private final List<NamedKey> namedKeys;
+
+  /** A line without any of these has no wanted key and is not parsed; null to parse all lines. */
+  private final @Nullable List<ByteSearch> keyParts;
 
   private final LabelNames names = new LabelNames();
   private byte[] text = new byte[0];
   private int at;
   private int end;
 
-  LogfmtParser(Stage.Logfmt logfmt) {
+  /**
+   * @param wanted labels that the query needs; all if empty
+   */
+  LogfmtParser(Stage.Logfmt logfmt, Optional<Set<String>> wanted) {
     this.isStrict = logfmt.isStrict();
     this.keepsEmpty = logfmt.keepsEmpty() || !logfmt.extractions().isEmpty();
-    logfmt
-        .extractions()
-        .forEach(extraction ->
-            wanted
-                .computeIfAbsent(extraction.expression(), key -> new ArrayList<>())
-                .add(extraction.label()));
+    this.namedKeys =
+        logfmt.extractions().stream()
+            .map(named -> new NamedKey(Bytes.utf8(named.expression()), named.label()))
+            .toList();
+    Optional<List<String>> parts =
+        namedKeys.isEmpty()
+            ? wanted.map(labels -> labels.stream().map(LabelNames::requiredInKey).toList())
+            : Optional.of(logfmt.extractions().stream().map(Stage.Extraction::expression).toList());
+    this.keyParts =
+        parts
+            .filter(
+                all -> !logfmt.isStrict() && all.size() <= SEARCHED_KEYS_MAX && !all.contains(""))
+            .map(all -> all.stream().map(part -> ByteSearch.of(part, false)).toList())
+            .orElse(null);
   }
 
   @Override
@@ -42,6 +61,9 @@ final class LogfmtParser implements Action {
     text = line.text();
     at = line.from();
     end = line.to();
+    if (keyParts != null && !containsAny(keyParts)) {
+      return true;
+    }
     while (skipSpace()) {
       if (!pair(line.labels)) {
         if (isStrict) {
@@ -52,6 +74,15 @@ final class LogfmtParser implements Action {
       }
     }
     return true;
+  }
+
+  private boolean containsAny(List<ByteSearch> parts) {
+    for (int i = 0; i < parts.size(); i++) {
+      if (parts.get(i).find(text, at, end) >= 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean isSpaceAt(int place) {
@@ -110,19 +141,21 @@ final class LogfmtParser implements Action {
     }
     int valueEnd = isQuoted ? at - 1 : at;
     if (valueEnd > valueStart || keepsEmpty) {
-      add(labels, keyStart, keyEnd, new TextValue(text, valueStart, valueEnd, isQuoted));
+      add(labels, keyStart, keyEnd, valueStart, valueEnd, isQuoted);
     }
     return true;
   }
 
-  private void add(LineLabels labels, int keyStart, int keyEnd, TextValue value) {
-    if (wanted.isEmpty()) {
-      labels.extract(names.text(names.append(0, text, keyStart, keyEnd)), value);
-      return;
+  private void add(
+      LineLabels labels, int keyStart, int keyEnd, int from, int to, boolean isQuoted) {
+    if (namedKeys.isEmpty()) {
+      labels.extract(names.text(names.append(0, text, keyStart, keyEnd)), text, from, to, isQuoted);
     }
-    String key = new String(text, keyStart, keyEnd - keyStart, UTF_8);
-    for (String label : wanted.getOrDefault(key, List.of())) {
-      labels.extract(label, value);
+    for (int i = 0; i < namedKeys.size(); i++) {
+      NamedKey named = namedKeys.get(i);
+      if (named.key.contentEquals(text, keyStart, keyEnd - keyStart)) {
+        labels.extract(named.label, text, from, to, isQuoted);
+      }
     }
   }
 }

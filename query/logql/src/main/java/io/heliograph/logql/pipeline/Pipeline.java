@@ -1,7 +1,10 @@
 package io.heliograph.logql.pipeline;
 
+import io.heliograph.logql.page.LinePage;
+import io.heliograph.logql.page.StoredLabels;
 import io.heliograph.logql.syntax.LogQuery;
 import io.heliograph.logql.syntax.Stage;
+import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.Grouping;
 import java.util.List;
 import java.util.Optional;
@@ -15,17 +18,24 @@ import java.util.stream.Stream;
 public final class Pipeline {
 
   private final CurrentLine line;
-  private final List<Action> actions;
+  private final LinePage.LineSink textSetter;
+  private final Action[] actions;
+  private final Optional<String> unwrapped;
 
-  private Pipeline(LogQuery query, Optional<Set<String>> wanted, Execution execution) {
+  /**
+   * @param wanted labels that parsers extract; all if empty
+   */
+  Pipeline(LogQuery query, Optional<Set<String>> wanted, Execution execution) {
     this.line = new CurrentLine(wanted, execution.clock());
+    this.textSetter = line::setText;
+    this.unwrapped = query.unwrap().map(Stage.Unwrap::label);
     this.actions =
         Stream.concat(
                 query.matchers().stream()
                     .map(matcher -> LabelPredicate.of(matcher, execution.budget()))
                     .map(test -> (Action) current -> test.matches(current.labels)),
-                query.stages().stream().map(stage -> Actions.of(stage, execution.budget())))
-            .toList();
+                query.stages().stream().map(stage -> Actions.of(stage, wanted, execution.budget())))
+            .toArray(Action[]::new);
   }
 
   /** A pipeline whose lines are looked at with all their labels. */
@@ -40,7 +50,7 @@ public final class Pipeline {
    */
   public static Pipeline ofValues(
       LogQuery query, List<Optional<Grouping>> groupings, Execution execution) {
-    return new Pipeline(query, WantedLabels.of(query.stages(), groupings), execution);
+    return new Pipeline(query, WantedLabels.of(query, groupings), execution);
   }
 
   /** The request to a source, with conditions that let it skip lines. */
@@ -56,7 +66,23 @@ public final class Pipeline {
 
   /** Takes a line; false if the query leaves it out. */
   public boolean process(LogLine next) {
-    line.begin(next);
+    line.setText(next.text(), next.offset(), next.offset() + next.length());
+    return process(next.unixNanos(), next.stream(), next.metadata());
+  }
+
+  /** Takes the line in a row of a page; false if the query drops it. */
+  boolean process(LinePage page, int row, long unixNanos, StoredLabels labels) {
+    page.readLine(row, textSetter);
+    return process(unixNanos, labels.stream(), labels.metadata());
+  }
+
+  /** Takes any line with these labels. The stages must not read its text or its time. */
+  public boolean process(StoredLabels labels) {
+    return process(0, labels.stream(), labels.metadata());
+  }
+
+  private boolean process(long unixNanos, Labels stream, Labels metadata) {
+    line.begin(unixNanos, stream, metadata);
     for (Action action : actions) {
       if (!action.apply(line)) {
         return false;
@@ -85,12 +111,8 @@ public final class Pipeline {
     return line.value();
   }
 
-  /**
-   * Tells the series that lines belong to.
-   *
-   * @param unwrapped the label whose values the series has; it isn't one of its labels
-   */
-  public SeriesLabels series(Optional<Grouping> grouping, Optional<Stage.Unwrap> unwrapped) {
-    return new SeriesLabels(line.labels, grouping, unwrapped.map(Stage.Unwrap::label));
+  /** Finds the series of the current line. An unwrapped label is not one of its labels. */
+  public SeriesLabels series(Optional<Grouping> grouping) {
+    return new SeriesLabels(line.labels, grouping, unwrapped);
   }
 }

@@ -28,6 +28,9 @@ public final class SeriesLabels {
 
   private final boolean isWithout;
 
+  /** The current line's key in {@link #byValues}. */
+  private final List<String> values = new ArrayList<>();
+
   /** By the values of the names, in their order. */
   private final Map<List<String>, Labels> byValues = new HashMap<>();
 
@@ -54,16 +57,16 @@ public final class SeriesLabels {
       Labels known = byStream.get(stream);
       return known == null ? remembered(byStream, stream, stream.without(names)) : known;
     }
-    List<String> values = new ArrayList<>(names.size() + 2);
-    for (String name : names) {
-      values.add(line.get(name));
+    values.clear();
+    for (int i = 0; i < names.size(); i++) {
+      values.add(line.get(names.get(i)));
     }
     if (line.hasError()) {
       values.add(line.get(Stage.ERROR));
       values.add(line.get(Stage.ERROR_DETAILS));
     }
     Labels labels = byValues.get(values);
-    return labels == null ? remembered(byValues, values, labelled(values)) : labels;
+    return labels == null ? remembered(byValues, new ArrayList<>(values), labelled()) : labels;
   }
 
   private static <T> Labels remembered(Map<T, Labels> known, T key, Labels labels) {
@@ -73,7 +76,7 @@ public final class SeriesLabels {
     return labels;
   }
 
-  private Labels labelled(List<String> values) {
+  private Labels labelled() {
     Map<String, String> labels = new TreeMap<>();
     for (int i = 0; i < names.size(); i++) {
       labels.put(names.get(i), values.get(i));

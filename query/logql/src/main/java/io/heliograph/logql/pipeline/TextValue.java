@@ -1,44 +1,101 @@
 package io.heliograph.logql.pipeline;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
+import io.heliograph.logql.literal.PlainNumbers;
+import io.heliograph.logql.literal.TextPredicate;
+import io.heliograph.logql.syntax.Condition;
 import io.heliograph.storage.filter.EscapedText;
+import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
-/** The value of a label, which may be a part of a line until it is asked for. */
+/**
+ * The value of a label. It stays a slice of the line until a string is needed. Reused for each
+ * line. Confined to one thread.
+ */
 final class TextValue {
 
-  private final byte[] source;
-  private final int from;
-  private final int to;
-  private final boolean isQuoted;
+  private static final byte[] NO_BYTES = {};
+
+  private final @Nullable StringCache strings;
+
+  private byte[] source = NO_BYTES;
+  private int from;
+  private int to;
+  private boolean isQuoted;
+
+  /** Null while the value is only a slice. */
   private @Nullable String text;
 
   /**
-   * @param source whose bytes from {@code from} up to {@code to} are the value, in UTF-8
-   * @param isQuoted whether a backslash begins an escape
+   * @param strings decodes slices; null if the value is always a string
    */
-  TextValue(byte[] source, int from, int to, boolean isQuoted) {
-    this.source = source;
-    this.from = from;
-    this.to = to;
-    this.isQuoted = isQuoted;
+  TextValue(@Nullable StringCache strings) {
+    this.strings = strings;
   }
 
-  TextValue(String text) {
-    this(new byte[0], 0, 0, false);
-    this.text = text;
+  static TextValue of(String text) {
+    TextValue value = new TextValue(null);
+    value.set(text);
+    return value;
+  }
+
+  /**
+   * Sets the value to {@code utf8[start, end)}.
+   *
+   * @param hasQuotes whether a backslash begins an escape
+   */
+  void set(byte[] utf8, int start, int end, boolean hasQuotes) {
+    source = utf8;
+    from = start;
+    to = end;
+    isQuoted = hasQuotes;
+    text = null;
+  }
+
+  void set(String value) {
+    text = value;
+  }
+
+  boolean isEmpty() {
+    return text == null ? from == to : text.isEmpty();
   }
 
   String text() {
     String known = text;
     if (known == null) {
       known =
-          isQuoted && EscapedText.hasEscapes(source, from, to)
+          hasEscapes()
               ? EscapedText.decode(source, from, to)
-              : new String(source, from, to - from, UTF_8);
+              : requireNonNull(strings).of(source, from, to);
       text = known;
     }
     return known;
+  }
+
+  private boolean hasEscapes() {
+    return isQuoted && EscapedText.hasEscapes(source, from, to);
+  }
+
+  boolean matches(TextPredicate test) {
+    if (text == null && !hasEscapes()) {
+      return test.matches(source, from, to);
+    }
+    byte[] utf8 = text().getBytes(UTF_8);
+    return test.matches(utf8, 0, utf8.length);
+  }
+
+  /** The value as a number; empty if it is not one. */
+  OptionalDouble number(Condition.Unit unit) {
+    double plain =
+        text != null
+            ? Double.NaN
+            : switch (unit) {
+              case ONE -> PlainNumbers.decimal(source, from, to);
+              case NANOSECOND -> PlainNumbers.durationNanos(source, from, to);
+              case BYTE -> Double.NaN;
+            };
+    return Double.isNaN(plain) ? unit.parse(text()) : OptionalDouble.of(plain);
   }
 }

@@ -41,7 +41,7 @@ final class Unpacker implements Action {
       } else if (name.equals(ENTRY)) {
         entry = Optional.of(EscapedText.decode(line.text(), cursor.start(), cursor.stop()));
       } else if (cursor.stop() > cursor.start()) {
-        line.labels.extract(name, new TextValue(line.text(), cursor.start(), cursor.stop(), true));
+        line.labels.extract(name, line.text(), cursor.start(), cursor.stop(), true);
       }
     }
     return entry;

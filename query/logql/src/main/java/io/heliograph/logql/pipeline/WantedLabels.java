@@ -1,6 +1,7 @@
 package io.heliograph.logql.pipeline;
 
 import io.heliograph.logql.syntax.Condition;
+import io.heliograph.logql.syntax.LogQuery;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.logql.template.Template;
 import io.heliograph.promql.syntax.Grouping;
@@ -15,22 +16,61 @@ import java.util.Set;
  */
 final class WantedLabels {
 
+  /** Metadata gets a suffix if the stream has its name; a parsed label may then get a second. */
+  private static final int SUFFIXES_MAX = 2;
+
   private final Set<String> names = new HashSet<>();
   private boolean areAll;
 
   private WantedLabels() {}
 
-  /** The names, or empty if all labels matter. */
-  static Optional<Set<String>> of(List<Stage> stages, List<Optional<Grouping>> groupings) {
+  /**
+   * The names, or empty if all labels matter. A name with the suffix {@code _extracted} brings the
+   * name without it.
+   */
+  static Optional<Set<String>> of(LogQuery query, List<Optional<Grouping>> groupings) {
     WantedLabels wanted = new WantedLabels();
-    groupings.forEach(wanted::add);
-    stages.forEach(wanted::add);
-    return wanted.areAll ? Optional.empty() : Optional.of(wanted.names);
+    query.matchers().forEach(matcher -> wanted.names.add(matcher.name()));
+    groupings.forEach(grouping -> wanted.add(grouping, query.stages()));
+    query.stages().forEach(wanted::add);
+    return wanted.areAll ? Optional.empty() : Optional.of(wanted.withOriginals());
   }
 
-  private void add(Optional<Grouping> grouping) {
-    areAll |= grouping.isEmpty() || grouping.get().isWithout();
-    grouping.ifPresent(by -> names.addAll(by.labels()));
+  private Set<String> withOriginals() {
+    names.removeIf(LineLabels::isOfErrors);
+    Set<String> all = new HashSet<>(names);
+    for (String name : names) {
+      String shorter = name;
+      for (int i = 0; i < SUFFIXES_MAX && shorter.endsWith(LineLabels.SUFFIX); i++) {
+        shorter = LineLabels.original(shorter);
+        all.add(shorter);
+      }
+    }
+    return all;
+  }
+
+  private void add(Optional<Grouping> grouping, List<Stage> stages) {
+    if (grouping.isPresent() && !grouping.get().isWithout()) {
+      names.addAll(grouping.get().labels());
+    } else {
+      finalKeep(stages)
+          .ifPresentOrElse(
+              keep -> keep.choices().forEach(choice -> names.add(choice.label())),
+              () -> areAll = true);
+    }
+  }
+
+  /** The last {@code keep} stage, unless a parser follows it. */
+  private static Optional<Stage.Keep> finalKeep(List<Stage> stages) {
+    for (Stage stage : stages.reversed()) {
+      if (stage instanceof Stage.Keep keep) {
+        return Optional.of(keep);
+      }
+      if (StagePlan.isParser(stage)) {
+        break;
+      }
+    }
+    return Optional.empty();
   }
 
   private void add(Stage stage) {
@@ -40,8 +80,9 @@ final class WantedLabels {
       case Stage.LabelFormat format -> format.formats().forEach(this::add);
       case Stage.Distinct distinct -> names.addAll(distinct.labels());
       case Stage.Unwrap unwrap -> names.add(unwrap.label());
-      case Stage.Keep keep -> add(keep.choices());
-      case Stage.Drop drop -> add(drop.choices());
+      // Removing a label matters only if something else needs that label.
+      case Stage.Keep keep -> {}
+      case Stage.Drop drop -> {}
       case Stage.LineFilter filter -> {}
       case Stage.Json json -> {}
       case Stage.Logfmt logfmt -> {}
@@ -50,10 +91,6 @@ final class WantedLabels {
       case Stage.Unpack unpack -> {}
       case Stage.Decolorize decolorize -> {}
     }
-  }
-
-  private void add(List<Stage.Choice> choices) {
-    choices.forEach(choice -> names.add(choice.label()));
   }
 
   private void add(Stage.Format format) {

@@ -1,13 +1,18 @@
 /**
- * Runs what stands behind a selector over the lines of a log, one after the other.
+ * Plans and runs the stages of a query.
+ *
+ * <p>{@code StagePlan} divides the stages. {@code ColumnFilters} applies the selector and the
+ * filters on stored data to the columns of a page. A {@link io.heliograph.logql.pipeline.Pipeline}
+ * runs the rest: once per group of {@code LabelGroups}, or once per row if a stage reads the line.
+ * Each stage is an {@code Action} on the {@code CurrentLine}, whose text and parsed labels stay
+ * UTF-8 until a string is needed.
  *
  * <p>Starting points: {@link io.heliograph.logql.pipeline.LineSearch} answers a query for lines,
- * {@link io.heliograph.logql.pipeline.LogSource} is where it gets them from, {@link
- * io.heliograph.logql.pipeline.Pipeline} is what it does with each. Within, each stage is an {@code
- * Action} on the {@code CurrentLine}, whose text stays UTF-8 and whose labels become strings when
- * somebody asks for them.
+ * with a {@link io.heliograph.logql.pipeline.LineSelector} per worker; {@link
+ * io.heliograph.logql.pipeline.PagePipeline} feeds metric queries; {@link
+ * io.heliograph.logql.pipeline.LogSource} is the store.
  *
- * <p>A pipeline is confined to one thread.
+ * <p>Pipelines are confined to one thread at a time.
  */
 @NullMarked
 package io.heliograph.logql.pipeline;

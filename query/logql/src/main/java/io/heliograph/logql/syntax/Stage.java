@@ -156,5 +156,9 @@ public sealed interface Stage {
   }
 
   /** Makes the value of a label the one that counts, instead of the line; durations in seconds. */
-  record Unwrap(String label, Condition.Unit unit, Place place) implements Stage {}
+  record Unwrap(String label, Condition.Unit unit, Place place) implements Stage {
+
+    /** The value of {@code __error__} for a line whose label is not a number. */
+    public static final String FAILURE = "SampleExtractionErr";
+  }
 }

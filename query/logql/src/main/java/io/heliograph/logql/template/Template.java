@@ -69,4 +69,9 @@ public final class Template {
   public Optional<Set<String>> labels() {
     return template.members();
   }
+
+  /** Whether a template may read the text or the time of a line, besides its labels. */
+  public static boolean readsLine(String text) {
+    return text.contains("__line__") || text.contains("__timestamp__");
+  }
 }

@@ -11,7 +11,11 @@ import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.evaluation.Steps;
 import io.heliograph.storage.file.CapacityExceededException;
+import io.heliograph.testkit.Seeds;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -86,13 +90,61 @@ class MetricSearchTest {
     Steps end = Steps.at(60_000);
     String values = "({} | logfmt | duration != \"\" | unwrap duration(duration) [1m])";
     assertThat(text("sum by (level) (sum_over_time" + values + ")", end))
-        .isEqualTo("{level=\"error\"} 0.41; {level=\"info\"} 1.500812");
+        .isEqualTo("{level=\"error\"} 0.41; {level=\"info\"} 1.5008119999999998");
     assertThat(text("sum_over_time" + values, end))
         .contains(
             "{__error__=\"SampleExtractionErr\", __error_details__=\"label duration: no duration\","
                 + " app=\"a\", level=\"error\", n=\"7\"} 0.0");
     assertThat(text("count(sum_over_time" + values.replace(" [", " | __error__=\"\" [") + ")", end))
         .isEqualTo("{} 4.0");
+  }
+
+  @Test
+  void values_thatCannotBeRead_giveAWarning_alsoIfASumHidesTheirSeries() {
+    String values = "sum(sum_over_time({} | logfmt | unwrap duration(duration) %s [1m]))";
+    assertThat(warnings(values.formatted("")))
+        .singleElement()
+        .asString()
+        .startsWith("pipeline error: 'SampleExtractionErr': label duration has values");
+    assertThat(warnings(values.formatted("| __error__=\"\""))).isEmpty();
+    assertThat(warnings("sum(count_over_time({} | json [1m]))")).isEmpty();
+  }
+
+  private List<String> warnings(String query) {
+    List<String> warnings = new ArrayList<>();
+    var _ =
+        new MetricSearch(query, (MetricExpr) Parser.parse(query), Steps.at(60_000), 5)
+            .run(logs, MemoryLogs.execution(), warnings::add);
+    return warnings;
+  }
+
+  @Test
+  void distinct_keepsTheEarliestLines() {
+    String query = "sum(sum_over_time({} | logfmt | distinct level | unwrap n [1m]))";
+    assertThat(text(query, Steps.at(60_000))).isEqualTo("{} 4.0");
+  }
+
+  @Test
+  void quantile_ofManyValues_equalsThatOfTheSortedValues() {
+    SplittableRandom random = Seeds.random("quantile_ofManyValues");
+    for (int round = 0; round < 30; round++) {
+      int bound = 1 + random.nextInt(500);
+      int[] values = random.ints(1 + random.nextInt(600), -bound, bound).toArray();
+      MemoryLogs many = new MemoryLogs(List.of());
+      IntStream.of(values).forEach(value -> many.with(1, "{}", "n=" + value));
+      double quantile = random.nextInt(101) / 100.0;
+      String query = "quantile_over_time(" + quantile + ", {} | logfmt | unwrap n [1m]) by ()";
+      var result =
+          (Answer.Value.Vector)
+              new MetricSearch(query, (MetricExpr) Parser.parse(query), Steps.at(60_000), 5)
+                  .run(many, MemoryLogs.execution())
+                  .value();
+      Arrays.sort(values);
+      double rank = quantile * (values.length - 1);
+      double weight = rank - Math.floor(rank);
+      assertThat(result.series().getFirst().values().floatAt(0))
+          .isEqualTo(values[(int) rank] * (1 - weight) + values[(int) Math.ceil(rank)] * weight);
+    }
   }
 
   @Test
@@ -141,6 +193,15 @@ class MetricSearchTest {
         "sum(rate({} |= \"x\" | json [1m])) / sum(rate({} != \"y\" |= \"x\" [1m]))",
         Steps.at(60_000));
     assertThat(logs.requests().getFirst().filters()).hasSize(1);
+  }
+
+  @Test
+  void series_thatTheQueryReduces_mayExceedTheLimit() {
+    assertThat(text("count(count_over_time({} | logfmt [1m]))", Steps.at(60_000)))
+        .isEqualTo("{} 6.0");
+    String mixed = "count_over_time({} | logfmt [1m]) > on () topk(1, count_over_time({}[1m]))";
+    assertThatThrownBy(() -> run(mixed, Steps.at(60_000)))
+        .isInstanceOf(CapacityExceededException.class);
   }
 
   @Test

@@ -26,6 +26,8 @@ record RandomQueries(SplittableRandom random) {
         "{app=\"a\"}",
         "{env!=\"dev\"}",
         "{app=~\"a|c\",env!~\"d.*\"}",
+        "{app=~\".+\", level!=\"\"}",
+        "{app_extracted!~\".+\", env=~\".*\"}",
         "{trace=\"x1\"}");
   }
 
@@ -48,10 +50,12 @@ record RandomQueries(SplittableRandom random) {
           pick(
               "| line_format \"{{.level}}-{{.n}} level={{.app}}\"",
               "| label_format level=n",
+              "| label_format n=app_extracted",
               "| label_format x=\"{{.level}}{{.n}}\", app=env, env=app");
       case 9 ->
           pick(
               "| keep level, app, n=\"1\"",
+              "| keep app_extracted, level_extracted, n",
               "| drop app, level=~\"i.*\"",
               "| drop __error__, app=\"c\"",
               "| keep dur, size, n=~\".*\"");
@@ -63,7 +67,9 @@ record RandomQueries(SplittableRandom random) {
   private String lineFilter() {
     String text = pick("\"level\"", "\"a\"", "\"\"", "\"=\"", "\"é\"");
     return switch (random.nextInt(4)) {
-      case 0 -> pick("|= ", "!= ") + text + pick("", " or \"own\"", " or ip(\"10.0.0.0/24\")");
+      // Directly after drop or keep, != would begin a condition on their last label.
+      case 0 ->
+          pick("|= ", "|= \"\" != ") + text + pick("", " or \"own\"", " or ip(\"10.0.0.0/24\")");
       case 1 -> pick("|~ ", "!~ ") + pick("`lev.l=(w|e)`", "`^\\{`", "`(?i)GET`", "`n.*o`");
       case 2 ->
           pick("|> ", "!> ") + pick("`<_>level=<_>`", "`{<_>}`", "`GET <_>ok`", "`level=<_>`");
@@ -109,7 +115,13 @@ record RandomQueries(SplittableRandom random) {
               + pick("2.013)", "0.4977)");
       default ->
           pick("sum", "sum", "avg", "min", "max", "count", "stddev", "stdvar")
-              + pick("", " by (level)", " by (app, level)", " without (app, n)")
+              + pick(
+                  "",
+                  " by (level)",
+                  " by (app)",
+                  " by (app_extracted)",
+                  " by (app, level)",
+                  " without (app, n)")
               + "("
               + numbers(depth - 1)
               + ")";

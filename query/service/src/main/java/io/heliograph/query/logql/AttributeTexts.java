@@ -5,6 +5,7 @@ import io.heliograph.query.call.StoredOtlp;
 import io.heliograph.query.promql.AttributeNaming;
 import io.heliograph.storage.attribute.AttributeVisitor;
 import io.heliograph.storage.attribute.ValueType;
+import io.heliograph.storage.count.TypedValue;
 import io.heliograph.syntax.GoNumbers;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.ArrayValue;
@@ -67,6 +68,20 @@ final class AttributeTexts implements AttributeVisitor {
     if (type == ValueType.KVLIST) {
       maps.put(new String(key, keyOffset, keyLength, StandardCharsets.UTF_8), composite);
     }
+  }
+
+  /** The label value of an attribute value. */
+  static String text(TypedValue value) {
+    return switch (value.type()) {
+      case STRING -> value.bytes().utf8();
+      case INT -> Long.toString(value.number());
+      case DOUBLE -> GoNumbers.shortest(Double.longBitsToDouble(value.number()));
+      case BOOL -> Boolean.toString(value.number() != 0);
+      case ABSENT, EMPTY -> "";
+      case BYTES, ARRAY, KVLIST, VERBATIM ->
+          AttributeNaming.text(
+              composite(value.type(), ByteString.copyFrom(value.bytes().toArray())));
+    };
   }
 
   private static AnyValue composite(ValueType type, ByteString value) {

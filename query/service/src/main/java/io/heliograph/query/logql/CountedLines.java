@@ -1,6 +1,8 @@
 package io.heliograph.query.logql;
 
 import io.heliograph.logindex.LogIndex;
+import io.heliograph.logql.page.LineAccumulator;
+import io.heliograph.logql.pipeline.LineSelector;
 import io.heliograph.logql.pipeline.LogSource;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.call.Call;
@@ -11,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * In place of the log index: gives no lines, but notes which pages a query would read. Confined to
@@ -40,7 +43,17 @@ public final class CountedLines implements LogSource {
   }
 
   @Override
-  public void read(Request request, Sink sink) {
+  public void read(Request request, Supplier<LineSelector> selectors, Sink sink) {
+    count(request);
+  }
+
+  @Override
+  public <A extends LineAccumulator<A>> A aggregate(Request request, Supplier<A> accumulators) {
+    count(request);
+    return accumulators.get();
+  }
+
+  private void count(Request request) {
     TimeRange range = new TimeRange(request.startUnixNanos(), request.endUnixNanos());
     Filter filter = new LineFilters(index, call, range).of(request);
     PageCounts pages = index.countPages(call.tenant(), range, filter, call.budget());

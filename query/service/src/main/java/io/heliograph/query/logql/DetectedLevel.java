@@ -8,8 +8,9 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Filter.Comparison;
 import io.heliograph.storage.filter.Value;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The level of a record as Loki names it. */
 enum DetectedLevel {
@@ -22,7 +23,12 @@ enum DetectedLevel {
 
   static final String LABEL = "detected_level";
 
-  private static final String UNKNOWN = "unknown";
+  /** The label's values: those of the levels, then the one for records without a level. */
+  static final List<String> NAMES =
+      Stream.concat(Arrays.stream(values()).map(DetectedLevel::text), Stream.of("unknown"))
+          .toList();
+
+  static final int UNKNOWN_INDEX = NAMES.size() - 1;
   private static final int NUMBERS_PER_LEVEL = 4;
   private static final Field SEVERITY = Field.intrinsic("severity");
 
@@ -40,23 +46,21 @@ enum DetectedLevel {
    * @param severityNumber that was sent or found, 0 if there is none
    */
   static String of(long severityNumber, String severityText) {
-    return Arrays.stream(values())
-        .filter(level -> level.has(severityNumber))
-        .findFirst()
-        .or(() -> ofText(severityText))
-        .map(DetectedLevel::text)
-        .orElse(UNKNOWN);
+    int index = index(severityNumber);
+    return NAMES.get(index == UNKNOWN_INDEX ? index(severityText) : index);
   }
 
-  private boolean has(long severityNumber) {
-    return severityNumber >= firstNumber && severityNumber < firstNumber + NUMBERS_PER_LEVEL;
+  /** The index in {@link #NAMES} of a severity number's level. */
+  static int index(long severityNumber) {
+    boolean hasLevel =
+        severityNumber >= 1 && severityNumber <= NUMBERS_PER_LEVEL * (long) UNKNOWN_INDEX;
+    return hasLevel ? (int) (severityNumber - 1) / NUMBERS_PER_LEVEL : UNKNOWN_INDEX;
   }
 
-  /* Pages of older versions know no severity that was only named. */
-  private static Optional<DetectedLevel> ofText(String severityText) {
+  /** The same of a severity text. Pages of older versions store no number for a named level. */
+  static int index(String severityText) {
     byte[] name = severityText.getBytes(UTF_8);
-    int severity = LevelNames.severity(name, 0, name.length);
-    return Arrays.stream(values()).filter(level -> level.has(severity)).findFirst();
+    return index(LevelNames.severity(name, 0, name.length));
   }
 
   /** Records that can have the level of this name, including records without a number. */

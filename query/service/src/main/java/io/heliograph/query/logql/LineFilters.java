@@ -1,13 +1,17 @@
 package io.heliograph.query.logql;
 
+import com.google.common.base.Suppliers;
 import com.google.common.primitives.Longs;
 import io.heliograph.logindex.LogIndex;
+import io.heliograph.logindex.answer.KnownKeys;
+import io.heliograph.logql.pipeline.LineFilterTranslation;
 import io.heliograph.logql.pipeline.LogSource;
 import io.heliograph.logql.syntax.Condition;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.promql.AttributeNaming;
+import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Field;
@@ -21,16 +25,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /**
  * The index filters of a query: they hold for every record that the query keeps, and for few
- * others. Confined to one thread.
+ * others. Thread-safe.
  */
 final class LineFilters {
 
-  private static final Field BODY = Field.intrinsic("body");
   private static final Field SERVICE = Field.intrinsic("service");
   static final Filter UNTEXTUAL = Filter.exists(Field.intrinsic("untextual_body"));
 
@@ -47,15 +49,13 @@ final class LineFilters {
   /** Texts of doubles that equal nothing or are written in other ways, too. */
   private static final Set<String> NO_NUMBERS = Set.of("NaN", "+Inf", "-Inf");
 
-  private final LogIndex index;
-  private final Call call;
-  private final TimeRange range;
-  private @Nullable List<AttributeKey> keys;
+  /** Looked up on first use; empty if they are unknown. */
+  private final Supplier<Optional<KnownKeys>> keys;
+
+  private final Supplier<Boolean> areTalliesByLabel = Suppliers.memoize(this::checkTallies);
 
   LineFilters(LogIndex index, Call call, TimeRange range) {
-    this.index = index;
-    this.call = call;
-    this.range = range;
+    this.keys = Suppliers.memoize(() -> index.knownKeys(call.tenant(), range, call.budget()));
   }
 
   Filter of(LogSource.Request request) {
@@ -114,24 +114,15 @@ final class LineFilters {
     };
   }
 
+  /** The index has no words of the lines that bodies other than strings become. */
   private static Filter line(Stage.LineFilter filter) {
-    if (filter.sought().stream().anyMatch(Stage.Sought::isAddress)) {
+    if (filter.match().isNegative()) {
       return Filter.ALL;
     }
-    return switch (filter.match()) {
-      case CONTAINS ->
-          line(
-              filter,
-              text -> text.isEmpty() ? Filter.ALL : new Filter.Substring(BODY, text, false));
-      case REGEX -> line(filter, text -> new Filter.Regex(BODY, "(?s).*(?:" + text + ").*"));
-      case NOT_CONTAINS, NOT_REGEX, PATTERN, NOT_PATTERN -> Filter.ALL;
-    };
-  }
-
-  /** Bodies that are no texts become lines only for the query. */
-  private static Filter line(Stage.LineFilter filter, Function<String, Filter> contains) {
-    List<Filter> either =
-        new ArrayList<>(filter.sought().stream().map(Stage.Sought::text).map(contains).toList());
+    List<Filter> either = new ArrayList<>();
+    for (Stage.Sought sought : filter.sought()) {
+      either.add(LineFilterTranslation.of(filter.match(), sought).orElse(Filter.ALL));
+    }
     either.add(UNTEXTUAL);
     return any(either);
   }
@@ -184,8 +175,11 @@ final class LineFilters {
    * that may have it.
    */
   private Filter attribute(String name, String text) {
+    if (keys.get().isEmpty()) {
+      return Filter.ALL;
+    }
     List<Filter> filters = new ArrayList<>();
-    for (AttributeKey key : keys()) {
+    for (AttributeKey key : keys.get().orElseThrow().keys()) {
       if (AttributeNaming.label(key.key()).equals(name)) {
         filters.add(attribute(key, text));
       } else if (key.types().contains(ValueType.KVLIST) && MapLabels.canBe(key.key(), name)) {
@@ -217,12 +211,23 @@ final class LineFilters {
     return values;
   }
 
-  private List<AttributeKey> keys() {
-    List<AttributeKey> known = keys;
-    if (known == null) {
-      known = index.keys(call.tenant(), range, call.budget()).keys();
-      keys = known;
-    }
-    return known;
+  /**
+   * Whether the index's counts by service are counts by {@code service_name}: no resource has
+   * another source of that label than one string {@code service.name}.
+   */
+  boolean areTalliesByLabel() {
+    return areTalliesByLabel.get();
+  }
+
+  private boolean checkTallies() {
+    AttributeKey usual = new AttributeKey("service.name", Level.RESOURCE, Set.of(ValueType.STRING));
+    return keys.get()
+        .filter(known -> !known.hasRepeatedService())
+        .filter(known ->
+            known.keys().stream()
+                .filter(key -> key.level() == Level.RESOURCE)
+                .filter(key -> AttributeNaming.label(key.key()).equals(RecordLabels.SERVICE))
+                .allMatch(usual::equals))
+        .isPresent();
   }
 }

@@ -16,13 +16,13 @@ import io.heliograph.logindex.answer.LogStreams;
 import io.heliograph.logql.metric.MetricSearch;
 import io.heliograph.logql.pipeline.Execution;
 import io.heliograph.logql.pipeline.LineSearch;
+import io.heliograph.logql.pipeline.LineSelector;
 import io.heliograph.logql.pipeline.LogEntry;
 import io.heliograph.logql.pipeline.Pipeline;
 import io.heliograph.logql.syntax.Expr;
 import io.heliograph.logql.syntax.LogQuery;
 import io.heliograph.logql.syntax.MetricExpr;
 import io.heliograph.logql.syntax.Parser;
-import io.heliograph.logql.syntax.Stage;
 import io.heliograph.promql.evaluation.Answer;
 import io.heliograph.promql.evaluation.Steps;
 import io.heliograph.promql.series.Labels;
@@ -36,6 +36,7 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -175,10 +176,13 @@ public final class LogqlQueries {
       QueryLogsRequest request, MetricExpr metric, StoredLines source, Execution execution) {
     Steps steps = steps(request);
     long startNanos = execution.budget().statistics().nanos();
+    List<String> warnings = new ArrayList<>();
     Answer answer =
-        new MetricSearch(request.getQuery(), metric, steps, SERIES_MAX).run(source, execution);
+        new MetricSearch(request.getQuery(), metric, steps, SERIES_MAX)
+            .run(source, execution, warnings::add);
     long nanos = execution.budget().statistics().nanos() - startNanos;
     return PromqlMessages.response(answer, steps, execution.budget())
+        .addAllWarnings(warnings)
         .setStatistics(PromqlMessages.statistics(answer, steps, nanos))
         .build();
   }
@@ -261,14 +265,15 @@ public final class LogqlQueries {
    */
   public LineChoice choice(Call call, String field, String text, TimeRange range) {
     LogQuery query = selection(field, text);
-    if (query.stages().stream().anyMatch(Stage.Distinct.class::isInstance)) {
+    if (query.hasDistinct()) {
       throw ApiErrors.invalid(
           field, "has distinct, which depends on the order (expected: filters)");
     }
     Filter candidates =
         new LineFilters(index, call, range)
             .of(Pipeline.request(query, range.startUnixNanos(), range.endUnixNanos(), true));
-    return new LineChoice(query, candidates, clock);
+    Execution execution = new Execution(call.budget(), clock);
+    return new LineChoice(candidates, () -> new LineSelector(query, execution));
   }
 
   static LogQuery selection(String field, String text) {

@@ -35,6 +35,10 @@ final class MapLabels {
 
   /** Whether something inside the map attribute {@code key} can become the label. */
   static boolean canBe(String key, String label) {
-    return label.startsWith(AttributeNaming.label(key) + "_");
+    // The label of "" or "_" alone has another prefix than the labels of its entries.
+    String name = AttributeNaming.label(key);
+    return label.startsWith(name + "_")
+        || ((name.isEmpty() || name.equals("key_"))
+            && (label.startsWith("key_") || label.startsWith("__")));
   }
 }

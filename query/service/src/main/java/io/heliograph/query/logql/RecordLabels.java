@@ -31,6 +31,7 @@ final class RecordLabels {
   static final String UNKNOWN_SERVICE = "unknown_service";
   static final String TRACE_ID = "trace_id";
   static final String SPAN_ID = "span_id";
+  static final String SEVERITY_NUMBER = "severity_number";
 
   /** Labels that are made of fields, not of attributes. */
   static final List<String> OF_FIELDS =
@@ -38,11 +39,13 @@ final class RecordLabels {
           DetectedLevel.LABEL,
           TRACE_ID,
           SPAN_ID,
-          "severity_number",
+          SEVERITY_NUMBER,
           "severity_text",
           "event_name",
           "scope_name",
           "scope_version");
+
+  private static final int NAMES_MAX = 10_000;
 
   private static final HexFormat HEX = HexFormat.of();
 
@@ -60,6 +63,20 @@ final class RecordLabels {
 
   private final Map<RecordPage, Shared> pages = new WeakHashMap<>();
   private final Map<Bytes, Labels> streams = new HashMap<>();
+  private final Map<Bytes, String> names = new HashMap<>();
+
+  /** The label that an attribute key becomes. */
+  String name(Bytes key) {
+    if (names.size() == NAMES_MAX) {
+      names.clear();
+    }
+    return names.computeIfAbsent(key, _ -> AttributeNaming.label(key.utf8()));
+  }
+
+  /** The label value of a trace ID or a span ID. */
+  static String hex(Bytes id) {
+    return HEX.formatHex(id.toArray());
+  }
 
   /** The labels of the record's stream: the same object for all records of a resource. */
   Labels stream(RecordPage page, int row) {
@@ -107,8 +124,8 @@ final class RecordLabels {
                 scope -> scope(SharedMessage.of(shared.origins.scope(scope)).message())));
     addLevel(labels, page.severities().at(row), page.severityNumber(row), page.severityText(row));
     labels.put("event_name", page.eventName(row));
-    labels.put(TRACE_ID, HEX.formatHex(page.traceId(row).toArray()));
-    labels.put(SPAN_ID, HEX.formatHex(page.spanId(row).toArray()));
+    labels.put(TRACE_ID, hex(page.traceId(row)));
+    labels.put(SPAN_ID, hex(page.spanId(row)));
     page.attributes(Level.ITEM).visit(row, shared.attributes.into(labels));
     shared.attributes.addMaps();
     return Labels.of(labels);
@@ -121,7 +138,7 @@ final class RecordLabels {
   private static void addLevel(
       Map<String, String> labels, long severity, long number, String text) {
     labels.put(DetectedLevel.LABEL, DetectedLevel.of(severity, text));
-    labels.put("severity_number", number == 0 ? "" : Long.toString(number));
+    labels.put(SEVERITY_NUMBER, number == 0 ? "" : Long.toString(number));
     labels.put("severity_text", text);
   }
 

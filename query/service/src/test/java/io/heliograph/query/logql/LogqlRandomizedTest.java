@@ -2,56 +2,61 @@ package io.heliograph.query.logql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.api.v1.AdminServiceGrpc.AdminServiceFutureStub;
+import io.heliograph.api.v1.DeleteLogRecordsRequest;
 import io.heliograph.api.v1.GetLogPatternsRequest;
 import io.heliograph.api.v1.LogServiceGrpc.LogServiceBlockingStub;
 import io.heliograph.api.v1.QueriedLine;
 import io.heliograph.api.v1.QueryLogsRequest;
 import io.heliograph.api.v1.QueryLogsResponse;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.logql.pipeline.Execution;
-import io.heliograph.logql.pipeline.LineSearch;
 import io.heliograph.logql.pipeline.LogEntry;
 import io.heliograph.logql.pipeline.LogLine;
-import io.heliograph.logql.pipeline.LogSource;
-import io.heliograph.logql.syntax.Parser;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
-import io.heliograph.storage.budget.MemoryBudget;
-import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.testkit.Seeds;
-import io.opentelemetry.proto.common.v1.AnyValue;
-import io.opentelemetry.proto.common.v1.ArrayValue;
-import io.opentelemetry.proto.common.v1.KeyValue;
-import io.opentelemetry.proto.common.v1.KeyValueList;
-import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.logs.v1.LogsData;
-import io.opentelemetry.proto.logs.v1.ResourceLogs;
-import io.opentelemetry.proto.logs.v1.ScopeLogs;
-import io.opentelemetry.proto.resource.v1.Resource;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What the index leaves out for a LogQL query is nothing that the query would have kept: its answer
- * is the same as that of the language alone, given every line.
+ * LogQL over the log index gives the results of {@link RowByRow}, on several pages, on live rows
+ * and after deletions.
  */
 class LogqlRandomizedTest {
 
-  private static final String[] KEYS = {"http.method", "http_method", "a-b", "x", "service.name"};
-  private static final String[] TEXTS = {
-    "GET", "1", "1.5", "true", "[\"GET\"]", "connection reset"
-  };
   private static final String[] LABELS = {
-    "http_method", "a_b", "x", "service_name", "detected_level", "severity_text", "scope_name",
+    "http_method",
+    "a_b",
+    "a_x",
+    "x",
+    "x_extracted",
+    "took",
+    "service_name",
+    "service_name",
+    "service_name_extracted",
+    "detected_level",
+    "severity_text",
+    "severity_number",
+    "event_name",
+    "scope_name",
+    "trace_id",
   };
   private static final String[] VALUES = {
     "GET",
@@ -63,48 +68,134 @@ class LogqlRandomizedTest {
     "error",
     "unknown",
     "",
+    "",
     "unknown_service",
     "GET|1",
     "G.*",
     ".+",
+    ".+",
   };
-  private static final int ROUNDS = 10;
-  private static final int QUERIES = 30;
+  private static final long SECOND = 1_000_000_000;
+  private static final int ROUNDS = 6;
+  private static final int QUERIES = 10;
 
   private final SplittableRandom random = Seeds.random("LogqlRandomizedTest");
-  private long records;
 
-  @TempDir private Path directory;
-
-  @Test
-  void answers_areThoseOfTheLanguageGivenEveryLine() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void results_equalRowByRowEvaluation(boolean hasPlainServices, @TempDir Path directory) {
+    RandomRecords records = new RandomRecords(random, hasPlainServices);
     try (QueryFixture fixture = new QueryFixture(directory)) {
       LogServiceBlockingStub api = fixture.stub(LogServiceBlockingStub.class);
+      int sent = 0;
       for (int round = 0; round < ROUNDS; round++) {
-        fixture.send(Signal.LOGS, QueryFixture.TENANT, request());
-        fixture.clock.advance(Duration.ofSeconds(random.nextInt(40)));
+        LogsData request =
+            records.request(Telemetry.START_UNIX_NANOS + random.nextInt(20) * SECOND);
+        sent +=
+            request.getResourceLogsList().stream()
+                .mapToInt(logs -> logs.getScopeLogs(0).getLogRecordsCount())
+                .sum();
+        fixture.send(Signal.LOGS, QueryFixture.TENANT, request);
+        // Rows stay live until a checkpoint is due.
+        fixture.clock.advance(Duration.ofSeconds(random.nextInt(20)));
         fixture.tick();
-        List<LogLine> all = query(api, "{}").stream().map(LogqlRandomizedTest::line).toList();
-        assertThat(all).hasSize((int) records);
-        for (int i = 0; i < QUERIES; i++) {
-          String text = query();
-          List<LogEntry> expected = expected(text, all);
-          assertThat(query(api, text)).as(text).isEqualTo(expected);
-          assertThat(api.getLogPatterns(patterns(text)).getTotal())
-              .as(text)
-              .isEqualTo(expected.size());
+        if (round == ROUNDS / 2) {
+          sent -= deleteErrors(fixture);
         }
+        RowByRow reference =
+            new RowByRow(
+                query(api, "{}", 10_000).reversed().stream()
+                    .map(LogqlRandomizedTest::line)
+                    .toList());
+        assertThat(reference.lines()).hasSize(sent);
+        for (int i = 0; i < QUERIES; i++) {
+          checkLines(api, reference, query());
+          checkSeries(api, reference, metricQuery());
+          checkSeries(api, reference, metricQuery());
+        }
+        checkSeries(
+            api, reference, "sum by (service_name) (count_over_time({service_name!=`1`}[1m]))");
       }
     }
+  }
+
+  @Test
+  void countsByService_ofPagesInOneWindow_openNoPage(@TempDir Path directory) {
+    try (QueryFixture fixture = new QueryFixture(directory)) {
+      for (int page = 0; page < 3; page++) {
+        fixture.send(
+            Signal.LOGS,
+            QueryFixture.TENANT,
+            new RandomRecords(random, true).request(Telemetry.START_UNIX_NANOS));
+        fixture.tick();
+        fixture.clock.advance(Duration.ofMinutes(1));
+        fixture.tick();
+      }
+      LogServiceBlockingStub api = fixture.stub(LogServiceBlockingStub.class);
+      QueryLogsRequest.Builder request =
+          QueryLogsRequest.newBuilder()
+              .setQuery("sum by (service_name) (rate({service_name=~`.+`}[1h]))");
+      request.getRangeBuilder().setEndUnixNano(Telemetry.START_UNIX_NANOS + 60 * SECOND);
+      // The first query reads the attribute keys of the pages.
+      assertThat(api.queryLogs(request.build()).next().getStatistics().getPagesDecoded())
+          .isEqualTo(3);
+      request.getRangeBuilder().setEndUnixNano(Telemetry.START_UNIX_NANOS + 61 * SECOND);
+      QueryLogsResponse response = api.queryLogs(request.build()).next();
+      assertThat(response.getMetrics().getSeriesList()).isNotEmpty();
+      assertThat(response.getStatistics().getPagesDecoded()).isZero();
+    }
+  }
+
+  private static int deleteErrors(QueryFixture fixture) {
+    DeleteLogRecordsRequest request =
+        DeleteLogRecordsRequest.newBuilder().setQuery("severity:>=error").build();
+    var deleted = fixture.stub(AdminServiceFutureStub.class).deleteLogRecords(request);
+    // The call returns only after a tick has applied its frame.
+    CountDownLatch done = new CountDownLatch(1);
+    deleted.addListener(done::countDown, Runnable::run);
+    do {
+      fixture.tick();
+    } while (!Uninterruptibles.awaitUninterruptibly(done, Duration.ofMillis(10)));
+    fixture.tick();
+    long count = Futures.getUnchecked(deleted).getDeletedCount();
+
+    assertThat(count).isPositive();
+    return (int) count;
+  }
+
+  private void checkLines(LogServiceBlockingStub api, RowByRow reference, String text) {
+    List<LogEntry> expected = reference.newestFirst(text);
+    int limit = random.nextBoolean() ? 10_000 : random.nextInt(1, 10);
+    assertThat(query(api, text, limit)).as(text).isEqualTo(expected.stream().limit(limit).toList());
+    assertThat(api.getLogPatterns(patterns(text)).getTotal()).as(text).isEqualTo(expected.size());
+  }
+
+  private void checkSeries(LogServiceBlockingStub api, RowByRow reference, String text) {
+    long start = Telemetry.START_UNIX_NANOS + random.nextInt(30) * SECOND;
+    long step = random.nextInt(1, 30) * SECOND;
+    List<Long> steps =
+        IntStream.range(0, random.nextInt(1, 8)).mapToObj(i -> start + i * step).toList();
+    QueryLogsRequest.Builder request =
+        QueryLogsRequest.newBuilder().setQuery(text).setStepNanos(step);
+    request.getRangeBuilder().setStartUnixNano(start).setEndUnixNano(steps.getLast());
+    Map<Map<String, String>, Map<Long, Double>> actual = new HashMap<>();
+    for (var series : api.queryLogs(request.build()).next().getMetrics().getSeriesList()) {
+      Map<Long, Double> samples = new TreeMap<>();
+      for (int i = 0; i < series.getValuesCount(); i++) {
+        samples.put(series.getTimesUnixNano(i), series.getValues(i));
+      }
+      actual.put(series.getLabelsMap(), samples);
+    }
+    assertThat(actual).as("%s at %s", text, steps).isEqualTo(reference.series(text, steps));
   }
 
   private static GetLogPatternsRequest patterns(String text) {
     return GetLogPatternsRequest.newBuilder().setLogql(text).build();
   }
 
-  private static List<LogEntry> query(LogServiceBlockingStub api, String text) {
+  private static List<LogEntry> query(LogServiceBlockingStub api, String text, int limit) {
     List<LogEntry> entries = new ArrayList<>();
-    api.queryLogs(QueryLogsRequest.newBuilder().setQuery(text).setLimit(10_000).build())
+    api.queryLogs(QueryLogsRequest.newBuilder().setQuery(text).setLimit(limit).build())
         .forEachRemaining(
             part -> part.getLinesList().forEach(line -> entries.add(entry(part, line))));
     return entries;
@@ -127,22 +218,6 @@ class LogqlRandomizedTest {
         entry.metadata());
   }
 
-  private static List<LogEntry> expected(String text, List<LogLine> all) {
-    LogSource everything =
-        (request, sink) -> {
-          for (LogLine line : all) {
-            if (!sink.accept(line)) {
-              return;
-            }
-          }
-        };
-    try (SearchBudget budget =
-        SearchBudget.unlimited(new MemoryBudget(1 << 28), System::nanoTime)) {
-      return new LineSearch(Parser.parseLogQuery(text), 0, Long.MAX_VALUE, true, 10_000)
-          .run(everything, new Execution(budget, InstantSource.system()));
-    }
-  }
-
   private String one(String... choices) {
     return choices[random.nextInt(choices.length)];
   }
@@ -155,7 +230,15 @@ class LogqlRandomizedTest {
     query.append("}");
     for (int i = random.nextInt(3); i > 0; i--) {
       query.append(
-          switch (random.nextInt(4)) {
+          switch (random.nextInt(7)) {
+            case 2 -> one(" | json", " | logfmt", " | regexp `took=(?P<took>\\d+)`", " | x > 1");
+            case 3 ->
+                one(
+                    " | drop __error__",
+                    " | keep x, took",
+                    " | label_format a_b=x",
+                    " | line_format `{{.x}}`");
+            case 4 -> " | " + condition();
             case 0 -> " | " + condition() + one(" or ", " and ") + condition();
             case 1 -> " " + one("|~", "!~") + " `" + one("re.et", "^GET", "[0-9]", "\"x\"") + "`";
             default ->
@@ -175,61 +258,20 @@ class LogqlRandomizedTest {
         + "`";
   }
 
-  private LogsData request() {
-    LogsData.Builder request = LogsData.newBuilder();
-    for (int i = random.nextInt(1, 4); i > 0; i--) {
-      ScopeLogs.Builder scope = ScopeLogs.newBuilder();
-      for (int j = random.nextInt(1, 12); j > 0; j--) {
-        scope.addLogRecords(record());
-      }
-      request.addResourceLogs(
-          ResourceLogs.newBuilder()
-              .setResource(Resource.newBuilder().addAllAttributes(attributes()))
-              .addScopeLogs(scope));
-    }
-    return request.build();
-  }
-
-  private LogRecord record() {
-    records++;
-    LogRecord.Builder record =
-        LogRecord.newBuilder()
-            .setTimeUnixNano(Telemetry.START_UNIX_NANOS + records)
-            .setSeverityNumberValue(random.nextBoolean() ? 0 : random.nextInt(25))
-            .setSeverityText(one("", "ERROR", "odd"))
-            .setBody(value(2))
-            .addAllAttributes(attributes());
-    if (random.nextBoolean()) {
-      record.setTraceId(Telemetry.traceId(random.nextInt(3)));
-    }
-    return record.build();
-  }
-
-  private List<KeyValue> attributes() {
-    List<KeyValue> attributes = new ArrayList<>();
-    for (String key : KEYS) {
-      if (random.nextInt(3) == 0) {
-        attributes.add(KeyValue.newBuilder().setKey(key).setValue(value(1)).build());
-      }
-    }
-    return attributes;
-  }
-
-  private AnyValue value(int depth) {
-    AnyValue.Builder value = AnyValue.newBuilder();
-    return switch (random.nextInt(depth > 0 ? 9 : 6)) {
-      case 0 -> value.setIntValue(random.nextInt(3)).build();
-      case 1 -> value.setDoubleValue(random.nextInt(4) / 2.0).build();
-      case 2 -> value.setBoolValue(random.nextBoolean()).build();
-      case 6 -> value.setArrayValue(ArrayValue.newBuilder().addValues(value(depth - 1))).build();
-      case 7 ->
-          value
-              .setKvlistValue(
-                  KeyValueList.newBuilder()
-                      .addValues(KeyValue.newBuilder().setKey("x").setValue(value(depth - 1))))
-              .build();
-      case 8 -> value.setBytesValue(ByteString.copyFromUtf8("GET")).build();
-      default -> value.setStringValue(one(TEXTS)).build();
+  /** Unwrapped values are multiples of a half, so their sums do not depend on the order. */
+  private String metricQuery() {
+    String range = one(" [2s])", " [7s])", " [1m])");
+    String by = " by (" + one("", one(LABELS), one(LABELS), one(LABELS) + ", " + one(LABELS)) + ")";
+    String values = query() + " | unwrap " + one("x", "took", "severity_number") + range;
+    return switch (random.nextInt(7)) {
+      case 0 -> "count_over_time(" + query() + range;
+      case 1 -> "sum" + by + " (bytes_over_time(" + query() + range + ")";
+      case 2 -> "sum by (" + one("", "service_name", "a_b") + ") (sum_over_time(" + values + ")";
+      case 3 ->
+          one("first_over_time(", "last_over_time(", "max_over_time(", "quantile_over_time(0.5, ")
+              + values
+              + by;
+      default -> "sum" + by + " (count_over_time(" + query() + range + ")";
     };
   }
 }

@@ -1,0 +1,217 @@
+package io.heliograph.logindex;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Sets;
+import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
+import io.heliograph.logindex.answer.KnownKeys;
+import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.attribute.ValueType;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.budget.SearchBudgetExceededException;
+import io.heliograph.storage.count.KeyTypes;
+import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.index.PageAddress;
+import io.heliograph.storage.index.UncommittedPage;
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.partition.format.PartitionState;
+import io.heliograph.storage.search.PageChoice;
+import io.heliograph.storage.search.PageKey;
+import io.heliograph.storage.search.PageScan;
+import io.heliograph.storage.search.ScanOrder;
+import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.search.SearchSnapshot;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.storage.view.LiveSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * Caches the attribute keys of written pages, per page file. The index holds only hashes of keys,
+ * so without the cache a query that maps a label to its keys would open every page of its range.
+ * Thread-safe.
+ */
+final class KeyCatalog {
+
+  private static final long CACHE_BYTES_MAX = 16 << 20;
+
+  /** Estimated memory of a key besides its name. */
+  private static final int KEY_BYTES = 80;
+
+  private static final Bytes SERVICE_NAME = Bytes.utf8("service.name");
+
+  /**
+   * A key with one type of value.
+   *
+   * @param isRepeated whether a resource has the key twice; set only for {@code service.name}
+   */
+  private record TypedKey(Level level, Bytes key, ValueType type, boolean isRepeated) {}
+
+  /**
+   * The keys of some pages of one file. Immutable.
+   *
+   * @param offsets of the pages, sorted
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record FileKeys(long[] offsets, Set<TypedKey> keys) {
+
+    static final FileKeys NONE = new FileKeys(new long[0], Set.of());
+
+    boolean has(PageAddress page) {
+      return Arrays.binarySearch(offsets, page.offset()) >= 0;
+    }
+
+    FileKeys with(FileKeys other) {
+      return new FileKeys(
+          LongStream.concat(LongStream.of(offsets), LongStream.of(other.offsets))
+              .sorted()
+              .distinct()
+              .toArray(),
+          Set.copyOf(Sets.union(keys, other.keys)));
+    }
+
+    int sizeBytes() {
+      long keyBytes = keys.stream().mapToLong(key -> KEY_BYTES + key.key.length()).sum();
+      return Ints.saturatedCast(keyBytes + (long) Long.BYTES * offsets.length);
+    }
+  }
+
+  /** An entry goes when its file is closed and collected. */
+  private final Cache<ReadableFile, FileKeys> files =
+      CacheBuilder.newBuilder()
+          .weakKeys()
+          .concurrencyLevel(1)
+          .maximumWeight(CACHE_BYTES_MAX)
+          .<ReadableFile, FileKeys>weigher((file, keys) -> keys.sizeBytes())
+          .build();
+
+  /** See {@link LogIndex#knownKeys}. */
+  Optional<KnownKeys> keys(SearchSnapshot snapshot, TimeRange range, SearchBudget budget) {
+    Lookup lookup = new Lookup(range, budget);
+    PageScan pages = snapshot.scan(lookup, range, ScanOrder.OLDEST_FIRST, budget);
+    // Gaps in the ingest log are known by now. They hide no keys: their records are in no page.
+    int warnings = snapshot.missing().size();
+    try {
+      snapshot.sweep(pages, lookup::read);
+    } catch (SearchBudgetExceededException e) {
+      return Optional.empty();
+    } finally {
+      lookup.cacheNewPages();
+    }
+    return snapshot.missing().size() == warnings ? Optional.of(lookup.result()) : Optional.empty();
+  }
+
+  private static Set<TypedKey> keysOf(RecordPage page) {
+    Set<TypedKey> keys = new HashSet<>();
+    for (Level level : RecordPage.LEVELS) {
+      page.attributes(level)
+          .visitKeys((key, type) -> keys.add(new TypedKey(level, key, type, false)));
+    }
+    page.attributes(Level.RESOURCE)
+        .forEach(
+            SERVICE_NAME::equals,
+            (key, type, rows, values) -> {
+              if (IntStream.range(1, rows.length).anyMatch(i -> rows[i] == rows[i - 1])) {
+                keys.add(new TypedKey(Level.RESOURCE, key, type, true));
+              }
+            });
+    return keys;
+  }
+
+  /** Chooses the pages that are not cached, and collects the keys of all. Thread-safe. */
+  private final class Lookup implements PageChoice {
+
+    /** The pages of one file that this lookup read. */
+    private record NewPages(List<Long> offsets, Set<TypedKey> keys) {}
+
+    private final TimeRange range;
+    private final SearchBudget budget;
+    private final Set<TypedKey> keys = new HashSet<>();
+    private final Map<ReadableFile, NewPages> newPages = new HashMap<>();
+
+    Lookup(TimeRange range, SearchBudget budget) {
+      this.range = range;
+      this.budget = budget;
+    }
+
+    private FileKeys cached(PartitionReader partition) {
+      FileKeys known =
+          Objects.requireNonNullElse(files.getIfPresent(partition.pageFile()), FileKeys.NONE);
+      addAll(known.keys);
+      return known;
+    }
+
+    private synchronized void addAll(Set<TypedKey> more) {
+      for (TypedKey key : more) {
+        if (keys.add(key)) {
+          budget.reserve(KEY_BYTES + key.key.length());
+        }
+      }
+    }
+
+    @Override
+    public List<PageAddress> pages(PartitionReader partition) {
+      FileKeys known = cached(partition);
+      PartitionState state = partition.state();
+      if (state.isClosed() && state.removedPages() == 0 && state.pages() == known.offsets.length) {
+        return List.of();
+      }
+      return partition
+          .candidates(Candidates.ALL, range.startUnixNanos(), range.lastUnixNanos())
+          .stream()
+          .filter(page -> !known.has(page))
+          .toList();
+    }
+
+    @Override
+    public boolean choose(PartitionReader partition, UncommittedPage page) {
+      return !cached(partition).has(page.address());
+    }
+
+    @Override
+    public boolean choose(LiveSource rows) {
+      return true;
+    }
+
+    void read(ScannedPage page) {
+      Set<TypedKey> found = keysOf(new RecordPage(page.open()));
+      addAll(found);
+      if (page.key() instanceof PageKey.Written(ReadableFile file, long offset)) {
+        addNewPage(file, offset, found);
+      }
+    }
+
+    private synchronized void addNewPage(ReadableFile file, long offset, Set<TypedKey> found) {
+      NewPages pages =
+          newPages.computeIfAbsent(file, _ -> new NewPages(new ArrayList<>(), new HashSet<>()));
+      pages.offsets.add(offset);
+      pages.keys.addAll(found);
+    }
+
+    synchronized void cacheNewPages() {
+      newPages.forEach((file, pages) -> {
+        FileKeys added = FileKeys.NONE.with(new FileKeys(Longs.toArray(pages.offsets), pages.keys));
+        files.asMap().merge(file, added, FileKeys::with);
+      });
+    }
+
+    synchronized KnownKeys result() {
+      KeyTypes types = new KeyTypes(budget);
+      keys.forEach(key -> types.add(key.level, key.key, key.type));
+      return new KnownKeys(types.keys(), keys.stream().anyMatch(TypedKey::isRepeated));
+    }
+  }
+}

@@ -1,0 +1,8 @@
+package io.heliograph.logindex.answer;
+
+/**
+ * The result of an aggregation.
+ *
+ * @param merged the accumulators of all workers, merged
+ */
+public record Aggregated<A>(A merged, AnswerStatistics statistics) {}

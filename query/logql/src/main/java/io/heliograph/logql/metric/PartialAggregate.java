@@ -1,0 +1,55 @@
+package io.heliograph.logql.metric;
+
+import io.heliograph.logql.page.LinePositions;
+import io.heliograph.logql.syntax.RangeAggregation;
+
+/**
+ * The state of a range function over some lines. Lines are added and states are merged in any
+ * order. Confined to one thread at a time.
+ */
+sealed interface PartialAggregate
+    permits Total, Moments, EdgeValue, QuantileValues, CounterSamples {
+
+  /** The state of no lines. */
+  static PartialAggregate of(RangeAggregation aggregation) {
+    return switch (aggregation.operation()) {
+      case COUNT_OVER_TIME, BYTES_OVER_TIME, BYTES_RATE, ABSENT_OVER_TIME -> new Total();
+      case RATE -> aggregation.query().unwrap().isPresent() ? new Moments() : new Total();
+      case SUM_OVER_TIME,
+          AVG_OVER_TIME,
+          MIN_OVER_TIME,
+          MAX_OVER_TIME,
+          STDVAR_OVER_TIME,
+          STDDEV_OVER_TIME ->
+          new Moments();
+      case FIRST_OVER_TIME -> new EdgeValue(true);
+      case LAST_OVER_TIME -> new EdgeValue(false);
+      case QUANTILE_OVER_TIME -> new QuantileValues();
+      case RATE_COUNTER -> new CounterSamples();
+    };
+  }
+
+  /** Another state of the same function, without lines. */
+  PartialAggregate empty();
+
+  /**
+   * Adds the value of a line.
+   *
+   * @param positions has the position of {@code row}, for functions that depend on the order
+   */
+  void add(double value, long unixNanos, LinePositions positions, int row);
+
+  /** Adds the lines of another state of the same function, which is not modified. */
+  void merge(PartialAggregate other);
+
+  /** The function's value for the window that ends at a time. There is at least one line. */
+  double value(RangeAggregation aggregation, long endUnixNanos);
+
+  /** Estimated memory without lines. */
+  int sizeBytes();
+
+  /** Estimated memory per line; 0 if the state has a fixed size. */
+  default int lineBytes() {
+    return 0;
+  }
+}

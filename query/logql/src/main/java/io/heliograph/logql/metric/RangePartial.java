@@ -1,0 +1,219 @@
+package io.heliograph.logql.metric;
+
+import io.heliograph.logql.page.LinePage;
+import io.heliograph.logql.page.LinePositions;
+import io.heliograph.logql.pipeline.PagePipeline;
+import io.heliograph.logql.pipeline.Pipeline;
+import io.heliograph.logql.pipeline.SeriesLabels;
+import io.heliograph.logql.syntax.Printer;
+import io.heliograph.logql.syntax.RangeAggregation;
+import io.heliograph.logql.syntax.RangeOperation;
+import io.heliograph.promql.evaluation.Steps;
+import io.heliograph.promql.series.Labels;
+import io.heliograph.storage.budget.Reservation;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.file.CapacityExceededException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The partial result of one range aggregation: an aggregate per series and slice of time. Lines are
+ * added and results are merged in any order. Confined to one thread at a time.
+ */
+final class RangePartial {
+
+  /** Estimated memory of a series without its slices, and of a slice without its aggregate. */
+  private static final int SERIES_BYTES = 1_000;
+
+  private static final int SLICE_BYTES = 16;
+
+  /** Memory is reserved in such portions, because the budget is shared between threads. */
+  private static final int PORTION_BYTES = 16 << 10;
+
+  private final RangeAggregation aggregation;
+  private final int seriesMax;
+  private final SearchBudget budget;
+  private final Reservation memory;
+  private final SliceCursor cursor;
+  private final PartialAggregate prototype;
+  private final int lineBytes;
+  private final boolean isBytes;
+  private final Map<Labels, SeriesSlices> series = new HashMap<>();
+  private long sizeBytes;
+
+  RangePartial(RangeAggregation aggregation, MetricSearch search, SearchBudget budget) {
+    this.aggregation = aggregation;
+    this.seriesMax = search.seriesMax();
+    this.budget = budget;
+    this.memory = new Reservation(budget);
+    this.cursor = new SliceCursor(WindowTimes.of(aggregation, search.steps()));
+    this.prototype = PartialAggregate.of(aggregation);
+    this.lineBytes = prototype.lineBytes();
+    this.isBytes =
+        aggregation.operation() == RangeOperation.BYTES_OVER_TIME
+            || aggregation.operation() == RangeOperation.BYTES_RATE;
+  }
+
+  /** Whether only the number of lines matters. */
+  boolean isCount() {
+    return prototype instanceof Total && !isBytes;
+  }
+
+  /** Whether the lines between two times, both inclusive, are all in the same windows. */
+  boolean isOneSlice(long minUnixNanos, long maxUnixNanos) {
+    cursor.moveTo(minUnixNanos);
+    return cursor.contains(maxUnixNanos);
+  }
+
+  /** Adds the current line of a pipeline. */
+  void add(
+      Pipeline pipeline, SeriesLabels labels, long unixNanos, LinePositions positions, int row) {
+    long slice = cursor.moveTo(unixNanos);
+    if (slice != SliceCursor.OUTSIDE) {
+      double value = isBytes ? pipeline.sizeBytes() : isCount() ? 1 : pipeline.value();
+      aggregate(series(labels.current()), slice).add(value, unixNanos, positions, row);
+      grow(lineBytes);
+    }
+  }
+
+  /** Adds lines of one series and one slice to a {@linkplain #isCount count}. */
+  void addCount(Labels labels, long unixNanos, long lines) {
+    long slice = cursor.moveTo(unixNanos);
+    if (slice != SliceCursor.OUTSIDE) {
+      ((Total) aggregate(series(labels), slice)).add(lines);
+    }
+  }
+
+  /**
+   * Adds grouped lines, one run of rows in the same slice at a time.
+   *
+   * @param index of this aggregation's series in the outcomes
+   */
+  void addGroups(LinePage page, PagePipeline.GroupedLines lines, int index) {
+    long[] times = page.times();
+    int[] rows = lines.rows();
+    GroupedPage grouped = new GroupedPage(page, lines, index);
+    int from = 0;
+    while (from < rows.length) {
+      long slice = cursor.moveTo(times[rows[from]]);
+      int to = from + 1;
+      while (to < rows.length && cursor.contains(times[rows[to]])) {
+        to++;
+      }
+      if (slice != SliceCursor.OUTSIDE) {
+        grouped.addRun(from, to, slice);
+      }
+      from = to;
+    }
+  }
+
+  /** Looks up the series of each group once per page. */
+  private final class GroupedPage {
+    private final LinePage page;
+    private final PagePipeline.GroupedLines lines;
+    private final int index;
+    private final @Nullable SeriesSlices[] seriesOfGroup;
+
+    /** The lines of the current run by group; all zero between runs. */
+    private final int[] counts;
+
+    GroupedPage(LinePage page, PagePipeline.GroupedLines lines, int index) {
+      this.page = page;
+      this.lines = lines;
+      this.index = index;
+      this.seriesOfGroup = new SeriesSlices[lines.groupCount()];
+      this.counts = new int[lines.groupCount()];
+    }
+
+    void addRun(int from, int to, long slice) {
+      if (isCount()) {
+        countRun(from, to, slice);
+        return;
+      }
+      long[] times = page.times();
+      for (int i = from; i < to; i++) {
+        int group = lines.groups()[i];
+        int row = lines.rows()[i];
+        SeriesSlices target = seriesOf(group);
+        if (target != null) {
+          double value = isBytes ? page.lineSizeBytes(row) : lines.outcomes().apply(group).value();
+          aggregate(target, slice).add(value, times[row], page, row);
+          grow(lineBytes);
+        }
+      }
+    }
+
+    private void countRun(int from, int to, long slice) {
+      int[] groups = lines.groups();
+      for (int i = from; i < to; i++) {
+        counts[groups[i]]++;
+      }
+      // Visits all groups or those of the run's rows, whichever are fewer.
+      boolean isByGroup = counts.length < to - from;
+      for (int i = 0; i < Math.min(counts.length, to - from); i++) {
+        int group = isByGroup ? i : groups[from + i];
+        SeriesSlices target = counts[group] == 0 ? null : seriesOf(group);
+        if (target != null) {
+          ((Total) aggregate(target, slice)).add(counts[group]);
+        }
+        counts[group] = 0;
+      }
+    }
+
+    /** Null if the pipeline drops the group's lines. */
+    private @Nullable SeriesSlices seriesOf(int group) {
+      if (seriesOfGroup[group] == null) {
+        List<Labels> labels = lines.outcomes().apply(group).series();
+        seriesOfGroup[group] = labels.isEmpty() ? null : series(labels.get(index));
+      }
+      return seriesOfGroup[group];
+    }
+  }
+
+  private SeriesSlices series(Labels labels) {
+    SeriesSlices known = series.get(labels);
+    if (known == null) {
+      checkSeriesLimit(series.size() + 1);
+      grow(SERIES_BYTES);
+      known = new SeriesSlices();
+      series.put(labels, known);
+    }
+    return known;
+  }
+
+  private PartialAggregate aggregate(SeriesSlices target, long slice) {
+    PartialAggregate known = target.find(slice);
+    if (known == null) {
+      grow(SLICE_BYTES + prototype.sizeBytes());
+      known = prototype.empty();
+      target.insert(slice, known);
+    }
+    return known;
+  }
+
+  private void grow(int bytes) {
+    sizeBytes += bytes;
+    memory.growTo(sizeBytes / PORTION_BYTES * PORTION_BYTES);
+  }
+
+  private void checkSeriesLimit(int count) {
+    if (count > seriesMax) {
+      throw new CapacityExceededException(
+          "series of %s: > %d (expected: more conditions, or fewer labels by which they differ)"
+              .formatted(Printer.print(aggregation), seriesMax));
+    }
+  }
+
+  /** Adds the lines of another partial result, which must not be used afterwards. */
+  void merge(RangePartial other) {
+    other.series.forEach((labels, slices) -> series.merge(labels, slices, SeriesSlices::merge));
+    checkSeriesLimit(series.size());
+  }
+
+  /** The series of all lines that were added. */
+  RangeResult result(Steps steps) {
+    return new RangeResult(aggregation, series, steps, budget);
+  }
+}

@@ -1,0 +1,71 @@
+package io.heliograph.logql.metric;
+
+import static java.util.Objects.requireNonNull;
+
+import io.heliograph.logql.syntax.RangeAggregation;
+import io.heliograph.logql.syntax.Stage;
+import io.heliograph.promql.evaluation.Steps;
+import io.heliograph.promql.series.FloatSamples;
+import io.heliograph.promql.series.HistogramSamples;
+import io.heliograph.promql.series.Labels;
+import io.heliograph.promql.series.StoredSeries;
+import io.heliograph.storage.budget.SearchBudget;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The series of a range aggregation after the last merge. Confined to one thread.
+ *
+ * @param series the slices of each series
+ */
+record RangeResult(
+    RangeAggregation aggregation,
+    Map<Labels, SeriesSlices> series,
+    Steps steps,
+    SearchBudget budget) {
+
+  /**
+   * Passes each series to the sink, sorted by labels, with a sample at each step that has lines.
+   */
+  void forEach(Consumer<StoredSeries> sink) {
+    PartialAggregate prototype = PartialAggregate.of(aggregation);
+    WindowTimes times = WindowTimes.of(aggregation, steps);
+    long[] millis = new long[steps.count()];
+    double[] values = new double[steps.count()];
+    // Sorted, so that the order in which workers found the series does not affect the result.
+    for (Labels labels : series.keySet().stream().sorted().toList()) {
+      SlidingWindow window = new SlidingWindow(requireNonNull(series.get(labels)), prototype);
+      int size = 0;
+      for (int step = window.advance(0); step >= 0; step = window.advance(step + 1)) {
+        if (size == 0 || prototype.lineBytes() > 0) {
+          budget.checkTime();
+        }
+        millis[size] = steps.start() + step * steps.interval();
+        values[size++] = window.aggregate().value(aggregation, times.end(step));
+      }
+      if (size > 0) {
+        budget.reserve((long) (Long.BYTES + Double.BYTES) * size);
+        FloatSamples samples =
+            new FloatSamples(Arrays.copyOf(millis, size), Arrays.copyOf(values, size), 0);
+        sink.accept(new StoredSeries(labels, samples, HistogramSamples.NONE));
+      }
+    }
+  }
+
+  /** A warning if {@code unwrap} found values that are not numbers. */
+  Optional<String> unwrapWarning() {
+    boolean hasFailed =
+        series.keySet().stream()
+            .anyMatch(labels -> labels.get(Stage.ERROR).equals(Stage.Unwrap.FAILURE));
+    return aggregation
+        .query()
+        .unwrap()
+        .filter(unwrap -> hasFailed)
+        .map(unwrap ->
+            ("pipeline error: '%s': label %s has values that are not a valid %s, and they count as"
+                    + " 0. To skip these lines, add | __error__=\"\" after unwrap.")
+                .formatted(Stage.Unwrap.FAILURE, unwrap.label(), unwrap.unit().text()));
+  }
+}

@@ -1,0 +1,47 @@
+package io.heliograph.logql.page;
+
+import io.heliograph.logql.literal.TextPredicate;
+import io.heliograph.storage.aggregate.GroupNumbers;
+import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.RowSet;
+import java.util.function.Function;
+
+/** A page of stored lines. Columns are decoded on first use. Confined to one thread at a time. */
+public interface LinePage extends LinePositions {
+
+  /** Receives the text of a line. */
+  @FunctionalInterface
+  interface LineSink {
+
+    /** The line is {@code utf8[from, to)}: read-only, and valid until the next line is read. */
+    void line(byte[] utf8, int from, int to);
+  }
+
+  /** The time of each row in Unix nanoseconds; read-only. */
+  long[] times();
+
+  /** A label of the rows' streams. */
+  LabelColumn streamLabel(String name);
+
+  /** A label of the rows' structured metadata. */
+  LabelColumn metadataLabel(String name);
+
+  /** Splits groups of rows until the rows of each group have the same stored labels. */
+  void splitByAllLabels(GroupNumbers groups);
+
+  /** All stored labels of a row. */
+  StoredLabels labels(int row);
+
+  void readLine(int row, LineSink sink);
+
+  int lineSizeBytes(int row);
+
+  /**
+   * The rows of {@code among} whose lines pass a test. The page chooses the cheaper form of it.
+   *
+   * @param lineTest tests one line
+   * @param columnTest returns the entries that pass of a column of lines
+   */
+  RowSet matchingLines(
+      RowSet among, TextPredicate lineTest, Function<BytesColumn, RowSet> columnTest);
+}

@@ -1,0 +1,23 @@
+package io.heliograph.logql.page;
+
+import java.util.Comparator;
+
+/**
+ * The sort key of a line: its time, then its position in the ingest log.
+ *
+ * @param index of the line within the frame at {@code offset}
+ */
+public record LinePosition(long unixNanos, int partition, long offset, int index)
+    implements Comparable<LinePosition> {
+
+  private static final Comparator<LinePosition> ORDER =
+      Comparator.comparingLong(LinePosition::unixNanos)
+          .thenComparingInt(LinePosition::partition)
+          .thenComparingLong(LinePosition::offset)
+          .thenComparingInt(LinePosition::index);
+
+  @Override
+  public int compareTo(LinePosition other) {
+    return ORDER.compare(this, other);
+  }
+}

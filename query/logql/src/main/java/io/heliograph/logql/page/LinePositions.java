@@ -1,0 +1,8 @@
+package io.heliograph.logql.page;
+
+/** Orders rows across pages. */
+@FunctionalInterface
+public interface LinePositions {
+
+  LinePosition position(int row);
+}

@@ -1,0 +1,134 @@
+package io.heliograph.logql.pipeline;
+
+import io.heliograph.logql.page.LabelColumn;
+import io.heliograph.logql.page.LinePage;
+import io.heliograph.logql.syntax.Condition;
+import io.heliograph.promql.syntax.LabelMatcher;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.page.RowSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Applies the filters of a {@link StagePlan} to the columns of pages. Confined to one thread. */
+final class ColumnFilters {
+
+  /** Up to this many codes, all are tested before any row is decoded. */
+  private static final int FEW_CODES = 64;
+
+  private static final byte UNTESTED = 0;
+  private static final byte PASSES = 1;
+  private static final byte FAILS = 2;
+
+  @FunctionalInterface
+  private interface RowFilter {
+
+    /** The rows of {@code among} that pass. Does not modify that set, but may return it. */
+    RowSet apply(LinePage page, RowSet among);
+  }
+
+  private final RowFilter filter;
+
+  /** Label filters come first: they cost less, and may save decoding the lines. */
+  ColumnFilters(StagePlan plan, SearchBudget budget) {
+    this.filter =
+        allOf(
+            Stream.concat(
+                    plan.labelFilters().stream().map(condition -> of(condition, budget)),
+                    plan.lineFilters().stream().map(stage -> of(new LineMatcher(stage, budget))))
+                .toList(),
+            budget);
+  }
+
+  /** The rows of {@code among} that pass. Does not modify that set, but may return it. */
+  RowSet apply(LinePage page, RowSet among) {
+    return filter.apply(page, among);
+  }
+
+  private static RowFilter of(LineMatcher matcher) {
+    return (page, among) -> page.matchingLines(among, matcher::matches, matcher::entries);
+  }
+
+  private static RowFilter of(Condition condition, SearchBudget budget) {
+    return switch (condition) {
+      case Condition.All(List<Condition> parts) -> allOf(of(parts, budget), budget);
+      case Condition.Any(List<Condition> parts) -> anyOf(of(parts, budget), budget);
+      case Condition.Text(LabelMatcher matcher) -> {
+        ValueMatcher test = new ValueMatcher(matcher, budget);
+        yield (page, among) -> matching(page, matcher.name(), test, among);
+      }
+      case Condition.Quantity _, Condition.Address _ ->
+          throw new IllegalArgumentException("condition is not columnar: " + condition);
+    };
+  }
+
+  private static List<RowFilter> of(List<Condition> parts, SearchBudget budget) {
+    return parts.stream().map(part -> of(part, budget)).toList();
+  }
+
+  private static RowFilter allOf(List<RowFilter> parts, SearchBudget budget) {
+    return (page, among) -> {
+      RowSet rows = among;
+      for (int i = 0; i < parts.size() && !rows.isEmpty(); i++) {
+        budget.checkTime();
+        rows = parts.get(i).apply(page, rows);
+      }
+      return rows;
+    };
+  }
+
+  private static RowFilter anyOf(List<RowFilter> parts, SearchBudget budget) {
+    return (page, among) -> {
+      RowSet rows = RowSet.none(among.size());
+      for (RowFilter part : parts) {
+        budget.checkTime();
+        rows.or(part.apply(page, among));
+      }
+      return rows;
+    };
+  }
+
+  /** A stream's label hides structured metadata of the same name. */
+  private static RowSet matching(LinePage page, String name, ValueMatcher test, RowSet among) {
+    LabelColumn stream = page.streamLabel(name);
+    if (stream.isComplete()) {
+      return matching(stream, test, among);
+    }
+    if (stream.isAbsent()) {
+      return matching(page.metadataLabel(name), test, among);
+    }
+    int[] codes = stream.codes();
+    RowSet labelled = among.where(row -> codes[row] != LabelColumn.MISSING);
+    RowSet others = among.where(row -> codes[row] == LabelColumn.MISSING);
+    RowSet rows = RowSet.none(among.size());
+    rows.or(matching(stream, test, labelled));
+    rows.or(matching(page.metadataLabel(name), test, others));
+    return rows;
+  }
+
+  /** Tests each code at most once. */
+  private static RowSet matching(LabelColumn column, ValueMatcher test, RowSet among) {
+    byte[] results = new byte[column.codeCount()];
+    if (results.length <= FEW_CODES) {
+      int seen = 0;
+      for (int code = column.isComplete() ? 1 : 0; code < results.length; code++) {
+        results[code] = test.matches(column, code) ? PASSES : FAILS;
+        seen |= results[code];
+      }
+      if (seen != (PASSES | FAILS)) {
+        return seen == PASSES ? among : RowSet.none(among.size());
+      }
+    }
+    int[] codes = column.codes();
+    RowSet rows = RowSet.none(among.size());
+    for (int row : among.toArray()) {
+      int code = codes[row];
+      if (results[code] == UNTESTED) {
+        results[code] = test.matches(column, code) ? PASSES : FAILS;
+      }
+      if (results[code] == PASSES) {
+        rows.add(row);
+      }
+    }
+    return rows;
+  }
+}

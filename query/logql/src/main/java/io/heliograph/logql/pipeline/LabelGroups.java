@@ -1,0 +1,150 @@
+package io.heliograph.logql.pipeline;
+
+import io.heliograph.logql.page.LabelColumn;
+import io.heliograph.logql.page.LinePage;
+import io.heliograph.logql.page.StoredLabels;
+import io.heliograph.promql.series.Labels;
+import io.heliograph.storage.aggregate.GroupNumbers;
+import io.heliograph.storage.budget.Reservation;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.page.RowSet;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Groups the rows of pages by the dictionary codes of some stored labels, and computes a result
+ * once per group. Results are reused across pages. Confined to one thread.
+ *
+ * @param <T> the result of a combination of label values
+ */
+final class LabelGroups<T> {
+
+  private static final int CACHE_BYTES_MAX = 8 << 20;
+
+  /** Estimated memory of a cached result, besides its label values. */
+  private static final int ENTRY_BYTES = 250;
+
+  /** The labels to group by; all if empty. */
+  private final Optional<List<String>> names;
+
+  private final Function<StoredLabels, T> compute;
+  private final Reservation memory;
+
+  /** By the stream's value and the metadata value of each name. */
+  private final Map<List<String>, T> cache = new HashMap<>();
+
+  private long cacheBytes;
+
+  /**
+   * @param compute gets at least the labels in {@code names}
+   */
+  LabelGroups(Optional<Set<String>> names, Function<StoredLabels, T> compute, SearchBudget budget) {
+    this.names = names.map(List::copyOf);
+    this.compute = compute;
+    this.memory = new Reservation(budget);
+  }
+
+  /** The groups of one page. */
+  static final class Groups<T> {
+
+    /** The rows, ascending. */
+    final int[] rows;
+
+    /** The group of each element of {@link #rows}. */
+    final int[] numbers;
+
+    private final GroupNumbers groups;
+    private final IntFunction<T> resultOfRow;
+    private final List<@Nullable T> results;
+
+    private Groups(GroupNumbers groups, IntFunction<T> resultOfRow) {
+      this.rows = groups.rows();
+      this.numbers = groups.groups();
+      this.groups = groups;
+      this.resultOfRow = resultOfRow;
+      this.results = new ArrayList<>(Collections.<@Nullable T>nCopies(groups.count(), null));
+    }
+
+    int count() {
+      return results.size();
+    }
+
+    /** The result of a group, computed on first use. */
+    T result(int group) {
+      T result = results.get(group);
+      if (result == null) {
+        result = resultOfRow.apply(groups.firstRow(group));
+        results.set(group, result);
+      }
+      return result;
+    }
+  }
+
+  Groups<T> of(LinePage page, RowSet rows) {
+    GroupNumbers groups = new GroupNumbers(rows);
+    if (names.isEmpty()) {
+      page.splitByAllLabels(groups);
+      return new Groups<>(groups, row -> compute.apply(page.labels(row)));
+    }
+    List<LabelColumn> columns = columns(page, names.get(), rows.size());
+    columns.forEach(column -> column.split(groups));
+    return new Groups<>(groups, row -> result(columns, row));
+  }
+
+  /** The stream's column and the metadata column of each name. */
+  private static List<LabelColumn> columns(LinePage page, List<String> names, int rowCount) {
+    List<LabelColumn> columns = new ArrayList<>();
+    for (String name : names) {
+      LabelColumn stream = page.streamLabel(name);
+      boolean isHidden = stream.isComplete() && !names.contains(name + LineLabels.SUFFIX);
+      columns.add(stream);
+      columns.add(isHidden ? LabelColumn.absent(rowCount) : page.metadataLabel(name));
+    }
+    return columns;
+  }
+
+  private T result(List<LabelColumn> columns, int row) {
+    List<String> values = new ArrayList<>(columns.size());
+    for (LabelColumn column : columns) {
+      values.add(column.isAbsent() ? "" : column.text(column.codes()[row]));
+    }
+    T result = cache.get(values);
+    if (result == null) {
+      result = compute.apply(new StoredLabels(labels(values, 0), labels(values, 1)));
+      cache(values, result);
+    }
+    return result;
+  }
+
+  /** The labels of every second value, beginning with {@code first}. */
+  private Labels labels(List<String> values, int first) {
+    Labels labels = Labels.EMPTY;
+    for (int i = first; i < values.size(); i += 2) {
+      if (!values.get(i).isEmpty()) {
+        labels = labels.with(Labels.of(names.orElseThrow().get(i / 2), values.get(i)));
+      }
+    }
+    return labels;
+  }
+
+  private void cache(List<String> values, T result) {
+    if (cacheBytes > CACHE_BYTES_MAX) {
+      cache.clear();
+      cacheBytes = 0;
+    }
+    cacheBytes += ENTRY_BYTES;
+    for (String value : values) {
+      cacheBytes += Integer.BYTES + value.length();
+    }
+    memory.growTo(cacheBytes);
+    cache.put(values, result);
+  }
+}

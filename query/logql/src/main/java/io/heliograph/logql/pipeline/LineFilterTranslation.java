@@ -1,0 +1,34 @@
+package io.heliograph.logql.pipeline;
+
+import io.heliograph.logql.literal.TextRegex;
+import io.heliograph.logql.syntax.Stage;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
+import java.util.Optional;
+
+/** Translates line filters to filters of the storage engine. */
+public final class LineFilterTranslation {
+
+  private static final Field BODY = Field.intrinsic("body");
+
+  private LineFilterTranslation() {}
+
+  /**
+   * The filter for the string bodies that contain {@code sought}, also if {@code match} is
+   * negative. Empty if the storage engine has no such filter.
+   */
+  public static Optional<Filter> of(Stage.LineMatch match, Stage.Sought sought) {
+    String text = sought.text();
+    if (sought.isAddress() || text.isEmpty()) {
+      return Optional.empty();
+    }
+    return switch (match) {
+      case CONTAINS, NOT_CONTAINS -> Optional.of(new Filter.Substring(BODY, text, false));
+      case REGEX, NOT_REGEX ->
+          Optional.of("(?s).*(?:" + text + ").*")
+              .filter(TextRegex::hasAutomaton)
+              .map(pattern -> new Filter.Regex(BODY, pattern));
+      case PATTERN, NOT_PATTERN -> Optional.empty();
+    };
+  }
+}

@@ -1,0 +1,99 @@
+package io.heliograph.logql.pipeline;
+
+import io.heliograph.logql.literal.IpRange;
+import io.heliograph.logql.literal.LinePattern;
+import io.heliograph.logql.literal.TextPredicate;
+import io.heliograph.logql.literal.TextRegex;
+import io.heliograph.logql.syntax.Stage;
+import io.heliograph.regex.ByteSearch;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.filter.PageFilter;
+import io.heliograph.storage.filter.ValuePredicate;
+import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.RowSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A line filter, ready to test single lines or whole columns. Confined to one thread. */
+final class LineMatcher {
+
+  private final Stage.LineFilter filter;
+  private final SearchBudget budget;
+  private final TextPredicate[] alternatives;
+
+  /** The alternatives for columns; compiled on first use. */
+  private @Nullable List<ValuePredicate> columnTests;
+
+  LineMatcher(Stage.LineFilter filter, SearchBudget budget) {
+    this.filter = filter;
+    this.budget = budget;
+    this.alternatives =
+        filter.sought().stream()
+            .map(sought -> test(filter.match(), sought, budget))
+            .toArray(TextPredicate[]::new);
+  }
+
+  private static TextPredicate test(
+      Stage.LineMatch match, Stage.Sought sought, SearchBudget budget) {
+    if (sought.isAddress()) {
+      return IpRange.parse(sought.text());
+    }
+    return switch (match) {
+      case CONTAINS, NOT_CONTAINS -> containment(sought.text());
+      case REGEX, NOT_REGEX -> TextRegex.anywhere(sought.text()).test(budget);
+      case PATTERN, NOT_PATTERN -> LinePattern.withoutLabels(sought.text());
+    };
+  }
+
+  /** Every line contains an empty text. */
+  private static TextPredicate containment(String text) {
+    if (text.isEmpty()) {
+      return (line, from, to) -> true;
+    }
+    ByteSearch search = ByteSearch.of(text, false);
+    return (line, from, to) -> search.find(line, from, to) >= 0;
+  }
+
+  /** Whether the line {@code text[from, to)} passes. */
+  boolean matches(byte[] text, int from, int to) {
+    for (TextPredicate test : alternatives) {
+      if (test.matches(text, from, to)) {
+        return !filter.match().isNegative();
+      }
+    }
+    return filter.match().isNegative();
+  }
+
+  /** The entries of a column of lines that pass. */
+  RowSet entries(BytesColumn lines) {
+    if (columnTests == null) {
+      columnTests = IntStream.range(0, alternatives.length).mapToObj(this::columnTest).toList();
+    }
+    RowSet found = RowSet.none(lines.entryCount());
+    for (ValuePredicate test : columnTests) {
+      test.begin(budget);
+      found.or(test.texts(lines, budget));
+    }
+    if (filter.match().isNegative()) {
+      found.flip();
+    }
+    return found;
+  }
+
+  /** The storage engine searches a column in one pass; other tests run on each entry. */
+  private ValuePredicate columnTest(int alternative) {
+    return LineFilterTranslation.of(filter.match(), filter.sought().get(alternative))
+        .map(PageFilter::valuePredicate)
+        .orElseGet(() -> eachEntry(alternatives[alternative]));
+  }
+
+  private static ValuePredicate eachEntry(TextPredicate test) {
+    return new ValuePredicate() {
+      @Override
+      public boolean text(byte[] data, int offset, int length) {
+        return test.matches(data, offset, offset + length);
+      }
+    };
+  }
+}

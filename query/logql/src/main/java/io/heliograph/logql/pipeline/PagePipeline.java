@@ -1,0 +1,142 @@
+package io.heliograph.logql.pipeline;
+
+import io.heliograph.logql.page.LinePage;
+import io.heliograph.logql.page.LinePositions;
+import io.heliograph.logql.page.StoredLabels;
+import io.heliograph.logql.syntax.LogQuery;
+import io.heliograph.promql.series.Labels;
+import io.heliograph.promql.syntax.Grouping;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.page.RowSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.IntFunction;
+
+/**
+ * Runs the stages of a metric query on pages, and passes the lines to a {@link SampleSink}.
+ *
+ * <p>Filters on stored labels and lines run on columns. If the remaining stages read only labels,
+ * they run once per combination of the needed labels' values. Otherwise they run once per row.
+ * Confined to one thread at a time.
+ */
+public final class PagePipeline {
+
+  /** Receives the lines that pass. */
+  public interface SampleSink {
+
+    /** Adds one line, whose series and value are the current ones of the pipeline. */
+    void addCurrent(long unixNanos, LinePositions positions, int row);
+
+    /** Adds lines that have one result per group. */
+    void addGroups(LinePage page, GroupedLines lines);
+  }
+
+  /**
+   * The result of the stages for all lines with the same labels.
+   *
+   * @param series for each range aggregation; empty if the lines are dropped
+   * @param value the unwrapped value
+   */
+  public record Outcome(List<Labels> series, double value) {
+    private static final Outcome DROPPED = new Outcome(List.of(), 0);
+  }
+
+  /**
+   * Rows with their groups.
+   *
+   * @param rows ascending
+   * @param groups the group of each element of {@code rows}, less than {@code groupCount}
+   */
+  @SuppressWarnings("ArrayRecordComponent") // lives for one page and is never compared
+  public record GroupedLines(
+      int[] rows, int[] groups, int groupCount, IntFunction<Outcome> outcomes) {}
+
+  private final BiFunction<LinePage, RowSet, RowSet> filter;
+  private final Pipeline pipeline;
+  private final List<SeriesLabels> series;
+  private final boolean readsLine;
+  private final LabelGroups<StoredLabels> labels;
+  private final LabelGroups<Outcome> outcomes;
+  private final SearchBudget budget;
+
+  /**
+   * @param query without {@code distinct}
+   * @param groupings one for each range aggregation of the lines
+   */
+  public PagePipeline(LogQuery query, List<Optional<Grouping>> groupings, Execution execution) {
+    StagePlan plan = StagePlan.of(query);
+    Optional<Set<String>> wanted = WantedLabels.of(plan.residual(), groupings);
+    this.budget = execution.budget();
+    // Decoding all labels of a row costs more than running the filters twice.
+    this.filter =
+        wanted.isEmpty()
+            ? new LineSelector(plan, execution)::select
+            : new ColumnFilters(plan, budget)::apply;
+    Pipeline residual = new Pipeline(plan.residual(), wanted, execution);
+    this.pipeline = residual;
+    this.series = groupings.stream().map(residual::series).toList();
+    this.readsLine = StagePlan.readsLine(plan.residual());
+    this.labels = new LabelGroups<>(wanted, stored -> stored, budget);
+    this.outcomes = new LabelGroups<>(wanted, this::outcome, budget);
+  }
+
+  /** Whether the result of a line depends on nothing but one stored label. */
+  public static boolean readsOnly(
+      String label, LogQuery query, List<Optional<Grouping>> groupings) {
+    return !StagePlan.readsLine(query)
+        && WantedLabels.of(query, groupings).filter(Set.of(label)::containsAll).isPresent();
+  }
+
+  /** The pipeline whose current line {@link SampleSink#addCurrent} refers to. */
+  public Pipeline pipeline() {
+    return pipeline;
+  }
+
+  /** Finds the series of the current line in a range aggregation. */
+  public SeriesLabels series(int aggregation) {
+    return series.get(aggregation);
+  }
+
+  /**
+   * Processes the rows in {@code among}, which is not modified.
+   *
+   * @return the number of rows that passed the filters on stored labels and lines
+   */
+  public int process(LinePage page, RowSet among, SampleSink sink) {
+    RowSet rows = filter.apply(page, among);
+    if (rows.isEmpty()) {
+      return 0;
+    }
+    if (readsLine) {
+      processEach(page, labels.of(page, rows), sink);
+    } else {
+      LabelGroups.Groups<Outcome> groups = outcomes.of(page, rows);
+      sink.addGroups(
+          page, new GroupedLines(groups.rows, groups.numbers, groups.count(), groups::result));
+    }
+    return rows.count();
+  }
+
+  private void processEach(
+      LinePage page, LabelGroups.Groups<StoredLabels> groups, SampleSink sink) {
+    long[] times = page.times();
+    for (int i = 0; i < groups.rows.length; i++) {
+      if (i % LineSelector.CLOCK_INTERVAL == 0) {
+        budget.checkTime();
+      }
+      int row = groups.rows[i];
+      if (pipeline.process(page, row, times[row], groups.result(groups.numbers[i]))) {
+        sink.addCurrent(times[row], page, row);
+      }
+    }
+  }
+
+  private Outcome outcome(StoredLabels stored) {
+    budget.checkTime();
+    return pipeline.process(stored)
+        ? new Outcome(series.stream().map(SeriesLabels::current).toList(), pipeline.value())
+        : Outcome.DROPPED;
+  }
+}

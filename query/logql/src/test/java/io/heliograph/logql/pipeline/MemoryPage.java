@@ -1,0 +1,134 @@
+package io.heliograph.logql.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.logql.literal.TextPredicate;
+import io.heliograph.logql.page.LabelColumn;
+import io.heliograph.logql.page.LineAccumulator;
+import io.heliograph.logql.page.LinePage;
+import io.heliograph.logql.page.LinePosition;
+import io.heliograph.logql.page.StoredLabels;
+import io.heliograph.storage.aggregate.GroupNumbers;
+import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.ColumnKey;
+import io.heliograph.storage.page.PageBuilder;
+import io.heliograph.storage.page.PageOptions;
+import io.heliograph.storage.page.RowSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Some lines of {@link MemoryLogs} as a page. */
+final class MemoryPage implements LinePage {
+
+  /** The stream label that pages have counts of. */
+  private static final String COUNTED = "app";
+
+  private final List<LogLine> lines;
+  private final int[] indexes;
+
+  /**
+   * @param indexes of the page's lines in {@code all}, ascending
+   */
+  MemoryPage(List<LogLine> all, int[] indexes) {
+    this.lines = IntStream.of(indexes).mapToObj(all::get).toList();
+    this.indexes = indexes;
+  }
+
+  RowSet rowsIn(LogSource.Request request) {
+    long[] times = times();
+    return RowSet.all(times.length)
+        .where(
+            row -> times[row] >= request.startUnixNanos() && times[row] < request.endUnixNanos());
+  }
+
+  void addTo(LineAccumulator<?> accumulator, LogSource.Request request) {
+    RowSet rows = rowsIn(request);
+    if (rows.isEmpty()) {
+      return;
+    }
+    long first = lines.getFirst().unixNanos();
+    if (rows.count() == lines.size()
+        && streamLabel(COUNTED).isComplete()
+        && accumulator.acceptsCounts(COUNTED, first, lines.getLast().unixNanos())) {
+      Map<String, Long> counts = new HashMap<>();
+      lines.forEach(line -> counts.merge(line.stream().get(COUNTED), 1L, Long::sum));
+      accumulator.addCounts(COUNTED, counts, first);
+    } else {
+      var _ = accumulator.add(this, rows);
+    }
+  }
+
+  @Override
+  public long[] times() {
+    return lines.stream().mapToLong(LogLine::unixNanos).toArray();
+  }
+
+  @Override
+  public LinePosition position(int row) {
+    return new LinePosition(lines.get(row).unixNanos(), 0, indexes[row], 0);
+  }
+
+  @Override
+  public LabelColumn streamLabel(String name) {
+    return column(line -> line.stream().get(name));
+  }
+
+  @Override
+  public LabelColumn metadataLabel(String name) {
+    return column(line -> line.metadata().get(name));
+  }
+
+  @Override
+  public void splitByAllLabels(GroupNumbers groups) {
+    column(line -> line.stream() + " " + line.metadata()).split(groups);
+  }
+
+  private LabelColumn column(Function<LogLine, String> label) {
+    List<String> values = lines.stream().map(label).toList();
+    List<String> texts = Stream.concat(Stream.of(""), values.stream()).distinct().toList();
+    return new LabelColumn(
+        texts.size(),
+        !values.contains(""),
+        () -> values.stream().mapToInt(texts::indexOf).toArray(),
+        texts::get);
+  }
+
+  @Override
+  public StoredLabels labels(int row) {
+    return new StoredLabels(lines.get(row).stream(), lines.get(row).metadata());
+  }
+
+  @Override
+  public void readLine(int row, LineSink sink) {
+    LogLine line = lines.get(row);
+    sink.line(line.text(), line.offset(), line.offset() + line.length());
+  }
+
+  @Override
+  public int lineSizeBytes(int row) {
+    return lines.get(row).length();
+  }
+
+  /** Uses both forms of the test, and requires that they agree. */
+  @Override
+  public RowSet matchingLines(
+      RowSet among, TextPredicate lineTest, Function<BytesColumn, RowSet> columnTest) {
+    RowSet found =
+        among.where(row -> {
+          LogLine line = lines.get(row);
+          return lineTest.matches(line.text(), line.offset(), line.offset() + line.length());
+        });
+    ColumnKey key = ColumnKey.intrinsic("line");
+    try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
+      lines.forEach(line -> builder.bytes(key).add(line.text(), line.offset(), line.length()));
+      BytesColumn column = builder.snapshot().bytes(key);
+      RowSet entries = columnTest.apply(column);
+      assertThat(among.where(row -> entries.contains(column.entryOf(row)))).isEqualTo(found);
+    }
+    return found;
+  }
+}

@@ -1,0 +1,79 @@
+package io.heliograph.query.logql;
+
+import io.heliograph.logindex.search.MatchedPage;
+import io.heliograph.logql.page.LineAccumulator;
+import io.heliograph.storage.aggregate.Accumulator;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.index.Tally;
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.search.ScannedPage;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/** Adds record pages to the partial result of a metric query. Confined to one thread at a time. */
+final class RecordAccumulator<A extends LineAccumulator<A>>
+    implements Accumulator<MatchedPage, RecordAccumulator<A>> {
+
+  private final A lines;
+  private final BooleanSupplier areTalliesByLabel;
+  private final SearchBudget budget;
+  private final RecordLinePage.Decoders decoders = new RecordLinePage.Decoders();
+
+  /**
+   * @param areTalliesByLabel whether the index's counts by service are counts by {@code
+   *     service_name}; thread-safe
+   */
+  RecordAccumulator(A lines, BooleanSupplier areTalliesByLabel, SearchBudget budget) {
+    this.lines = lines;
+    this.areTalliesByLabel = areTalliesByLabel;
+    this.budget = budget;
+  }
+
+  A lines() {
+    return lines;
+  }
+
+  @Override
+  public boolean addMetadata(ScannedPage page) {
+    long minTime = page.summary().minTimeUnixNanos();
+    if (!lines.acceptsCounts(RecordLabels.SERVICE, minTime, page.summary().maxTimeUnixNanos())) {
+      return false;
+    }
+    Tally tally = page.tally();
+    if (tally.rowCount() == 0 || !areTalliesByLabel.getAsBoolean()) {
+      return false;
+    }
+    lines.addCounts(RecordLabels.SERVICE, byService(tally), minTime);
+    return true;
+  }
+
+  private static Map<String, Long> byService(Tally tally) {
+    Map<String, Long> counts = new HashMap<>();
+    long unnamed = tally.rowCount();
+    for (Map.Entry<Bytes, Long> service : tally.rowsByKey().entrySet()) {
+      if (service.getKey().length() > 0) {
+        counts.merge(service.getKey().utf8(), service.getValue(), Long::sum);
+        unnamed -= service.getValue();
+      }
+    }
+    if (unnamed > 0) {
+      counts.merge(RecordLabels.UNKNOWN_SERVICE, unnamed, Long::sum);
+    }
+    return counts;
+  }
+
+  @Override
+  public void add(MatchedPage page) {
+    budget.reading(page.page().rowCount());
+    int matched =
+        lines.add(new RecordLinePage(page.page(), page.partition(), decoders), page.rows());
+    // The scan counted all rows in the time range as matches.
+    budget.rowsMatched((long) matched - page.rows().count());
+  }
+
+  @Override
+  public void merge(RecordAccumulator<A> other) {
+    lines.merge(other.lines);
+  }
+}

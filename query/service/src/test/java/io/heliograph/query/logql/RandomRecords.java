@@ -1,0 +1,132 @@
+package io.heliograph.query.logql;
+
+import com.google.protobuf.ByteString;
+import io.heliograph.query.Telemetry;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.ArrayValue;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.common.v1.KeyValueList;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import io.opentelemetry.proto.logs.v1.LogsData;
+import io.opentelemetry.proto.logs.v1.ResourceLogs;
+import io.opentelemetry.proto.logs.v1.ScopeLogs;
+import io.opentelemetry.proto.resource.v1.Resource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * Log records whose attributes collide in their label names, on all levels and with all types.
+ *
+ * @param hasPlainServices whether {@code service_name} comes from one string attribute only
+ */
+record RandomRecords(SplittableRandom random, boolean hasPlainServices) {
+
+  private static final String[] KEYS = {
+    "http.method",
+    "http_method",
+    "a-b",
+    "a",
+    "x",
+    "x",
+    "severity_text",
+    "service.name",
+    "service_name"
+  };
+  private static final String[] TEXTS = {
+    "GET",
+    "1",
+    "1.5",
+    "true",
+    "",
+    "[\"GET\"]",
+    "connection reset",
+    "x=2 took=5ms",
+    "{\"x\":\"é\\n\"}"
+  };
+
+  /** A request whose records are within a few seconds after a time; some have equal times. */
+  LogsData request(long unixNanos) {
+    LogsData.Builder request = LogsData.newBuilder();
+    for (int i = random.nextInt(1, 4); i > 0; i--) {
+      ScopeLogs.Builder scope = ScopeLogs.newBuilder();
+      if (random.nextBoolean()) {
+        scope.getScopeBuilder().setName(one("", "GET")).addAllAttributes(attributes(KEYS.length));
+      }
+      for (int j = random.nextInt(1, 12); j > 0; j--) {
+        scope.addLogRecords(record(unixNanos + random.nextInt(12) * 500_000_000L));
+      }
+      request.addResourceLogs(
+          ResourceLogs.newBuilder().setResource(resource()).addScopeLogs(scope));
+    }
+    return request.build();
+  }
+
+  private Resource resource() {
+    Resource.Builder resource =
+        Resource.newBuilder()
+            .addAllAttributes(attributes(KEYS.length - (hasPlainServices ? 2 : 0)));
+    if (random.nextInt(4) > 0) {
+      AnyValue name = AnyValue.newBuilder().setStringValue(one("GET", "1", "", "error")).build();
+      resource.addAttributes(KeyValue.newBuilder().setKey("service.name").setValue(name));
+    }
+    return resource.build();
+  }
+
+  private LogRecord record(long unixNanos) {
+    LogRecord.Builder record =
+        LogRecord.newBuilder()
+            .setTimeUnixNano(unixNanos)
+            .setSeverityNumberValue(random.nextBoolean() ? 0 : random.nextInt(27))
+            .setSeverityText(one("", "ERROR", "odd"))
+            .setEventName(one("", "", "GET"))
+            .addAllAttributes(attributes(KEYS.length));
+    if (random.nextInt(10) > 0) {
+      record.setBody(value(2));
+    }
+    if (random.nextBoolean()) {
+      record.setTraceId(Telemetry.traceId(random.nextInt(3)));
+    }
+    return record.build();
+  }
+
+  private List<KeyValue> attributes(int keyCount) {
+    List<KeyValue> attributes = new ArrayList<>();
+    for (int i = 0; i < keyCount; i++) {
+      if (random.nextInt(4) == 0) {
+        KeyValue attribute = KeyValue.newBuilder().setKey(KEYS[i]).setValue(value(1)).build();
+        attributes.add(random.nextInt(attributes.size() + 1), attribute);
+      }
+    }
+    return attributes;
+  }
+
+  AnyValue value(int depth) {
+    AnyValue.Builder value = AnyValue.newBuilder();
+    switch (random.nextInt(depth > 0 ? 11 : 9)) {
+      case 0 -> value.setIntValue(random.nextInt(-1, 3));
+      case 1 -> value.setDoubleValue(random.nextInt(4) / 2.0);
+      case 2 -> value.setBoolValue(random.nextBoolean());
+      case 3 -> value.setBytesValue(ByteString.copyFromUtf8(one("GET", "")));
+      case 4 -> value.clearValue();
+      case 9 -> {
+        ArrayValue.Builder array = value.getArrayValueBuilder();
+        for (int i = random.nextInt(3); i > 0; i--) {
+          array.addValues(value(depth - 1));
+        }
+      }
+      case 10 -> {
+        KeyValueList.Builder map = value.getKvlistValueBuilder();
+        for (int i = random.nextInt(3); i > 0; i--) {
+          map.addValuesBuilder().setKey(one("x", "b", "", "\"")).setValue(value(depth - 1));
+        }
+      }
+      default -> value.setStringValue(one(TEXTS));
+    }
+    return value.build();
+  }
+
+  private String one(String... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+}
