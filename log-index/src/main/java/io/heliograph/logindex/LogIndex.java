@@ -68,6 +68,7 @@ public final class LogIndex implements AutoCloseable {
   private final PageStoreEnvironment environment;
   private final SeenKeys seenKeys = new SeenKeys(this);
   private final KeyCatalog keyCatalog = new KeyCatalog();
+  private final PageStreams pageStreams = new PageStreams();
 
   private LogIndex(PageStoreConsumer<RecordRows> consumer, PageStoreEnvironment environment) {
     this.consumer = consumer;
@@ -172,8 +173,27 @@ public final class LogIndex implements AutoCloseable {
    * @throws IllegalArgumentException as {@link #search}
    */
   public LogStreams streams(String tenant, TimeRange range, Filter filter, SearchBudget budget) {
-    RecordQuery query = RecordQuery.of(filter, range, ScanOrder.OLDEST_FIRST);
-    return count(tenant, budget, source -> StreamCounts.count(source, query));
+    return streams(tenant, range, Filter.ALL, filter, budget);
+  }
+
+  /**
+   * The same with a second filter, for conditions that the caller checks on the resources.
+   *
+   * @param pages only chooses pages; their other records are counted too
+   */
+  public LogStreams streams(
+      String tenant, TimeRange range, Filter pages, Filter filter, SearchBudget budget) {
+    RecordQuery query =
+        RecordQuery.of(filter, range, ScanOrder.OLDEST_FIRST)
+            .among(RecordQuery.of(pages, range, ScanOrder.OLDEST_FIRST).candidates());
+    PageStreams wholePages = filter.equals(Filter.ALL) ? pageStreams : null;
+    return count(
+        tenant,
+        budget,
+        source -> {
+          StreamCounts counts = source.aggregate(query, () -> new StreamCounts(wholePages, budget));
+          return new LogStreams(counts.streams(), source.statistics());
+        });
   }
 
   /**

@@ -1,20 +1,17 @@
 package io.heliograph.logindex;
 
 import io.heliograph.logindex.answer.LogStream;
-import io.heliograph.logindex.answer.LogStreams;
 import io.heliograph.logindex.answer.SharedMessage;
-import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.search.MatchedPage;
-import io.heliograph.logindex.search.RecordQuery;
-import io.heliograph.logindex.search.RecordSource;
 import io.heliograph.storage.aggregate.Accumulator;
-import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.origin.OriginEncoder;
+import io.heliograph.storage.search.PageKey;
+import io.heliograph.storage.search.ScannedPage;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Counts records and body bytes by resource. Confined to one thread at a time. */
 final class StreamCounts implements Accumulator<MatchedPage, StreamCounts> {
@@ -22,58 +19,58 @@ final class StreamCounts implements Accumulator<MatchedPage, StreamCounts> {
   /** Estimated memory of a resource besides its message. */
   private static final int STREAM_BYTES = 128;
 
-  private record Counts(long records, long bodyBytes) {
-
-    Counts plus(Counts other) {
-      return new Counts(records + other.records, bodyBytes + other.bodyBytes);
-    }
-  }
-
+  private final @Nullable PageStreams wholePages;
   private final SearchBudget budget;
-  private final Map<SharedMessage, Counts> streams = new HashMap<>();
+  private final Map<SharedMessage, LogStream> streams = new HashMap<>();
 
-  private StreamCounts(SearchBudget budget) {
+  /**
+   * @param wholePages null unless the query matches every row of its pages
+   */
+  StreamCounts(@Nullable PageStreams wholePages, SearchBudget budget) {
+    this.wholePages = wholePages;
     this.budget = budget;
   }
 
-  static LogStreams count(RecordSource source, RecordQuery query) {
-    List<LogStream> found =
-        source.aggregate(query, () -> new StreamCounts(source.budget())).streams.entrySet().stream()
-            .map(entry ->
-                new LogStream(entry.getKey(), entry.getValue().records, entry.getValue().bodyBytes))
-            .sorted(
-                Comparator.comparingLong(LogStream::records)
-                    .reversed()
-                    .thenComparing(stream -> stream.resource().message()))
-            .toList();
-    return new LogStreams(found, source.statistics());
+  /** The streams with most records first. */
+  List<LogStream> streams() {
+    return streams.values().stream()
+        .sorted(
+            Comparator.comparingLong(LogStream::records)
+                .reversed()
+                .thenComparing(stream -> stream.resource().message()))
+        .toList();
+  }
+
+  @Override
+  public boolean addMetadata(ScannedPage page) {
+    if (wholePages == null || !(page.key() instanceof PageKey.Written)) {
+      return false;
+    }
+    wholePages.ofWhole(page).forEach(this::addStream);
+    budget.rowsMatched(page.summary().rowCount());
+    return true;
   }
 
   @Override
   public void add(MatchedPage matched) {
-    RecordPage page = matched.page();
-    int[] resources = page.resources().toInts();
-    int[] lengths = page.bodyLengths();
-    long[] records = new long[page.attributes(Level.RESOURCE).rowCount()];
-    long[] bodyBytes = new long[records.length];
-    for (int row : matched.rows().toArray()) {
-      records[resources[row]]++;
-      bodyBytes[resources[row]] += lengths[row];
+    PageStreams.count(matched.page(), matched.rows()).forEach(this::addStream);
+  }
+
+  private void addStream(LogStream stream) {
+    int known = streams.size();
+    streams.merge(stream.resource(), stream, StreamCounts::sum);
+    if (streams.size() > known) {
+      budget.reserve(STREAM_BYTES + stream.resource().message().length());
     }
-    OriginEncoder origins = page.origins();
-    for (int resource = 0; resource < records.length; resource++) {
-      if (records[resource] > 0) {
-        SharedMessage message = SharedMessage.of(origins.resource(resource));
-        if (!streams.containsKey(message)) {
-          budget.reserve(STREAM_BYTES + message.message().length());
-        }
-        streams.merge(message, new Counts(records[resource], bodyBytes[resource]), Counts::plus);
-      }
-    }
+  }
+
+  private static LogStream sum(LogStream one, LogStream other) {
+    return new LogStream(
+        one.resource(), one.records() + other.records(), one.bodyBytes() + other.bodyBytes());
   }
 
   @Override
   public void merge(StreamCounts other) {
-    other.streams.forEach((resource, counts) -> streams.merge(resource, counts, Counts::plus));
+    other.streams.forEach((resource, stream) -> streams.merge(resource, stream, StreamCounts::sum));
   }
 }

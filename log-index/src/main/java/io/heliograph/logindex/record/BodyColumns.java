@@ -4,7 +4,6 @@ import io.heliograph.logindex.body.BodyFieldReader;
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.attribute.Values;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.ColumnKey;
@@ -85,7 +84,15 @@ final class BodyColumns {
     out.end();
   }
 
-  private Bytes encoded(int row) {
+  boolean showText(int row, TextSink sink) {
+    boolean isText = type(row) == ValueType.STRING;
+    if (isText) {
+      show(page.bytes(RecordColumns.BODY_TEXT), ranks[row], sink);
+    }
+    return isText;
+  }
+
+  Bytes encoded(int row) {
     WireWriter out = new WireWriter();
     write(row, out);
     WireCursor field = new WireCursor();
@@ -94,25 +101,12 @@ final class BodyColumns {
         : Bytes.copyOf(new byte[0]);
   }
 
-  /** Reads only the offsets of strings and maps, not their content. */
-  int[] lengths() {
-    BytesColumn texts = page.bytes(RecordColumns.BODY_TEXT);
-    BytesColumn maps = page.bytes(RecordColumns.BODY_KVLIST);
-    int[] lengths = new int[ranks.length];
-    for (int row = 0; row < lengths.length; row++) {
-      lengths[row] =
-          switch (type(row)) {
-            case STRING -> texts.length(texts.entryOf(ranks[row]));
-            case KVLIST -> fieldLength(maps.length(maps.entryOf(ranks[row])));
-            default -> encoded(row).length();
-          };
+  int length(int row) {
+    if (type(row) == ValueType.STRING) {
+      BytesColumn texts = page.bytes(RecordColumns.BODY_TEXT);
+      return texts.length(texts.entryOf(ranks[row]));
     }
-    return lengths;
-  }
-
-  /** The length of a protobuf field with a tag of one byte. */
-  private static int fieldLength(int contentLength) {
-    return 1 + ByteOutput.varintLength(contentLength) + contentLength;
+    return encoded(row).length();
   }
 
   /** The values for filters: the bodies by type, and the strings inside arrays and maps. */

@@ -16,7 +16,6 @@ import io.heliograph.storage.page.ColumnKey;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -178,14 +177,29 @@ public final class RecordPage implements ColumnResolver {
     return bodies;
   }
 
-  /** The size of each row's body in bytes: of the text if it is one, else as it was sent. */
-  public int[] bodyLengths() {
-    return bodies().lengths();
+  /** Shows the body of a row if it is a text; false if it is something else or nothing. */
+  public boolean showBodyText(int row, TextSink sink) {
+    return bodies().showText(row, sink);
   }
 
-  /** Writes the body of a row as a field of a LogRecord, if it has one. */
-  public void writeBody(int row, WireWriter out) {
-    bodies().write(row, out);
+  /** The body of a row as an encoded AnyValue; empty if it has none. */
+  public Bytes body(int row) {
+    return bodies().encoded(row);
+  }
+
+  /** Bytes of a body: of the text if it is one, else as it was sent. */
+  public int bodyLength(int row) {
+    return bodies().length(row);
+  }
+
+  /** The bodies that are strings. */
+  public BodiesOfType stringBodies() {
+    return BodiesOfType.read(page, ValueType.STRING, RecordColumns.BODY_TEXT);
+  }
+
+  /** The bodies that are maps, each an encoded KeyValueList. */
+  public BodiesOfType mapBodies() {
+    return BodiesOfType.read(page, ValueType.KVLIST, RecordColumns.BODY_KVLIST);
   }
 
   /** The bodies that are texts. */

@@ -89,7 +89,7 @@ final class StreamPaths {
         streams(calls, parameters.text(LokiParameters.QUERY), parameters.range());
     return LokiJson.object(out -> {
       out.writeNumberField("streams", streams.getStreamsCount());
-      out.writeNumberField("chunks", streams.getStatistics().getPagesDecoded());
+      out.writeNumberField("chunks", streams.getStatistics().getPagesCandidate());
       out.writeNumberField(
           "entries", streams.getStreamsList().stream().mapToLong(LogStream::getLineCount).sum());
       out.writeNumberField(

@@ -79,6 +79,11 @@ public final class TextRegex {
     budget.reserve((long) PART_BYTES * RegexSize.parts(expression));
   }
 
+  /** The texts that every matching text contains. */
+  public Requirement requirement() {
+    return automaton.map(Regex::requirement).orElse(Requirement.NOTHING);
+  }
+
   /** Whether the storage engine can compile an expression, which is well formed. */
   public static boolean hasAutomaton(String expression) {
     return automaton(expression).isPresent();

@@ -13,6 +13,7 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CapacityExceededException;
+import io.heliograph.storage.search.TimeRange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,9 +93,14 @@ final class RangePartial {
    * @param index of this aggregation's series in the outcomes
    */
   void addGroups(LinePage page, PagePipeline.GroupedLines lines, int index) {
-    long[] times = page.times();
     int[] rows = lines.rows();
     GroupedPage grouped = new GroupedPage(page, lines, index);
+    TimeRange bounds = page.timeBounds();
+    if (isOneSlice(bounds.startUnixNanos(), bounds.lastUnixNanos())) {
+      grouped.addRun(0, rows.length, cursor.moveTo(bounds.startUnixNanos()));
+      return;
+    }
+    long[] times = page.times();
     int from = 0;
     while (from < rows.length) {
       long slice = cursor.moveTo(times[rows[from]]);
@@ -102,9 +108,7 @@ final class RangePartial {
       while (to < rows.length && cursor.contains(times[rows[to]])) {
         to++;
       }
-      if (slice != SliceCursor.OUTSIDE) {
-        grouped.addRun(from, to, slice);
-      }
+      grouped.addRun(from, to, slice);
       from = to;
     }
   }
@@ -128,6 +132,9 @@ final class RangePartial {
     }
 
     void addRun(int from, int to, long slice) {
+      if (slice == SliceCursor.OUTSIDE) {
+        return;
+      }
       if (isCount()) {
         countRun(from, to, slice);
         return;

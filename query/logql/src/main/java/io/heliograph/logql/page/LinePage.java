@@ -1,10 +1,8 @@
 package io.heliograph.logql.page;
 
-import io.heliograph.logql.literal.TextPredicate;
 import io.heliograph.storage.aggregate.GroupNumbers;
-import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.RowSet;
-import java.util.function.Function;
+import io.heliograph.storage.search.TimeRange;
 
 /** A page of stored lines. Columns are decoded on first use. Confined to one thread at a time. */
 public interface LinePage extends LinePositions {
@@ -19,6 +17,9 @@ public interface LinePage extends LinePositions {
 
   /** The time of each row in Unix nanoseconds; read-only. */
   long[] times();
+
+  /** A range that contains the times of all rows. Decodes nothing. */
+  TimeRange timeBounds();
 
   /** A label of the rows' streams. */
   LabelColumn streamLabel(String name);
@@ -36,12 +37,6 @@ public interface LinePage extends LinePositions {
 
   int lineSizeBytes(int row);
 
-  /**
-   * The rows of {@code among} whose lines pass a test. The page chooses the cheaper form of it.
-   *
-   * @param lineTest tests one line
-   * @param columnTest returns the entries that pass of a column of lines
-   */
-  RowSet matchingLines(
-      RowSet among, TextPredicate lineTest, Function<BytesColumn, RowSet> columnTest);
+  /** The rows of {@code among} whose lines pass a test, in a new set. */
+  RowSet matchingLines(RowSet among, LineTest test);
 }

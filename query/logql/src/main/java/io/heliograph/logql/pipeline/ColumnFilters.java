@@ -45,7 +45,7 @@ final class ColumnFilters {
   }
 
   private static RowFilter of(LineMatcher matcher) {
-    return (page, among) -> page.matchingLines(among, matcher::matches, matcher::entries);
+    return matcher::rows;
   }
 
   private static RowFilter of(Condition condition, SearchBudget budget) {

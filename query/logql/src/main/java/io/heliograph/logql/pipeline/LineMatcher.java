@@ -4,12 +4,14 @@ import io.heliograph.logql.literal.IpRange;
 import io.heliograph.logql.literal.LinePattern;
 import io.heliograph.logql.literal.TextPredicate;
 import io.heliograph.logql.literal.TextRegex;
+import io.heliograph.logql.page.LinePage;
+import io.heliograph.logql.page.LineTest;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.regex.ByteSearch;
+import io.heliograph.regex.Requirement;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.PageFilter;
 import io.heliograph.storage.filter.ValuePredicate;
-import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.RowSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -22,8 +24,8 @@ final class LineMatcher {
   private final SearchBudget budget;
   private final TextPredicate[] alternatives;
 
-  /** The alternatives for columns; compiled on first use. */
-  private @Nullable List<ValuePredicate> columnTests;
+  /** The alternatives for pages; compiled on first use. */
+  private @Nullable List<LineTest> pageTests;
 
   LineMatcher(Stage.LineFilter filter, SearchBudget budget) {
     this.filter = filter;
@@ -65,20 +67,40 @@ final class LineMatcher {
     return filter.match().isNegative();
   }
 
-  /** The entries of a column of lines that pass. */
-  RowSet entries(BytesColumn lines) {
-    if (columnTests == null) {
-      columnTests = IntStream.range(0, alternatives.length).mapToObj(this::columnTest).toList();
+  /** The rows of {@code among} whose lines pass. */
+  RowSet rows(LinePage page, RowSet among) {
+    if (pageTests == null) {
+      pageTests = IntStream.range(0, alternatives.length).mapToObj(this::pageTest).toList();
     }
-    RowSet found = RowSet.none(lines.entryCount());
-    for (ValuePredicate test : columnTests) {
-      test.begin(budget);
-      found.or(test.texts(lines, budget));
+    RowSet found = RowSet.none(among.size());
+    for (LineTest test : pageTests) {
+      found.or(page.matchingLines(among, test));
     }
     if (filter.match().isNegative()) {
       found.flip();
+      found.and(among);
     }
     return found;
+  }
+
+  private LineTest pageTest(int alternative) {
+    ValuePredicate column = columnTest(alternative);
+    column.begin(budget);
+    return new LineTest(
+        alternatives[alternative],
+        lines -> column.texts(lines, budget),
+        requirement(filter.sought().get(alternative)));
+  }
+
+  private Requirement requirement(Stage.Sought sought) {
+    if (sought.isAddress()) {
+      return Requirement.NOTHING;
+    }
+    return switch (filter.match()) {
+      case CONTAINS, NOT_CONTAINS -> new Requirement.Text(sought.text(), false);
+      case REGEX, NOT_REGEX -> TextRegex.anywhere(sought.text()).requirement();
+      case PATTERN, NOT_PATTERN -> Requirement.NOTHING;
+    };
   }
 
   /** The storage engine searches a column in one pass; other tests run on each entry. */

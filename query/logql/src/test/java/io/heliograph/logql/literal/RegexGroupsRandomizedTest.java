@@ -82,7 +82,8 @@ class RegexGroupsRandomizedTest {
     }
     RegexGroups regex = new RegexGroups(expression, MemoryLogs.execution().budget());
     for (int i = 0; i < 12; i++) {
-      String text = text();
+      // RE2/J lets ^ match after some characters outside ASCII.
+      String text = text(expression.replace("[^", "").contains("^") || random.nextInt(4) > 0);
       byte[] padded = ("a" + text + "b").getBytes(UTF_8);
       Matcher match = reference.matcher(text.getBytes(UTF_8));
       boolean isFound = match.find();
@@ -100,9 +101,8 @@ class RegexGroupsRandomizedTest {
     return RegexSubset.parse(expression, regex.names()).isPresent();
   }
 
-  private String text() {
+  private String text(boolean isAscii) {
     StringBuilder text = new StringBuilder();
-    boolean isAscii = random.nextInt(4) > 0;
     for (int i = random.nextInt(10); i > 0; i--) {
       text.append(
           pick("a", "a", "b", "B", "1", "2", " ", ".", "]", "-", "\n", isAscii ? "=" : "é"));

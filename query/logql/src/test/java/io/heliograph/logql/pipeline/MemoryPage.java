@@ -2,11 +2,11 @@ package io.heliograph.logql.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.logql.literal.TextPredicate;
 import io.heliograph.logql.page.LabelColumn;
 import io.heliograph.logql.page.LineAccumulator;
 import io.heliograph.logql.page.LinePage;
 import io.heliograph.logql.page.LinePosition;
+import io.heliograph.logql.page.LineTest;
 import io.heliograph.logql.page.StoredLabels;
 import io.heliograph.storage.aggregate.GroupNumbers;
 import io.heliograph.storage.page.BytesColumn;
@@ -14,6 +14,7 @@ import io.heliograph.storage.page.ColumnKey;
 import io.heliograph.storage.page.PageBuilder;
 import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.TimeRange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,11 @@ final class MemoryPage implements LinePage {
   }
 
   @Override
+  public TimeRange timeBounds() {
+    return TimeRange.closed(lines.getFirst().unixNanos(), lines.getLast().unixNanos());
+  }
+
+  @Override
   public LinePosition position(int row) {
     return new LinePosition(lines.get(row).unixNanos(), 0, indexes[row], 0);
   }
@@ -115,18 +121,17 @@ final class MemoryPage implements LinePage {
 
   /** Uses both forms of the test, and requires that they agree. */
   @Override
-  public RowSet matchingLines(
-      RowSet among, TextPredicate lineTest, Function<BytesColumn, RowSet> columnTest) {
+  public RowSet matchingLines(RowSet among, LineTest test) {
     RowSet found =
         among.where(row -> {
           LogLine line = lines.get(row);
-          return lineTest.matches(line.text(), line.offset(), line.offset() + line.length());
+          return test.line().matches(line.text(), line.offset(), line.offset() + line.length());
         });
     ColumnKey key = ColumnKey.intrinsic("line");
     try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
       lines.forEach(line -> builder.bytes(key).add(line.text(), line.offset(), line.length()));
       BytesColumn column = builder.snapshot().bytes(key);
-      RowSet entries = columnTest.apply(column);
+      RowSet entries = test.column().apply(column);
       assertThat(among.where(row -> entries.contains(column.entryOf(row)))).isEqualTo(found);
     }
     return found;

@@ -11,8 +11,8 @@ import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.syntax.GoNumbers;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireCursor;
-import io.heliograph.wire.WireWriter;
 import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.KeyValueList;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,7 +28,6 @@ final class BodyText {
   private static final long DECIMAL_SCALE = 1_000_000;
   private static final int LONG_LENGTH_MAX = 20;
 
-  private final WireWriter encoded = new WireWriter();
   private final ByteOutput text = new ByteOutput(256);
 
   /** One cursor for each level of nested messages. */
@@ -36,11 +35,20 @@ final class BodyText {
 
   /** The line of a row, valid until the next call. */
   ByteOutput render(RecordPage page, int row) {
-    page.writeBody(row, encoded.reset());
-    WireCursor body = cursor(0, encoded.array(), 0, encoded.size());
-    return body.nextField()
-        ? render(body.array(), body.offset(), body.length())
-        : render(encoded.array(), 0, 0);
+    byte[] value = page.body(row).toArray();
+    return render(value, 0, value.length);
+  }
+
+  /** The text of an encoded KeyValueList, valid until the next call. */
+  ByteOutput renderMap(byte[] map, int offset, int length) {
+    text.clear();
+    if (!list(1, true, map, offset, length)) {
+      text.clear();
+      KeyValueList parsed =
+          StoredOtlp.parse(KeyValueList.parser(), ByteString.copyFrom(map, offset, length));
+      append(AttributeNaming.text(AnyValue.newBuilder().setKvlistValue(parsed).build()));
+    }
+    return text;
   }
 
   /** The text of an encoded AnyValue, valid until the next call. */
@@ -56,7 +64,7 @@ final class BodyText {
   }
 
   private WireCursor cursor(int depth, byte[] message, int offset, int length) {
-    if (depth == cursors.size()) {
+    while (depth >= cursors.size()) {
       cursors.add(new WireCursor());
     }
     return cursors.get(depth).reset(message, offset, length);
@@ -83,7 +91,9 @@ final class BodyText {
       case OtlpTag.AnyValue.INT_VALUE -> integer(field.varint());
       case OtlpTag.AnyValue.DOUBLE_VALUE -> real(field.float64());
       case OtlpTag.AnyValue.ARRAY_VALUE, OtlpTag.AnyValue.KVLIST_VALUE -> {
-        return list(depth + 1, field) && !field.nextField();
+        boolean isMap = field.tag() == OtlpTag.AnyValue.KVLIST_VALUE;
+        return list(depth + 1, isMap, message, field.offset(), field.length())
+            && !field.nextField();
       }
       default -> {
         return false;
@@ -92,9 +102,8 @@ final class BodyText {
     return !field.nextField();
   }
 
-  private boolean list(int depth, WireCursor list) {
-    boolean isMap = list.tag() == OtlpTag.AnyValue.KVLIST_VALUE;
-    WireCursor element = cursor(depth, list.array(), list.offset(), list.length());
+  private boolean list(int depth, boolean isMap, byte[] message, int offset, int length) {
+    WireCursor element = cursor(depth, message, offset, length);
     text.u8(isMap ? '{' : '[');
     for (int count = 0; element.nextField(); count++) {
       if (count > 0) {

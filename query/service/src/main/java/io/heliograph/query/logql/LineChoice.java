@@ -6,6 +6,7 @@ import io.heliograph.logql.pipeline.LineSelector;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.TimeRange;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -40,7 +41,8 @@ public final class LineChoice implements RecordPredicate {
       worker = new Worker(selectors.get(), new RecordLinePage.Decoders());
     }
     // A selector does not compare positions, so the partition does not matter.
-    rows.and(worker.selector.select(new RecordLinePage(page, 0, worker.decoders), rows));
+    rows.and(
+        worker.selector.select(new RecordLinePage(page, 0, TimeRange.ALL, worker.decoders), rows));
     idle.add(worker);
   }
 }

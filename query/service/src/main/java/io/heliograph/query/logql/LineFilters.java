@@ -6,7 +6,9 @@ import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.answer.KnownKeys;
 import io.heliograph.logql.pipeline.LineFilterTranslation;
 import io.heliograph.logql.pipeline.LogSource;
+import io.heliograph.logql.pipeline.Pipeline;
 import io.heliograph.logql.syntax.Condition;
+import io.heliograph.logql.syntax.LogQuery;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.call.Call;
@@ -56,6 +58,10 @@ final class LineFilters {
 
   LineFilters(LogIndex index, Call call, TimeRange range) {
     this.keys = Suppliers.memoize(() -> index.knownKeys(call.tenant(), range, call.budget()));
+  }
+
+  Filter of(LogQuery query) {
+    return of(Pipeline.request(query, Long.MIN_VALUE, Long.MAX_VALUE, false));
   }
 
   Filter of(LogSource.Request request) {

@@ -1,5 +1,7 @@
 package io.heliograph.query.logql;
 
+import static java.util.Objects.requireNonNull;
+
 import io.heliograph.api.v1.ListLogStreamsRequest;
 import io.heliograph.api.v1.ListLogStreamsResponse;
 import io.heliograph.api.v1.LogLabels;
@@ -41,6 +43,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Answers LogQL queries from the log index. Thread-safe. */
 public final class LogqlQueries {
@@ -231,13 +234,20 @@ public final class LogqlQueries {
   public ListLogStreamsResponse streams(Call call, ListLogStreamsRequest request) {
     TimeRange range = Answers.range(request.getRange(), "range");
     LogQuery query = selection(FIELD, request.getQuery());
+    LineFilters filters = new LineFilters(index, call, range);
+    // Every stream has a service, so its labels alone decide these matchers.
+    Map<Boolean, List<LabelMatcher>> byIsService =
+        query.matchers().stream()
+            .collect(
+                Collectors.partitioningBy(matcher -> matcher.name().equals(RecordLabels.SERVICE)));
     LogStreams streams =
         index.streams(
             call.tenant(),
             range,
-            new LineFilters(index, call, range)
-                .of(Pipeline.request(query, range.startUnixNanos(), range.endUnixNanos(), true)),
+            filters.of(new LogQuery(requireNonNull(byIsService.get(true)), List.of())),
+            filters.of(new LogQuery(requireNonNull(byIsService.get(false)), query.stages())),
             call.budget());
+
     ListLogStreamsResponse.Builder response =
         ListLogStreamsResponse.newBuilder()
             .setStatistics(
@@ -269,9 +279,7 @@ public final class LogqlQueries {
       throw ApiErrors.invalid(
           field, "has distinct, which depends on the order (expected: filters)");
     }
-    Filter candidates =
-        new LineFilters(index, call, range)
-            .of(Pipeline.request(query, range.startUnixNanos(), range.endUnixNanos(), true));
+    Filter candidates = new LineFilters(index, call, range).of(query);
     Execution execution = new Execution(call.budget(), clock);
     return new LineChoice(candidates, () -> new LineSelector(query, execution));
   }

@@ -7,6 +7,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.Tally;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.search.TimeRange;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -67,7 +68,10 @@ final class RecordAccumulator<A extends LineAccumulator<A>>
   public void add(MatchedPage page) {
     budget.reading(page.page().rowCount());
     int matched =
-        lines.add(new RecordLinePage(page.page(), page.partition(), decoders), page.rows());
+        lines.add(
+            new RecordLinePage(
+                page.page(), page.partition(), TimeRange.of(page.summary()), decoders),
+            page.rows());
     // The scan counted all rows in the time range as matches.
     budget.rowsMatched((long) matched - page.rows().count());
   }

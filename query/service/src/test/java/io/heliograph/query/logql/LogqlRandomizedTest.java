@@ -7,6 +7,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.api.v1.AdminServiceGrpc.AdminServiceFutureStub;
 import io.heliograph.api.v1.DeleteLogRecordsRequest;
 import io.heliograph.api.v1.GetLogPatternsRequest;
+import io.heliograph.api.v1.ListLogStreamsRequest;
 import io.heliograph.api.v1.LogServiceGrpc.LogServiceBlockingStub;
 import io.heliograph.api.v1.QueriedLine;
 import io.heliograph.api.v1.QueryLogsRequest;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +110,7 @@ class LogqlRandomizedTest {
                     .map(LogqlRandomizedTest::line)
                     .toList());
         assertThat(reference.lines()).hasSize(sent);
+        checkStreams(api, reference);
         for (int i = 0; i < QUERIES; i++) {
           checkLines(api, reference, query());
           checkSeries(api, reference, metricQuery());
@@ -161,6 +164,21 @@ class LogqlRandomizedTest {
 
     assertThat(count).isPositive();
     return (int) count;
+  }
+
+  /** From the second round on, the counts of the older pages come from the cache. */
+  private void checkStreams(LogServiceBlockingStub api, RowByRow reference) {
+    String selector = one("{}", "{service_name=`GET`}", "{service_name=~`1|error`}");
+    Map<Map<String, String>, Long> actual = new HashMap<>();
+    api.listLogStreams(ListLogStreamsRequest.newBuilder().setQuery(selector).build())
+        .getStreamsList()
+        .forEach(stream -> actual.merge(stream.getLabelsMap(), stream.getLineCount(), Long::sum));
+    assertThat(actual)
+        .as(selector)
+        .isEqualTo(
+            reference.newestFirst(selector).stream()
+                .collect(
+                    Collectors.groupingBy(line -> line.stream().toMap(), Collectors.counting())));
   }
 
   private void checkLines(LogServiceBlockingStub api, RowByRow reference, String text) {

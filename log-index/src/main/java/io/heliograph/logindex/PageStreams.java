@@ -1,0 +1,91 @@
+package io.heliograph.logindex;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
+import com.google.common.primitives.Ints;
+import io.heliograph.logindex.answer.LogStream;
+import io.heliograph.logindex.answer.SharedMessage;
+import io.heliograph.logindex.record.BodiesOfType;
+import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.origin.OriginEncoder;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.PageKey;
+import io.heliograph.storage.search.ScannedPage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Counts the records and body bytes of a page by resource, and caches the counts of whole pages.
+ * Label and volume requests ask for the same counts again and again. Thread-safe.
+ */
+final class PageStreams {
+
+  private static final long CACHE_BYTES_MAX = 32 << 20;
+
+  /** Estimated memory of a cached page, and of each of its streams besides the resource. */
+  private static final int PAGE_BYTES = 160;
+
+  private static final int STREAM_BYTES = 36;
+
+  private record Cached(List<LogStream> streams, int sizeBytes) {}
+
+  /** Most resources occur in many pages. */
+  private final Interner<SharedMessage> resources = Interners.newWeakInterner();
+
+  /** A key names the rows of a page, which never change: a deletion writes a new file. */
+  private final Cache<PageKey, Cached> pages =
+      CacheBuilder.newBuilder()
+          .maximumWeight(CACHE_BYTES_MAX)
+          .expireAfterAccess(Duration.ofMinutes(30))
+          .<PageKey, Cached>weigher((_, cached) -> cached.sizeBytes)
+          .build();
+
+  /** The counts of all rows of a written page. */
+  @SuppressWarnings("ReferenceEquality") // The first page with a resource pays for its memory.
+  List<LogStream> ofWhole(ScannedPage scanned) {
+    Cached cached = pages.getIfPresent(scanned.key());
+    if (cached != null) {
+      return cached.streams;
+    }
+    RecordPage page = new RecordPage(scanned.open());
+    List<LogStream> streams = new ArrayList<>();
+    long sizeBytes = PAGE_BYTES;
+    for (LogStream stream : count(page, RowSet.all(page.rowCount()))) {
+      SharedMessage resource = resources.intern(stream.resource());
+      sizeBytes += STREAM_BYTES + (resource == stream.resource() ? resource.message().length() : 0);
+      streams.add(new LogStream(resource, stream.records(), stream.bodyBytes()));
+    }
+    pages.put(scanned.key(), new Cached(List.copyOf(streams), Ints.saturatedCast(sizeBytes)));
+    return streams;
+  }
+
+  /** The counts of some rows. */
+  static List<LogStream> count(RecordPage page, RowSet rows) {
+    int[] resourceOfRow = page.resources().toInts();
+    BodiesOfType strings = page.stringBodies();
+    int[] entries = strings.entriesByRow();
+    long[] records = new long[page.attributes(Level.RESOURCE).rowCount()];
+    long[] bodyBytes = new long[records.length];
+    for (int row : rows.toArray()) {
+      records[resourceOfRow[row]]++;
+      bodyBytes[resourceOfRow[row]] +=
+          entries[row] == BodiesOfType.NONE
+              ? page.bodyLength(row)
+              : strings.column().length(entries[row]);
+    }
+    OriginEncoder origins = page.origins();
+    return IntStream.range(0, records.length)
+        .filter(resource -> records[resource] > 0)
+        .mapToObj(resource ->
+            new LogStream(
+                SharedMessage.of(origins.resource(resource)),
+                records[resource],
+                bodyBytes[resource]))
+        .toList();
+  }
+}
