@@ -12,6 +12,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.engine.shard.PageStoreEnvironment;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.heliograph.storage.remote.SealedStore;
 import io.heliograph.storage.search.TimeRange;
@@ -40,6 +41,7 @@ final class LogIndexFixture implements AutoCloseable {
   static final long START_UNIX_NANOS = 1_700_000_000_000_000_000L;
 
   private static final long MEMORY_BYTES = 256L << 20;
+  private static final long COLUMN_CACHE_BYTES = 4L << 20;
 
   final VirtualClock clock = new VirtualClock(Instant.ofEpochSecond(0, START_UNIX_NANOS));
   final MemoryBudget memory = new MemoryBudget(MEMORY_BYTES);
@@ -71,6 +73,7 @@ final class LogIndexFixture implements AutoCloseable {
         config,
         directory,
         PageStoreEnvironment.onConsumerThread(clock, clock::nanoTime, memory, maintenance, 4)
+            .caching(new ColumnCache(COLUMN_CACHE_BYTES))
             .reading((object, stub) -> remote.open(object, stub)));
   }
 

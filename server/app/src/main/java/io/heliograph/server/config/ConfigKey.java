@@ -234,6 +234,11 @@ public enum ConfigKey {
       Kind.SIZE,
       "auto",
       "of all running queries; one more fails early; auto: a quarter of the heap"),
+  QUERY_COLUMN_CACHE_SIZE(
+      "query.column-cache-size",
+      Kind.SIZE,
+      "auto",
+      "for decompressed columns of spans and log records; auto: an eighth of the heap; 0: none"),
   QUERY_MAX_WAIT(
       "query.max-wait",
       Kind.DURATION,

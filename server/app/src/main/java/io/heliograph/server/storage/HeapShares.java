@@ -24,6 +24,13 @@ public record HeapShares(long heapBytes) {
         : settings.sizeBytes(ConfigKey.QUERY_MAX_MEMORY);
   }
 
+  /** The memory of the column cache, which the garbage collector may take back. */
+  long columnCacheBytes(Settings settings) {
+    return settings.isAuto(ConfigKey.QUERY_COLUMN_CACHE_SIZE)
+        ? heapBytes / 8
+        : settings.sizeBytes(ConfigKey.QUERY_COLUMN_CACHE_SIZE);
+  }
+
   /** The server-wide series limit that this server announces. */
   public SeriesCapacity series(Settings settings) {
     SeriesCapacity capacity = SeriesCapacity.of(heapBytes);

@@ -5,6 +5,7 @@ import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
 import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.GuardedClock;
+import io.heliograph.storage.page.ColumnCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +15,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Checks the machine's clock and free disk space once a second. Thread-safe. */
+/**
+ * Checks the machine's clock and free disk space once a second, and expires the column cache.
+ * Thread-safe.
+ */
 public final class HostWatch implements AutoCloseable {
 
   private final GuardedClock clock;
@@ -24,6 +28,7 @@ public final class HostWatch implements AutoCloseable {
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread = Thread.ofVirtual().name("host-watch").unstarted(this::run);
   private volatile Supplier<List<Long>> peerClocks = List::of;
+  private volatile ColumnCache columnCache = ColumnCache.NONE;
 
   /** Reads the last known time, and frees the reserve if the disk is full. */
   public HostWatch(Settings settings, Path root, InstantSource wallClock) throws IOException {
@@ -49,6 +54,7 @@ public final class HostWatch implements AutoCloseable {
   public void start(Storage storage) {
     clockWatch.resumeIfUnknown(storage.metrics().checkpointedUnixNanos());
     clockWatch.step();
+    columnCache = storage.columnCache();
     thread.start();
   }
 
@@ -58,10 +64,12 @@ public final class HostWatch implements AutoCloseable {
   }
 
   private void run() {
+    ColumnCacheExpiry expiry = new ColumnCacheExpiry(columnCache);
     do {
       clock.peers(peerClocks.get());
       clockWatch.step();
       reserve.step();
+      expiry.step();
     } while (!Uninterruptibles.awaitUninterruptibly(closing, 1, TimeUnit.SECONDS));
     clockWatch.save();
   }

@@ -15,6 +15,7 @@ import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.engine.shard.PageStoreEnvironment;
+import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.TraceStoreConfig;
@@ -46,18 +47,21 @@ public final class Storage implements AutoCloseable {
   private final IngestLog ingestLog;
   private final IngestLog underlyingLog;
   private final RetentionGuard guard;
+  private final ColumnCache columnCache;
 
   /**
    * How its parts behave.
    *
    * @param liveRowsBytes memory that spans and log records may take before they are in a page
+   * @param columnCacheBytes memory for decompressed columns of spans and log records
    */
   public record Config(
       FileIngestLogConfig ingestLog,
       TraceStoreConfig traces,
       LogIndexConfig logs,
       MetricStoreConfig metrics,
-      long liveRowsBytes) {}
+      long liveRowsBytes,
+      long columnCacheBytes) {}
 
   /**
    * The resources of its owner, who closes them afterwards.
@@ -113,6 +117,7 @@ public final class Storage implements AutoCloseable {
       MetricStore metrics,
       DocumentStore documents,
       IngestLog log,
+      ColumnCache columnCache,
       Environment environment) {
     this.open = open;
     this.root = root;
@@ -123,6 +128,7 @@ public final class Storage implements AutoCloseable {
     this.underlyingLog = log;
     this.ingestLog = new ReceivedTimeLog(log, environment.receivedTime());
     this.guard = environment.guard();
+    this.columnCache = columnCache;
   }
 
   /** Opens the log for stores that are open. */
@@ -180,7 +186,8 @@ public final class Storage implements AutoCloseable {
             environment.lanes(),
             environment.pagesAtOnce(),
             environment.remote(),
-            environment.guard());
+            environment.guard(),
+            new ColumnCache(config.columnCacheBytes()));
     TraceStore traces = open.add(TraceStore.open(config.traces(), directory.traces(), pages));
     LogIndex logs = open.add(LogIndex.open(config.logs(), directory.logs(), pages));
     MetricStore metrics =
@@ -196,7 +203,15 @@ public final class Storage implements AutoCloseable {
         open.add(DocumentStore.open(directory.documents(), nanoTime, environment.guard().disk()));
     IngestLog ingestLog = open.add(log.open(consumers(traces, logs, metrics, documents)));
     return new Storage(
-        open, directory.root(), traces, logs, metrics, documents, ingestLog, environment);
+        open,
+        directory.root(),
+        traces,
+        logs,
+        metrics,
+        documents,
+        ingestLog,
+        pages.columnCache(),
+        environment);
   }
 
   public Path root() {
@@ -214,6 +229,10 @@ public final class Storage implements AutoCloseable {
 
   public RetentionGuard guard() {
     return guard;
+  }
+
+  ColumnCache columnCache() {
+    return columnCache;
   }
 
   public TraceStore traces() {

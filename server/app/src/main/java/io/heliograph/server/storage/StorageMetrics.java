@@ -4,6 +4,7 @@ import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
 import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.GuardedClock;
+import io.heliograph.storage.page.ColumnCache;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.LongGaugeBuilder;
@@ -11,10 +12,11 @@ import io.opentelemetry.api.metrics.Meter;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The gauges of free disk space, store sizes and the clock. */
+/** The gauges of free disk space, store sizes, the column cache and the clock. */
 public final class StorageMetrics {
 
   private static final AttributeKey<String> STORE = AttributeKey.stringKey("store");
+  private static final AttributeKey<String> RESULT = AttributeKey.stringKey("result");
 
   private StorageMetrics() {}
 
@@ -43,6 +45,19 @@ public final class StorageMetrics {
         .buildWithCallback(measurement -> {
           GuardedClock.Reading now = host.clock().read();
           measurement.record((double) (now.own() - now.reference()) / 1e9);
+        });
+    register(meter, storage.columnCache());
+  }
+
+  private static void register(Meter meter, ColumnCache cache) {
+    bytes(meter, "heliograph.column_cache.size", "Heap that the column cache holds")
+        .buildWithCallback(measurement -> measurement.record(cache.sizeBytes()));
+    meter
+        .counterBuilder("heliograph.column_cache.reads")
+        .setDescription("Reads of columns and page directories")
+        .buildWithCallback(measurement -> {
+          measurement.record(cache.hits(), Attributes.of(RESULT, "hit"));
+          measurement.record(cache.misses(), Attributes.of(RESULT, "miss"));
         });
   }
 

@@ -29,7 +29,8 @@ public final class StoreConfigs {
         traces(settings),
         logs(settings),
         metrics(settings),
-        HEAP.liveRowsBytes());
+        HEAP.liveRowsBytes(),
+        HEAP.columnCacheBytes(settings));
   }
 
   private static FileIngestLogConfig ingestLog(Settings settings) {

@@ -102,7 +102,9 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
     this.notes = notes;
     this.position = new StorePosition(setup, notes);
     this.lanes = new StoreLanes<>(environment.threads(), position);
-    this.views = new StoreViews<>(shards, position, notes, environment.pagesAtOnce());
+    this.views =
+        new StoreViews<>(
+            shards, position, notes, environment.pagesAtOnce(), environment.columnCache());
     this.decidedNanos = environment.nanoTime().getAsLong();
   }
 

@@ -9,6 +9,7 @@ import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.shard.Shard;
 import io.heliograph.storage.engine.shard.ShardKey;
 import io.heliograph.storage.engine.shard.ShardRows;
+import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.view.ShardView;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ final class StoreViews<R extends ShardRows> {
   private final StorePosition position;
   private final LogNotes notes;
   private final int pagesAtOnce;
+  private final ColumnCache columnCache;
 
   /** By log partition: what frames the store waits for since it was opened. */
   private final Map<Integer, Awaited> awaited = new ConcurrentHashMap<>();
@@ -56,11 +58,13 @@ final class StoreViews<R extends ShardRows> {
       ConcurrentNavigableMap<ShardKey, Shard<R>> shards,
       StorePosition position,
       LogNotes notes,
-      int pagesAtOnce) {
+      int pagesAtOnce,
+      ColumnCache columnCache) {
     this.shards = shards;
     this.position = position;
     this.notes = notes;
     this.pagesAtOnce = pagesAtOnce;
+    this.columnCache = columnCache;
   }
 
   /** The store was opened or rolled back, and has found this damage. */
@@ -124,7 +128,7 @@ final class StoreViews<R extends ShardRows> {
       }
     }
     return new SearchSnapshot(
-        ends, missing, notes::missing, List.copyOf(views.values()), pagesAtOnce);
+        ends, missing, notes::missing, List.copyOf(views.values()), pagesAtOnce, columnCache);
   }
 
   private Map<Shard<R>, ShardView> views(String tenant, Predicate<Lane> isRead) {

@@ -89,6 +89,11 @@ final class ChannelFile implements ReadableFile {
   }
 
   @Override
+  public boolean isClosed() {
+    return closed;
+  }
+
+  @Override
   public void close() {
     synchronized (lock) {
       closed = true;

@@ -55,6 +55,11 @@ final class MappedFile implements ReadableFile {
   }
 
   @Override
+  public boolean isClosed() {
+    return !arena.scope().isAlive();
+  }
+
+  @Override
   public void close() {
     if (arena.scope().isAlive()) {
       arena.close();

@@ -35,6 +35,11 @@ public interface ReadableFile extends AutoCloseable {
    */
   void read(long position, byte[] target, int targetOffset, int length);
 
+  /** Whether the file is known to be closed, so that data cached from it is of no more use. */
+  default boolean isClosed() {
+    return false;
+  }
+
   @Override
   void close();
 }

@@ -70,6 +70,17 @@ public final class BytesColumn {
     return new BytesColumn(data, offsets, width, entryCount, null, ofValues, ofValues.count());
   }
 
+  /** Decompresses all entries, and returns the memory of the column in bytes. */
+  long decompress() {
+    long referenceBytes = references == null ? 0 : references.stored().sizeBytes();
+    return data().length + (long) Integer.BYTES * offsets.length + referenceBytes;
+  }
+
+  /** The column for another thread, after {@link #decompress}. This one must not be read. */
+  BytesColumn view() {
+    return references == null ? this : withReferences(new LongColumn(references.stored()));
+  }
+
   /** Number of values. */
   public int count() {
     return count;

@@ -17,6 +17,7 @@ import io.heliograph.storage.page.codec.SectionReader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -33,21 +34,39 @@ public final class EncodedPage implements PageReader {
   /** Longer pages are not read as a whole: their few long values may be of no interest. */
   private static final int READ_AHEAD_MAX = 1 << 20;
 
+  /** Marks a column that the reader has asked for, so that no other thread decodes it. */
+  private static final Object TAKEN = new Object();
+
   private final ReadableFile file;
   private final long start;
   private final int length;
   private final DecodeMeter meter;
-  private PageDirectory columns = PageDirectory.EMPTY;
-  private int rowCount;
+  private final ColumnCache cache;
+  private final PageDirectory columns;
 
-  /** All bytes of the page, if it was read ahead. */
-  private byte @Nullable [] whole;
+  /** By the place of a column: its values, once they were asked for. */
+  private final @Nullable Object[] values;
 
-  private EncodedPage(ReadableFile file, long start, int length, DecodeMeter meter) {
+  private @Nullable Prefetch prefetch;
+
+  /**
+   * A page that was read ahead.
+   *
+   * @param decoded by the place of a column: its values as another thread has decoded them, or
+   *     {@link #TAKEN}
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Prefetch(byte[] page, AtomicReferenceArray<@Nullable Object> decoded) {}
+
+  private EncodedPage(
+      ReadableFile file, long start, int length, DecodeMeter meter, ColumnCache cache) {
     this.file = file;
     this.start = start;
     this.length = length;
     this.meter = meter;
+    this.cache = cache;
+    this.columns = directory();
+    this.values = new Object[columns.columnCount()];
   }
 
   /**
@@ -56,24 +75,35 @@ public final class EncodedPage implements PageReader {
    * @throws CorruptFileException if that is no undamaged page
    */
   public static EncodedPage open(ReadableFile file, long offset, int length, DecodeMeter meter) {
-    EncodedPage page = new EncodedPage(file, offset, length, meter);
-    return Decoding.at(
-        file.path(),
-        offset,
-        () -> {
-          page.readDirectory();
-          return page;
-        });
+    return open(file, offset, length, meter, ColumnCache.NONE);
   }
 
-  private void readDirectory() {
+  /** The same through a cache. The meter is charged for cached columns too. */
+  public static EncodedPage open(
+      ReadableFile file, long offset, int length, DecodeMeter meter, ColumnCache cache) {
+    return new EncodedPage(file, offset, length, meter, cache);
+  }
+
+  private PageDirectory directory() {
+    ColumnCache.Key key = new ColumnCache.Key(file, start);
+    if (cache.find(key) instanceof PageDirectory cached) {
+      return cached;
+    }
+    PageDirectory directory = Decoding.at(file.path(), start, this::readDirectory);
+    if (cache.admits(key, directory.sizeBytes())) {
+      cache.add(key, directory, directory.sizeBytes());
+    }
+    return directory;
+  }
+
+  private PageDirectory readDirectory() {
     byte[] head = read(0, Math.min(FIRST_READ, length));
     ByteInput in = new ByteInput(head, 0, head.length);
     checkFixed("magic", in.u32(), PageLayout.MAGIC);
     checkVersion(in.u8());
     int codec = in.u8();
     in.skip(2);
-    rowCount = in.u32();
+    int rowCount = in.u32();
     int columnCount = in.u32();
     int stored = in.u32();
     int raw = in.u32();
@@ -85,11 +115,13 @@ public final class EncodedPage implements PageReader {
     int columnsOffset = PageLayout.HEADER_LENGTH + stored;
     byte[] all = columnsOffset <= head.length ? head : read(0, columnsOffset);
     checkFixed("crc32c of the directory", headChecksum(all, stored), crc);
-    columns = new PageDirectory(directory(all, codec, stored, raw), columnCount, columnsOffset);
-    if (columns.end() != length) {
+    PageDirectory directory =
+        new PageDirectory(content(all, codec, stored, raw), rowCount, columnCount, columnsOffset);
+    if (directory.end() != length) {
       throw new DamagedBytesException(
-          "page length: " + length + " (expected: " + columns.end() + ")");
+          "page length: " + length + " (expected: " + directory.end() + ")");
     }
+    return directory;
   }
 
   private static int headChecksum(byte[] head, int stored) {
@@ -99,7 +131,7 @@ public final class EncodedPage implements PageReader {
     return (int) crc.getValue();
   }
 
-  private static ByteInput directory(byte[] head, int codec, int stored, int raw) {
+  private static ByteInput content(byte[] head, int codec, int stored, int raw) {
     ByteInput content = new ByteInput(head, PageLayout.HEADER_LENGTH, stored);
     if (codec == SectionLayout.SECTION_RAW) {
       return content;
@@ -109,13 +141,13 @@ public final class EncodedPage implements PageReader {
 
   @Override
   public int rowCount() {
-    return rowCount;
+    return columns.rowCount();
   }
 
   @Override
   public List<ColumnEntry> columns() {
     return IntStream.range(0, columns.columnCount())
-        .mapToObj(place -> columns.column(place).entry)
+        .mapToObj(place -> columns.column(place).entry())
         .toList();
   }
 
@@ -132,8 +164,8 @@ public final class EncodedPage implements PageReader {
   public void verify() {
     for (int place = 0; place < columns.columnCount(); place++) {
       Column column = columns.column(place);
-      if (decode(column) instanceof BytesColumn values) {
-        Decoding.at(file.path(), start + column.offset, values::verified);
+      if (load(column) instanceof BytesColumn bytes) {
+        Decoding.at(file.path(), start + column.offset(), bytes::verified);
       }
     }
   }
@@ -144,20 +176,27 @@ public final class EncodedPage implements PageReader {
     if (length > READ_AHEAD_MAX) {
       return ColumnsAhead.NONE;
     }
-    byte[] bytes = read(0, length);
-    whole = bytes;
     Deque<Column> left = new ArrayDeque<>(columns.columnCount());
     for (int place = 0; place < columns.columnCount(); place++) {
-      left.add(columns.column(place));
+      Column column = columns.column(place);
+      if (values[place] == null && !cache.contains(key(column))) {
+        left.add(column);
+      }
     }
-    return () -> !left.isEmpty() && decodeAhead(left.removeLast(), bytes);
+    if (left.isEmpty()) {
+      return ColumnsAhead.NONE;
+    }
+    Prefetch whole = new Prefetch(read(0, length), new AtomicReferenceArray<>(values.length));
+    prefetch = whole;
+    return () -> !left.isEmpty() && decodeAhead(left.removeLast(), whole);
   }
 
   /** On any thread. Damage ends it, and is found again by the reader if it needs the column. */
-  private boolean decodeAhead(Column column, byte[] page) {
+  private boolean decodeAhead(Column column, Prefetch whole) {
     try {
-      if (!column.isAsked && column.entry.rawBytes() <= READ_AHEAD_MAX) {
-        column.ahead = decode(column, page, column.offset);
+      int place = column.place();
+      if (whole.decoded().get(place) == null && column.entry().rawBytes() <= READ_AHEAD_MAX) {
+        whole.decoded().compareAndSet(place, null, decode(column, whole.page(), column.offset()));
       }
       return true;
     } catch (CorruptFileException e) {
@@ -171,37 +210,56 @@ public final class EncodedPage implements PageReader {
     if (column == null) {
       return empty;
     }
-    Object values = column.values;
-    if (values == null) {
-      values = decode(column);
-      column.values = values;
+    Object found = values[column.place()];
+    if (found == null) {
+      found = load(column);
+      values[column.place()] = found;
     }
-    checkState(type.isInstance(values), "column %s is %s", key, column.entry.kind());
-    return type.cast(values);
+    checkState(type.isInstance(found), "column %s is %s", key, column.entry().kind());
+    return type.cast(found);
+  }
+
+  private Object load(Column column) {
+    meter.decoding(column.entry().rawBytes());
+    Object ahead = prefetch == null ? null : prefetch.decoded().getAndSet(column.place(), TAKEN);
+    ColumnCache.Key key = key(column);
+    if (cache.find(key) instanceof SharedColumn cached) {
+      return cached.forReader();
+    }
+    if (cache.admits(key, column.entry().rawBytes())) {
+      return loadIntoCache(column, key).forReader();
+    }
+    if (ahead != null && !ahead.equals(TAKEN)) {
+      return ahead;
+    }
+    return prefetch == null ? decode(column) : decode(column, prefetch.page(), column.offset());
+  }
+
+  private ColumnCache.Key key(Column column) {
+    return new ColumnCache.Key(file, start + column.offset());
+  }
+
+  /* From the column's own bytes: values that refer to a prefetched page would retain all of it. */
+  private SharedColumn loadIntoCache(Column column, ColumnCache.Key key) {
+    Object decoded = decode(column);
+    SharedColumn shared = Decoding.at(file.path(), key.offset(), () -> SharedColumn.of(decoded));
+    cache.add(key, shared, shared.sizeBytes());
+    return shared;
   }
 
   private Object decode(Column column) {
-    ColumnEntry entry = column.entry;
-    meter.decoding(entry.rawBytes());
-    column.isAsked = true;
-    Object ahead = column.ahead;
-    if (ahead != null) {
-      return ahead;
-    }
-    return whole == null
-        ? decode(column, read(column.offset, entry.storedBytes()), 0)
-        : decode(column, whole, column.offset);
+    return decode(column, read(column.offset(), column.entry().storedBytes()), 0);
   }
 
   private Object decode(Column column, byte[] source, int offset) {
-    return Decoding.at(file.path(), start + column.offset, () -> values(column, source, offset));
+    return Decoding.at(file.path(), start + column.offset(), () -> values(column, source, offset));
   }
 
   private static Object values(Column column, byte[] source, int offset) {
-    ColumnEntry entry = column.entry;
-    if (Checksum.of(source, offset, entry.storedBytes()) != column.crc) {
+    ColumnEntry entry = column.entry();
+    if (Checksum.of(source, offset, entry.storedBytes()) != column.crc()) {
       throw new DamagedBytesException(
-          "crc32c of column " + entry.key() + " (expected: " + column.crc + ")");
+          "crc32c of column " + entry.key() + " (expected: " + column.crc() + ")");
     }
     SectionReader in = new SectionReader(source, offset, entry.storedBytes());
     int count = entry.count();
@@ -209,10 +267,10 @@ public final class EncodedPage implements PageReader {
       case LONG -> LongColumn.read(in, count);
       case DOUBLE ->
           new DoubleColumn(
-              DoubleCodec.decode(column.encoding, entry.distinctCount(), in, count), count);
+              DoubleCodec.decode(column.encoding(), entry.distinctCount(), in, count), count);
       case BITS -> new BitColumn(BitCodec.decode(in, count), count);
       case BYTES, FIXED ->
-          BytesCodec.decode(column.encoding, (int) entry.min(), entry.distinctCount(), in, count);
+          BytesCodec.decode(column.encoding(), (int) entry.min(), entry.distinctCount(), in, count);
     };
   }
 

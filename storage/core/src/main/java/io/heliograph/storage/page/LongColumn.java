@@ -48,6 +48,10 @@ public final class LongColumn {
     return new LongColumn(values, values.length);
   }
 
+  StoredIntegers stored() {
+    return stored;
+  }
+
   public int count() {
     return count;
   }
@@ -108,6 +112,33 @@ public final class LongColumn {
     }
   }
 
+  /** Shows all values in order, as runs or blocks, without an array for all of them. */
+  public void scan(StoredIntegers.Visitor visitor) {
+    stored.scan(visitor);
+  }
+
+  /** The places whose values are in {@code [least, greatest]}. */
+  public RowSet between(long least, long greatest) {
+    RowSet places = RowSet.none(count);
+    if (least <= greatest) {
+      stored.scan(
+          new StoredIntegers.Visitor() {
+            @Override
+            public void run(long value, int from, int to) {
+              if (value >= least && value <= greatest) {
+                places.add(from, to);
+              }
+            }
+
+            @Override
+            public void block(long[] block, int size, int first) {
+              RowSet.findBetween(least, greatest, block, size, places, first);
+            }
+          });
+    }
+    return places;
+  }
+
   /** As {@link #in(RowSet)}, but places outside {@code among} may be missing. */
   public RowSet in(RowSet numbers, RowSet among) {
     return among.isSparse() ? among.where(i -> numbers.contains((int) at(i))) : in(numbers);
@@ -115,6 +146,9 @@ public final class LongColumn {
 
   /** The places whose values are in a set of numbers. */
   public RowSet in(RowSet numbers) {
+    if (!numbers.isEmpty() && numbers.isFull()) {
+      return RowSet.all(count);
+    }
     RowSet places = RowSet.none(count);
     if (!numbers.isEmpty()) {
       stored.scan(

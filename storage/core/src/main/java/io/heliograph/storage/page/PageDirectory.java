@@ -8,39 +8,27 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Which columns an encoded page has, and where. A page has a hundred of them and more, and a search
- * reads a few, so an entry is read when its column is asked for. Confined to the thread that reads
- * the page.
+ * reads a few, so an entry is read when its column is asked for. Thread-safe: threads that read an
+ * entry at the same time create equal, immutable objects.
  */
 final class PageDirectory {
 
-  /** An entry with what is needed to read the column, and its values when it was read. */
-  static final class Column {
-    final ColumnEntry entry;
-    final int encoding;
-    final int offset;
-    final int crc;
-    @Nullable Object values;
-
-    /** Whether the page's reader has asked for it. */
-    volatile boolean isAsked;
-
-    /** The values as another thread has decoded them, which has no more to do with them. */
-    volatile @Nullable Object ahead;
-
-    private Column(ColumnEntry entry, int encoding, int offset, int crc) {
-      this.entry = entry;
-      this.encoding = encoding;
-      this.offset = offset;
-      this.crc = crc;
-    }
-  }
+  /**
+   * An entry with what is needed to read the column.
+   *
+   * @param place of the column among those of the page
+   * @param offset of the column in the page
+   */
+  record Column(ColumnEntry entry, int place, int encoding, int offset, int crc) {}
 
   /** Up to so many columns, looking through them is faster than a table. */
   private static final int SCANNED_MAX = 512;
 
-  static final PageDirectory EMPTY = new PageDirectory(new ByteInput(new byte[0], 0, 0), 0, 0);
+  /** Memory per column: its numbers here, and an entry that was read. */
+  private static final int COLUMN_BYTES = 160;
 
   private final ByteInput content;
+  private final int rowCount;
 
   /** By column: where its entry begins. */
   private final int[] entries;
@@ -56,7 +44,7 @@ final class PageDirectory {
   /**
    * The columns by their names, where there are too many to look through; made when it is needed.
    */
-  private @Nullable Map<ColumnKey, Column> names;
+  private volatile @Nullable Map<ColumnKey, Column> names;
 
   private final int end;
 
@@ -64,12 +52,13 @@ final class PageDirectory {
    * @param offset of the first column in the page
    * @throws DamagedBytesException if the content is not so many entries
    */
-  PageDirectory(ByteInput content, int columnCount, int offset) {
+  PageDirectory(ByteInput content, int rowCount, int columnCount, int offset) {
     if (columnCount < 0 || columnCount > content.remaining()) {
       throw new DamagedBytesException(
           "columns: " + columnCount + " (expected: <= " + content.remaining() + ")");
     }
     this.content = content;
+    this.rowCount = rowCount;
     this.entries = new int[columnCount];
     this.offsets = new int[columnCount];
     this.tags = new int[columnCount];
@@ -113,6 +102,14 @@ final class PageDirectory {
     return end;
   }
 
+  int rowCount() {
+    return rowCount;
+  }
+
+  long sizeBytes() {
+    return content.array().length + (long) COLUMN_BYTES * columnCount();
+  }
+
   int columnCount() {
     return entries.length;
   }
@@ -135,7 +132,7 @@ final class PageDirectory {
     byte[] name = key.name().unsafeArray();
     int tag = tag(key.family(), name, 0, name.length);
     for (int place = 0; place < tags.length; place++) {
-      if (tags[place] == tag && column(place).entry.key().equals(key)) {
+      if (tags[place] == tag && column(place).entry().key().equals(key)) {
         return column(place);
       }
     }
@@ -148,7 +145,7 @@ final class PageDirectory {
       known = HashMap.newHashMap(columnCount());
       for (int place = 0; place < columnCount(); place++) {
         Column column = column(place);
-        known.putIfAbsent(column.entry.key(), column);
+        known.putIfAbsent(column.entry().key(), column);
       }
       names = known;
     }
@@ -170,6 +167,6 @@ final class PageDirectory {
     long min = in.zigzag();
     ColumnEntry entry =
         new ColumnEntry(key, kind, count, stored, raw, distinct, min, min + in.varint());
-    return new Column(entry, encoding, offsets[place], in.u32());
+    return new Column(entry, place, encoding, offsets[place], in.u32());
   }
 }

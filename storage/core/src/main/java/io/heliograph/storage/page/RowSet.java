@@ -63,6 +63,19 @@ public final class RowSet {
     }
   }
 
+  /** As {@link #findIn}, for the numbers in {@code [least, greatest]}, which is not empty. */
+  static void findBetween(
+      long least, long greatest, long[] numbers, int count, RowSet places, int first) {
+    long width = greatest - least + Long.MIN_VALUE;
+    for (int from = 0; from < count; from += Long.SIZE) {
+      long word = 0;
+      for (int i = Math.min(count, from + Long.SIZE) - 1; i >= from; i--) {
+        word = (word << 1) | (numbers[i] - least + Long.MIN_VALUE <= width ? 1 : 0);
+      }
+      places.words[(first + from) >>> 6] = word;
+    }
+  }
+
   public void add(int row) {
     checkIndex(row, size);
     words[row >>> 6] |= 1L << row;
@@ -71,15 +84,17 @@ public final class RowSet {
   /** Adds neighbouring rows, from the first one to the one before {@code to}. */
   public void add(int from, int to) {
     checkFromToIndex(from, to, size);
-    int row = from;
-    for (; row < to && (row & 63) != 0; row++) {
-      add(row);
+    if (from == to) {
+      return;
     }
-    for (; row + Long.SIZE <= to; row += Long.SIZE) {
-      words[row >>> 6] = -1L;
-    }
-    for (; row < to; row++) {
-      add(row);
+    int first = from >>> 6;
+    int last = (to - 1) >>> 6;
+    if (first == last) {
+      words[first] |= (-1L << from) & (-1L >>> -to);
+    } else {
+      words[first] |= -1L << from;
+      Arrays.fill(words, first + 1, last, -1L);
+      words[last] |= -1L >>> -to;
     }
   }
 
@@ -103,6 +118,11 @@ public final class RowSet {
       }
     }
     return true;
+  }
+
+  /** Whether every row is in the set. */
+  public boolean isFull() {
+    return count() == size;
   }
 
   /** The least row at or above {@code from} in the set, or -1. */
@@ -171,6 +191,24 @@ public final class RowSet {
       rank += Long.bitCount(words[index]);
     }
     return chosen;
+  }
+
+  /** The inverse of {@link #ranked}: the ranks in this set of its rows that are in another one. */
+  public RowSet ranksOf(RowSet rows) {
+    checkSameSize(rows);
+    RowSet ranks = none(count());
+    int rank = 0;
+    for (int index = 0; index < words.length; index++) {
+      long chosen = Long.compress(rows.words[index], words[index]);
+      if (chosen != 0) {
+        ranks.words[rank >>> 6] |= chosen << rank;
+        if ((rank & 63) != 0 && chosen >>> -rank != 0) {
+          ranks.words[(rank >>> 6) + 1] |= chosen >>> -rank;
+        }
+      }
+      rank += Long.bitCount(words[index]);
+    }
+    return ranks;
   }
 
   /** 64 members from {@code first} on. */

@@ -8,6 +8,7 @@ import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageIndexReader;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.Tally;
+import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.page.EncodedPage;
 import io.heliograph.storage.partition.format.PageFileLayout;
@@ -157,7 +158,12 @@ public final class PartitionReader {
 
   /** Opens a page of the page file, committed or not. */
   public EncodedPage open(PageAddress page, DecodeMeter meter) {
-    return EncodedPage.open(
-        pages, page.offset() + PageFileLayout.FRAME_HEADER_LENGTH, page.length(), meter);
+    return open(page, meter, ColumnCache.NONE);
+  }
+
+  /** The same through a cache. */
+  public EncodedPage open(PageAddress page, DecodeMeter meter, ColumnCache cache) {
+    long offset = page.offset() + PageFileLayout.FRAME_HEADER_LENGTH;
+    return EncodedPage.open(pages, offset, page.length(), meter, cache);
   }
 }

@@ -7,6 +7,7 @@ import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.Tally;
 import io.heliograph.storage.index.UncommittedPage;
 import io.heliograph.storage.page.ByteHash;
+import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.format.PartitionState;
@@ -85,6 +86,7 @@ public final class PageScan {
   private final TimeRange range;
   private final ScanOrder order;
   private final SearchBudget budget;
+  private final ColumnCache cache;
   private final Queue<Step> steps;
   private final MissingParts damage;
   private final Comparator<Step> first;
@@ -100,11 +102,13 @@ public final class PageScan {
       TimeRange range,
       ScanOrder order,
       SearchBudget budget,
+      ColumnCache cache,
       MissingParts damage) {
     this.choice = choice;
     this.range = range;
     this.order = order;
     this.budget = budget;
+    this.cache = cache;
     this.damage = damage;
     Comparator<PageSummary> pageOrder = pageOrder(order);
     this.first =
@@ -133,6 +137,7 @@ public final class PageScan {
     this.range = all.range;
     this.order = ScanOrder.SCATTERED;
     this.budget = all.budget;
+    this.cache = all.cache;
     this.damage = all.damage;
     this.first = all.first;
     this.steps = new ArrayDeque<>();
@@ -181,7 +186,7 @@ public final class PageScan {
   void add(PartitionReader partition, UncommittedPage page) {
     if (meets(page.summary()) && choice.choose(partition, page)) {
       budget.candidatePages(1);
-      add(new WrittenPage(partition, page.address(), _ -> page.tally(), budget));
+      add(new WrittenPage(partition, page.address(), _ -> page.tally(), budget, cache));
     }
   }
 
@@ -331,7 +336,7 @@ public final class PageScan {
       add(
           partition.isEvicted()
               ? new EvictedPage(partition, page, budget, readAhead)
-              : new WrittenPage(partition, page, tallies, budget));
+              : new WrittenPage(partition, page, tallies, budget, cache));
     }
   }
 }

@@ -5,6 +5,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.Tally;
+import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.summary.TermProbe;
 import io.heliograph.storage.view.Holdings;
@@ -37,6 +38,7 @@ public final class SearchSnapshot implements AutoCloseable {
   private volatile boolean hasSubject;
   private final List<ShardView> views;
   private final int pagesAtOnce;
+  private final ColumnCache cache;
   private final Queue<PagesAhead<?>> evaluated = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -51,12 +53,14 @@ public final class SearchSnapshot implements AutoCloseable {
       List<String> missing,
       Function<TimeRange, List<String>> missingFrames,
       List<ShardView> views,
-      int pagesAtOnce) {
+      int pagesAtOnce,
+      ColumnCache cache) {
     this.applied = applied;
     this.missing = new MissingParts(missing);
     this.missingFrames = missingFrames;
     this.views = List.copyOf(views);
     this.pagesAtOnce = pagesAtOnce;
+    this.cache = cache;
   }
 
   /**
@@ -138,7 +142,7 @@ public final class SearchSnapshot implements AutoCloseable {
 
   public PageScan scan(PageChoice choice, TimeRange range, ScanOrder order, SearchBudget budget) {
     gapsOfScans.addAll(missingFrames.apply(range));
-    PageScan scan = new PageScan(choice, range, order, budget, missing);
+    PageScan scan = new PageScan(choice, range, order, budget, cache, missing);
     for (ShardView view : views) {
       view.forEachPartition(scan::add);
       view.uncommitted()

@@ -4,6 +4,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.Tally;
+import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.PartitionReader;
 import java.util.function.Function;
@@ -16,16 +17,19 @@ final class WrittenPage implements PageScan.PageStep {
   private final PageAddress address;
   private final Function<PageAddress, Tally> tallies;
   private final SearchBudget budget;
+  private final ColumnCache cache;
 
   WrittenPage(
       PartitionReader partition,
       PageAddress address,
       Function<PageAddress, Tally> tallies,
-      SearchBudget budget) {
+      SearchBudget budget,
+      ColumnCache cache) {
     this.partition = partition;
     this.address = address;
     this.tallies = tallies;
     this.budget = budget;
+    this.cache = cache;
   }
 
   @Override
@@ -51,7 +55,7 @@ final class WrittenPage implements PageScan.PageStep {
   @Override
   public PageReader open() {
     budget.pageDecoded();
-    return partition.open(address, budget);
+    return partition.open(address, budget, cache);
   }
 
   /** The same page is equal in all scans of a search. */

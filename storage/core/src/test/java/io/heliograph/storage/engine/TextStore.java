@@ -13,6 +13,7 @@ import io.heliograph.storage.engine.shard.PageStoreEnvironment;
 import io.heliograph.storage.engine.shard.Shard;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.remote.RemoteObjects;
@@ -104,7 +105,8 @@ final class TextStore implements AutoCloseable {
             threads == null ? LaneThreads.ofConsumer(maintenance::add) : threads,
             4,
             remote,
-            guard);
+            guard,
+            new ColumnCache(1 << 20));
     this.store =
         PageStore.open(
             "texts", directory, config, environment, lane -> new TextRows(), LogNotes.NONE);

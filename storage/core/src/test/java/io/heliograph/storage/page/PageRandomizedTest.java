@@ -33,6 +33,10 @@ class PageRandomizedTest {
         ByteBuffer encoded = builder.encode();
         try (ReadableFile file = MemoryFile.of(encoded)) {
           check(EncodedPage.open(file, 0, encoded.remaining(), DecodeMeter.NONE), rows);
+          ColumnCache cache = new ColumnCache(random.nextInt(1, 200_000));
+          for (int read = 0; read < 3; read++) {
+            check(EncodedPage.open(file, 0, encoded.remaining(), DecodeMeter.NONE, cache), rows);
+          }
         }
         Map<ColumnKey, List<Object>> before = new LinkedHashMap<>(expected);
         boolean readOn = random.nextBoolean();

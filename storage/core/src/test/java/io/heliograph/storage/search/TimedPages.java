@@ -2,6 +2,7 @@ package io.heliograph.storage.search;
 
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.view.LiveSource;
 import io.heliograph.storage.view.SealedReaders;
@@ -32,6 +33,6 @@ public final class TimedPages {
     ShardView view =
         new ShardView(0, 0, new SealedReaders(List.of()), List.of(), Optional.empty(), rows);
     return new SearchSnapshot(
-        LogEnds.NONE, List.of(), range -> List.of(), List.of(view), pagesAtOnce);
+        LogEnds.NONE, List.of(), range -> List.of(), List.of(view), pagesAtOnce, ColumnCache.NONE);
   }
 }

@@ -60,7 +60,8 @@ final class SmallStorage {
             10,
             Duration.ofHours(1),
             64 << 10),
-        16 << 10);
+        16 << 10,
+        256 << 10);
   }
 
   private static PageStoreConfig pages(long liveBytes, Duration checkpointInterval) {

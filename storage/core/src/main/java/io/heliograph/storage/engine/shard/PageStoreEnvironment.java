@@ -3,6 +3,7 @@ package io.heliograph.storage.engine.shard;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.lane.LaneThreads;
+import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
@@ -19,6 +20,7 @@ import java.util.function.LongSupplier;
  *     order each time
  * @param remote reads the data of evicted partitions
  * @param guard the trusted time and the free disk space
+ * @param columnCache for the local pages that queries read
  */
 public record PageStoreEnvironment(
     InstantSource clock,
@@ -27,9 +29,10 @@ public record PageStoreEnvironment(
     LaneThreads threads,
     int pagesAtOnce,
     RemoteObjects remote,
-    RetentionGuard guard) {
+    RetentionGuard guard,
+    ColumnCache columnCache) {
 
-  /** One that trusts the log's time, on a disk that never fills. */
+  /** One that trusts the log's time, on a disk that never fills, without a cache. */
   public PageStoreEnvironment(
       InstantSource clock,
       LongSupplier nanoTime,
@@ -37,7 +40,15 @@ public record PageStoreEnvironment(
       LaneThreads threads,
       int pagesAtOnce,
       RemoteObjects remote) {
-    this(clock, nanoTime, memory, threads, pagesAtOnce, remote, RetentionGuard.none());
+    this(
+        clock,
+        nanoTime,
+        memory,
+        threads,
+        pagesAtOnce,
+        remote,
+        RetentionGuard.none(),
+        ColumnCache.NONE);
   }
 
   /**
@@ -58,6 +69,13 @@ public record PageStoreEnvironment(
 
   /** The same with another way to evicted partitions. */
   public PageStoreEnvironment reading(RemoteObjects objects) {
-    return new PageStoreEnvironment(clock, nanoTime, memory, threads, pagesAtOnce, objects, guard);
+    return new PageStoreEnvironment(
+        clock, nanoTime, memory, threads, pagesAtOnce, objects, guard, columnCache);
+  }
+
+  /** The same with a column cache. */
+  public PageStoreEnvironment caching(ColumnCache cache) {
+    return new PageStoreEnvironment(
+        clock, nanoTime, memory, threads, pagesAtOnce, remote, guard, cache);
   }
 }

@@ -43,6 +43,11 @@ final class IntegerRuns implements StoredIntegers {
   }
 
   @Override
+  public long sizeBytes() {
+    return (long) (Long.BYTES + Integer.BYTES) * ends.length;
+  }
+
+  @Override
   public long at(int index) {
     int found = Arrays.binarySearch(ends, index + 1);
     return values[found < 0 ? -found - 1 : found];

@@ -51,6 +51,11 @@ final class PackedIntegers implements StoredIntegers {
   }
 
   @Override
+  public long sizeBytes() {
+    return source.length + (long) (Integer.BYTES + Long.BYTES + 1) * starts.length;
+  }
+
+  @Override
   public long at(int index) {
     int block = index / IntegerCodec.BLOCK;
     int place = index % IntegerCodec.BLOCK;

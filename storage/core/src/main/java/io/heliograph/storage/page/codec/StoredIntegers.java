@@ -6,6 +6,9 @@ public sealed interface StoredIntegers
 
   int count();
 
+  /** The memory that they take. */
+  long sizeBytes();
+
   /** One of them; several times the cost of looking into what {@link #unpack()} returns. */
   long at(int index);
 
@@ -35,6 +38,11 @@ public sealed interface StoredIntegers
   /** The first {@code count} values of an array, which is not copied. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Unpacked(long[] values, int count) implements StoredIntegers {
+
+    @Override
+    public long sizeBytes() {
+      return (long) Long.BYTES * values.length;
+    }
 
     @Override
     public long at(int index) {

@@ -1,0 +1,181 @@
+package io.heliograph.storage.page;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.hash.BloomFilter;
+import com.google.common.hash.Funnels;
+import io.heliograph.storage.file.ReadableFile;
+import java.lang.ref.SoftReference;
+import java.time.Duration;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the decompressed columns and the directories of pages that queries read repeatedly.
+ *
+ * <p>A column is admitted on its second read, so a single scan leaves nothing behind. A full cache
+ * admits nothing instead of evicting, so a repeated scan of more data than fits still hits for the
+ * part that fits. Entries leave when they are idle, when their file is closed, or when the garbage
+ * collector needs their memory.
+ *
+ * <p>Keys hold the opened file of one partition, in which a page never changes. Entries therefore
+ * cannot be stale, and tenants never share them. Thread-safe.
+ */
+public final class ColumnCache {
+
+  /** Caches nothing. */
+  public static final ColumnCache NONE = new ColumnCache(0);
+
+  /** An entry that was not read for this long is removed. */
+  static final Duration IDLE_MAX = Duration.ofMinutes(3);
+
+  /** Columns above this size may fill only three quarters: small ones save more time per byte. */
+  private static final long LARGE_BYTES = 128 << 10;
+
+  private static final long ENTRY_OVERHEAD_BYTES = 200;
+
+  /** First reads that are remembered at most; the filter takes about a byte for each. */
+  private static final int FIRST_READS_MAX = 250_000;
+
+  /**
+   * @param offset of a page's directory or of a column in the file
+   */
+  record Key(ReadableFile file, long offset) {}
+
+  private static final class Entry extends SoftReference<Object> {
+    final long sizeBytes;
+    volatile long readNanos;
+
+    Entry(Object value, long sizeBytes, long readNanos) {
+      super(value);
+      this.sizeBytes = sizeBytes;
+      this.readNanos = readNanos;
+    }
+  }
+
+  /** The keys that were read recently without being cached. */
+  private record FirstReads(BloomFilter<Long> keys, AtomicInteger count, long sinceNanos) {
+    FirstReads(long sinceNanos) {
+      this(
+          BloomFilter.create(Funnels.longFunnel(), FIRST_READS_MAX),
+          new AtomicInteger(),
+          sinceNanos);
+    }
+  }
+
+  private final long capacityBytes;
+  private final ConcurrentMap<Key, Entry> entries = new ConcurrentHashMap<>();
+  private final AtomicLong sizeBytes = new AtomicLong();
+  private final LongAdder hits = new LongAdder();
+  private final LongAdder misses = new LongAdder();
+  private volatile @Nullable FirstReads firstReads;
+
+  /** The sum of the times passed to {@link #expire}. */
+  private volatile long nowNanos;
+
+  /**
+   * @param capacityBytes 0 disables the cache
+   */
+  public ColumnCache(long capacityBytes) {
+    checkArgument(capacityBytes >= 0, "column cache: %s bytes (expected: >= 0)", capacityBytes);
+    this.capacityBytes = capacityBytes;
+  }
+
+  /** The cached value, or null. */
+  @Nullable Object find(Key key) {
+    if (capacityBytes == 0) {
+      return null;
+    }
+    Entry entry = entries.get(key);
+    Object value = entry == null ? null : entry.get();
+    (value == null ? misses : hits).increment();
+    if (entry != null && value == null) {
+      remove(key, entry);
+    } else if (entry != null && entry.readNanos != nowNanos) {
+      entry.readNanos = nowNanos;
+    }
+    return value;
+  }
+
+  boolean contains(Key key) {
+    return entries.containsKey(key);
+  }
+
+  /** Notes a read that missed, and returns whether the value should be {@linkplain #add added}. */
+  boolean admits(Key key, long valueBytes) {
+    return hasRoom(sizeBytes.get(), valueBytes) && wasRead(key);
+  }
+
+  private boolean hasRoom(long usedBytes, long valueBytes) {
+    long limit = valueBytes > LARGE_BYTES ? capacityBytes - capacityBytes / 4 : capacityBytes;
+    return valueBytes + ENTRY_OVERHEAD_BYTES <= limit - usedBytes;
+  }
+
+  /* Threads that replace the filter at the same time only delay some admissions. */
+  private boolean wasRead(Key key) {
+    FirstReads reads = firstReads;
+    if (reads == null || reads.count().get() >= FIRST_READS_MAX) {
+      reads = new FirstReads(nowNanos);
+      firstReads = reads;
+    }
+    boolean isFirst = reads.keys().put(ByteHash.hash(key.file().hashCode(), key.offset()));
+    if (isFirst) {
+      reads.count().incrementAndGet();
+    }
+    return !isFirst;
+  }
+
+  /** Caches an immutable value if there is room. */
+  void add(Key key, Object value, long valueBytes) {
+    Entry entry = new Entry(value, valueBytes + ENTRY_OVERHEAD_BYTES, nowNanos);
+    long usedBytes = sizeBytes.getAndAdd(entry.sizeBytes);
+    if (!hasRoom(usedBytes, valueBytes) || entries.putIfAbsent(key, entry) != null) {
+      sizeBytes.addAndGet(-entry.sizeBytes);
+    }
+  }
+
+  private void remove(Key key, Entry entry) {
+    if (entries.remove(key, entry)) {
+      sizeBytes.addAndGet(-entry.sizeBytes);
+    }
+  }
+
+  /**
+   * Removes the entries that are idle or whose file is closed. One thread calls it periodically.
+   *
+   * @param elapsed since the previous call
+   */
+  public void expire(Duration elapsed) {
+    long now = nowNanos + elapsed.toNanos();
+    nowNanos = now;
+    long oldest = now - IDLE_MAX.toNanos();
+    entries.forEach((key, entry) -> {
+      if (entry.readNanos <= oldest || entry.refersTo(null) || key.file().isClosed()) {
+        remove(key, entry);
+      }
+    });
+    FirstReads reads = firstReads;
+    if (reads != null && reads.sinceNanos() <= oldest) {
+      firstReads = null;
+    }
+  }
+
+  /** The estimated heap of all entries. */
+  public long sizeBytes() {
+    return sizeBytes.get();
+  }
+
+  /** Reads of columns and directories that were served from the cache. */
+  public long hits() {
+    return hits.sum();
+  }
+
+  /** Reads that were not. */
+  public long misses() {
+    return misses.sum();
+  }
+}

@@ -1,0 +1,97 @@
+package io.heliograph.storage.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.storage.file.ReadableFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ColumnCacheTest {
+
+  private static final ColumnKey NAME = ColumnKey.intrinsic("name");
+  private static final byte[] PAGE = EncodedPageTest.smallPage();
+
+  @TempDir private Path directory;
+  private final ColumnCache cache = new ColumnCache(1 << 20);
+  private final AtomicLong charged = new AtomicLong();
+
+  private ReadableFile file(String name, byte[] content) throws IOException {
+    return ReadableFile.openGrowing(Files.write(directory.resolve(name), content));
+  }
+
+  private String readName(ReadableFile file) {
+    return EncodedPage.open(file, 0, PAGE.length, charged::addAndGet, cache)
+        .bytes(NAME)
+        .at(4)
+        .utf8();
+  }
+
+  @Test
+  void second_read_admits_and_third_needs_no_file_but_is_charged() throws IOException {
+    try (ReadableFile file = file("a", PAGE)) {
+      readName(file);
+      long once = charged.get();
+      assertThat(cache.sizeBytes()).isZero();
+      readName(file);
+      Files.write(file.path(), new byte[0]);
+      assertThat(readName(file)).isEqualTo("GET /orders/1");
+      assertThat(charged).hasValue(3 * once);
+      assertThat(cache.hits()).isEqualTo(2);
+      assertThat(cache.misses()).isEqualTo(4);
+    }
+  }
+
+  @Test
+  void another_file_at_the_same_path_shares_nothing() throws IOException {
+    try (ReadableFile file = file("a", PAGE)) {
+      readName(file);
+      readName(file);
+      try (ReadableFile successor = file("a", new byte[PAGE.length])) {
+        assertThatThrownBy(() -> readName(successor)).isInstanceOf(CorruptFileException.class);
+      }
+    }
+  }
+
+  @Test
+  void entries_leave_when_idle_or_when_their_file_is_closed() throws IOException {
+    Duration half = ColumnCache.IDLE_MAX.dividedBy(2);
+    try (ReadableFile idle = file("a", PAGE)) {
+      long both;
+      try (ReadableFile busy = file("b", PAGE)) {
+        for (int read = 0; read < 2; read++) {
+          readName(idle);
+          readName(busy);
+        }
+        both = cache.sizeBytes();
+        cache.expire(half);
+        readName(busy);
+        cache.expire(half);
+        assertThat(cache.sizeBytes()).isPositive().isEqualTo(both / 2);
+      }
+      cache.expire(Duration.ZERO);
+      assertThat(cache.sizeBytes()).isZero();
+    }
+  }
+
+  @Test
+  void full_cache_keeps_its_entries_and_reserves_room_for_small_ones() throws IOException {
+    try (ReadableFile file = file("a", PAGE)) {
+      for (int offset = 0; offset < 10; offset++) {
+        cache.add(new ColumnCache.Key(file, offset), "large", 200 << 10);
+      }
+      assertThat(cache.sizeBytes()).isBetween(600L << 10, 768L << 10);
+      for (int offset = 10; offset < 100; offset++) {
+        cache.add(new ColumnCache.Key(file, offset), "small", 10 << 10);
+      }
+      assertThat(cache.sizeBytes()).isBetween(1_000L << 10, 1L << 20);
+      assertThat(cache.find(new ColumnCache.Key(file, 0))).isEqualTo("large");
+    }
+  }
+}
