@@ -7,10 +7,10 @@ import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.ColumnKey;
-import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageBuilder;
 import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireCursor;
 import io.heliograph.wire.WireWriter;
@@ -25,36 +25,21 @@ import org.jspecify.annotations.Nullable;
 final class BodyColumns {
 
   private static final ColumnKey LEAVES = ColumnKey.intrinsic("leaves");
-  private static final int TYPES = ValueType.values().length;
 
   private final PageReader page;
-  private final LongColumn types;
-
-  /** For each row, how many rows before have a body of its type. */
-  private final int[] ranks;
-
-  private final int[] counts = new int[TYPES];
+  private final BodyTypes types;
   private final Map<String, List<BodyFields>> fields = new HashMap<>();
   private @Nullable List<Values> values;
 
   BodyColumns(PageReader page) {
     this.page = page;
-    this.types = page.longs(RecordColumns.BODY_TYPE);
-    long[] all = types.toArray();
-    this.ranks = new int[all.length];
-    for (int row = 0; row < all.length; row++) {
-      ranks[row] = counts[(int) all[row]]++;
-    }
-  }
-
-  private ValueType type(int row) {
-    return ValueType.of((int) types.at(row));
+    this.types = new BodyTypes(page.longs(RecordColumns.BODY_TYPE));
   }
 
   /** Writes the body of a row as a field of a LogRecord, if it has one. */
   void write(int row, WireWriter out) {
-    ValueType type = type(row);
-    int rank = ranks[row];
+    ValueType type = types.of(row);
+    int rank = types.rank(row);
     if (type == ValueType.ABSENT) {
       return;
     }
@@ -85,9 +70,9 @@ final class BodyColumns {
   }
 
   boolean showText(int row, TextSink sink) {
-    boolean isText = type(row) == ValueType.STRING;
+    boolean isText = types.of(row) == ValueType.STRING;
     if (isText) {
-      show(page.bytes(RecordColumns.BODY_TEXT), ranks[row], sink);
+      show(page.bytes(RecordColumns.BODY_TEXT), types.rank(row), sink);
     }
     return isText;
   }
@@ -102,9 +87,9 @@ final class BodyColumns {
   }
 
   int length(int row) {
-    if (type(row) == ValueType.STRING) {
+    if (types.of(row) == ValueType.STRING) {
       BytesColumn texts = page.bytes(RecordColumns.BODY_TEXT);
-      return texts.length(texts.entryOf(ranks[row]));
+      return texts.length(texts.entryOf(types.rank(row)));
     }
     return encoded(row).length();
   }
@@ -114,7 +99,7 @@ final class BodyColumns {
     List<Values> known = values;
     if (known == null) {
       known = byType();
-      if (counts[ValueType.ARRAY.code()] + counts[ValueType.KVLIST.code()] > 0) {
+      if (types.count(ValueType.ARRAY) + types.count(ValueType.KVLIST) > 0) {
         known.add(leaves());
       }
       values = known;
@@ -125,8 +110,9 @@ final class BodyColumns {
   /** Something without a value for each row whose body is no text. */
   Values untextual() {
     return new Values.Empty(
-        types.count(),
-        ValueRows.identity(row -> type(row) != ValueType.STRING && type(row) != ValueType.ABSENT));
+        types.rowCount(),
+        ValueRows.identity(
+            row -> types.of(row) != ValueType.STRING && types.of(row) != ValueType.ABSENT));
   }
 
   TypedBodies texts() {
@@ -134,7 +120,7 @@ final class BodyColumns {
   }
 
   private TypedBodies bodies(ValueType type, ColumnKey column) {
-    return new TypedBodies(page.bytes(column), rowsOf(type));
+    return new TypedBodies(page.bytes(column), types.rows(type).toArray());
   }
 
   /** The values of a field inside the bodies, by type of the bodies. */
@@ -144,16 +130,16 @@ final class BodyColumns {
 
   private List<BodyFields> find(String path) {
     List<BodyFields> found = new ArrayList<>();
-    if (counts[ValueType.STRING.code()] > 0) {
-      found.add(BodyFields.find(path, texts(), ranks.length, BodyFieldReader::text));
+    if (types.count(ValueType.STRING) > 0) {
+      found.add(BodyFields.find(path, texts(), types.rowCount(), BodyFieldReader::text));
     }
-    if (counts[ValueType.KVLIST.code()] > 0) {
+    if (types.count(ValueType.KVLIST) > 0) {
       TypedBodies maps = bodies(ValueType.KVLIST, RecordColumns.BODY_KVLIST);
-      found.add(BodyFields.find(path, maps, ranks.length, BodyFieldReader::kvlist));
+      found.add(BodyFields.find(path, maps, types.rowCount(), BodyFieldReader::kvlist));
     }
-    if (counts[ValueType.ARRAY.code()] > 0) {
+    if (types.count(ValueType.ARRAY) > 0) {
       TypedBodies arrays = bodies(ValueType.ARRAY, RecordColumns.BODY_ARRAY);
-      found.add(BodyFields.find(path, arrays, ranks.length, BodyFieldReader::array));
+      found.add(BodyFields.find(path, arrays, types.rowCount(), BodyFieldReader::array));
     }
     return found;
   }
@@ -162,7 +148,7 @@ final class BodyColumns {
   List<Values> byType() {
     List<Values> found = new ArrayList<>();
     for (ValueType type : ValueType.values()) {
-      if (counts[type.code()] > 0 && type != ValueType.ABSENT) {
+      if (types.count(type) > 0 && type != ValueType.ABSENT) {
         found.add(ofType(type));
       }
     }
@@ -170,7 +156,7 @@ final class BodyColumns {
   }
 
   private Values ofType(ValueType type) {
-    ValueRows rows = ValueRows.parents(rowsOf(type), types.count());
+    ValueRows rows = ValueRows.ranks(types.rows(type));
     return switch (type) {
       case STRING -> new Values.Text(page.bytes(RecordColumns.BODY_TEXT), rows);
       case BOOL -> new Values.Flags(page.bits(RecordColumns.BODY_BOOL), rows);
@@ -180,19 +166,8 @@ final class BodyColumns {
       case KVLIST -> new Values.Binary(page.bytes(RecordColumns.BODY_KVLIST), type, rows);
       case BYTES -> new Values.Binary(page.bytes(RecordColumns.BODY_BYTES), type, rows);
       case VERBATIM -> new Values.Binary(page.bytes(RecordColumns.BODY_VERBATIM), type, rows);
-      case ABSENT, EMPTY -> new Values.Empty(counts[type.code()], rows);
+      case ABSENT, EMPTY -> new Values.Empty(types.count(type), rows);
     };
-  }
-
-  private int[] rowsOf(ValueType type) {
-    int[] rows = new int[counts[type.code()]];
-    int found = 0;
-    for (int row = 0; found < rows.length; row++) {
-      if (types.at(row) == type.code()) {
-        rows[found++] = row;
-      }
-    }
-    return rows;
   }
 
   /* Strings inside bodies have no column of their own; one is made for the time of reading. */
@@ -201,15 +176,19 @@ final class BodyColumns {
       StringLeaves strings = new StringLeaves(leaves);
       BytesColumn arrays = page.bytes(RecordColumns.BODY_ARRAY);
       BytesColumn maps = page.bytes(RecordColumns.BODY_KVLIST);
-      for (int row = 0; row < ranks.length; row++) {
+      RowSet composite = types.rows(ValueType.ARRAY);
+      composite.or(types.rows(ValueType.KVLIST));
+      int array = 0;
+      int map = 0;
+      for (int row : composite.toArray()) {
         leaves.row = row;
-        switch (type(row)) {
-          case ARRAY -> show(arrays, ranks[row], strings::array);
-          case KVLIST -> show(maps, ranks[row], strings::kvlist);
-          default -> {}
+        if (types.of(row) == ValueType.ARRAY) {
+          show(arrays, array++, strings::array);
+        } else {
+          show(maps, map++, strings::kvlist);
         }
       }
-      return leaves.values(ranks.length);
+      return leaves.values(types.rowCount());
     }
   }
 

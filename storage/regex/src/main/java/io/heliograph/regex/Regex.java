@@ -19,6 +19,16 @@ public final class Regex {
   /** Longest expression, in UTF-16 code units: it bounds what parsing one can cost. */
   public static final int LENGTH_MAX = 1_000;
 
+  /** A text of this many bytes is taken to be rare. */
+  private static final int RARE_BYTES = 4;
+
+  /** Orders alternatives: rare texts are best, then few searches, then long texts. */
+  private static final Comparator<List<Requirement.Text>> MORE_SELECTIVE =
+      Comparator.<List<Requirement.Text>>comparingInt(
+              texts -> Math.min(RARE_BYTES, shortestBytes(texts)))
+          .thenComparingInt(texts -> -texts.size())
+          .thenComparingInt(Regex::shortestBytes);
+
   private final Node expression;
   private final Program program;
   private final MatchBegins begins;
@@ -117,6 +127,36 @@ public final class Regex {
               .flatMap(part -> longestText(part).stream())
               .max(Comparator.comparingInt(text -> text.text().getBytes(UTF_8).length));
     };
+  }
+
+  /**
+   * Texts of which at least one occurs in every text that matches, chosen to be long and few; empty
+   * if no {@code most} texts or fewer are known.
+   */
+  public List<Requirement.Text> requiredAlternatives(int most) {
+    return alternatives(requirement, most);
+  }
+
+  private static List<Requirement.Text> alternatives(Requirement requirement, int most) {
+    return switch (requirement) {
+      case Requirement.Text text -> List.of(text);
+      case Requirement.Any any -> {
+        List<List<Requirement.Text>> parts =
+            any.parts().stream().map(part -> alternatives(part, most)).toList();
+        List<Requirement.Text> all = parts.stream().flatMap(List::stream).distinct().toList();
+        yield all.size() > most || parts.contains(List.of()) ? List.of() : all;
+      }
+      case Requirement.All all ->
+          all.parts().stream()
+              .map(part -> alternatives(part, most))
+              .filter(texts -> !texts.isEmpty())
+              .max(MORE_SELECTIVE)
+              .orElse(List.of());
+    };
+  }
+
+  private static int shortestBytes(List<Requirement.Text> texts) {
+    return texts.stream().mapToInt(text -> text.text().getBytes(UTF_8).length).min().orElse(0);
   }
 
   /**

@@ -172,6 +172,21 @@ class RegexMatcherTest {
   }
 
   @Test
+  void requiredAlternatives_areLongAndFew() {
+    assertThat(alternatives("(?:refused|reset) .*")).containsExactly("refused", "reset");
+    assertThat(alternatives("(?:refused|reset) by peer")).containsExactly(" by peer");
+    assertThat(alternatives("GET|PUT|POST|HEAD")).isEmpty();
+    assertThat(alternatives("refused|(?:a|b|c|d)x?")).isEmpty();
+    assertThat(alternatives("refused|[0-9]+")).isEmpty();
+  }
+
+  private static List<String> alternatives(String pattern) {
+    return Regex.compile(pattern).requiredAlternatives(3).stream()
+        .map(Requirement.Text::text)
+        .toList();
+  }
+
+  @Test
   void texts_ofAnAlternation_areItsWords() {
     assertThat(texts("a|b|cd")).containsExactly("a", "b", "cd");
     assertThat(texts("^(?:GET|PUT) /v[12]$"))

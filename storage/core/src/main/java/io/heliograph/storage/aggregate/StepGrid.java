@@ -3,6 +3,8 @@ package io.heliograph.storage.aggregate;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.codec.StoredIntegers;
+import java.util.Arrays;
 
 /**
  * Adjacent time steps of equal width. Step {@code i} is {@code [start + i * width, start + (i + 1)
@@ -42,22 +44,32 @@ public record StepGrid(long startUnixNanos, long widthNanos, int count) {
     return first == stepOf(maxUnixNanos) && !spansGrid ? first : SEVERAL;
   }
 
-  /** The step of each time, or {@link #OUTSIDE}. Divides only where the step changes. */
+  /** The step of each time, or {@link #OUTSIDE}. */
   public int[] stepsOf(LongColumn times) {
-    long[] all = times.toArray();
-    int[] steps = new int[all.length];
-    int step = OUTSIDE;
-    long stepStart = 0;
-    for (int row = 0; row < all.length; row++) {
-      long time = all[row];
-      if (step == OUTSIDE
-          || time < stepStart
-          || Long.compareUnsigned(time - stepStart, widthNanos) >= 0) {
-        step = stepOf(time);
-        stepStart = startUnixNanos + step * widthNanos;
-      }
-      steps[row] = step;
-    }
+    int[] steps = new int[times.count()];
+    long reciprocal = Long.divideUnsigned(-1L, widthNanos);
+    times.scan(
+        new StoredIntegers.Visitor() {
+          @Override
+          public void run(long time, int from, int to) {
+            Arrays.fill(steps, from, to, stepOf(time, reciprocal));
+          }
+
+          @Override
+          public void block(long[] block, int size, int first) {
+            for (int i = 0; i < size; i++) {
+              steps[first + i] = stepOf(block[i], reciprocal);
+            }
+          }
+        });
     return steps;
+  }
+
+  /* Multiplies instead of dividing. The product is the quotient or one less. */
+  private int stepOf(long unixNanos, long reciprocal) {
+    long offset = unixNanos - startUnixNanos;
+    long step = Math.unsignedMultiplyHigh(offset, reciprocal);
+    step += Long.compareUnsigned(offset - step * widthNanos, widthNanos) >= 0 ? 1 : 0;
+    return unixNanos >= startUnixNanos && step >= 0 && step < count ? (int) step : OUTSIDE;
   }
 }

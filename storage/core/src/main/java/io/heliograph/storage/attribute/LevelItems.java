@@ -50,8 +50,9 @@ public final class LevelItems {
    */
   public static LevelItems shared(LongColumn references, int rowCount, long[] weights) {
     long[] sums = new long[rowCount + 1];
-    for (int item = 0; item < references.count(); item++) {
-      sums[(int) references.at(item)] += weights[item];
+    int[] rows = references.toInts();
+    for (int item = 0; item < rows.length; item++) {
+      sums[rows[item]] += weights[item];
     }
     return new LevelItems(new int[0], sums);
   }

@@ -11,6 +11,14 @@ final class RowMappings {
 
   private RowMappings() {}
 
+  /** Replaces each index by its element of the table. */
+  private static int[] lookUp(int[] indexes, int[] table) {
+    for (int i = 0; i < indexes.length; i++) {
+      indexes[i] = table[indexes[i]];
+    }
+    return indexes;
+  }
+
   /** See {@link ValueRows#identity}. */
   enum Identity implements ValueRows {
     INSTANCE;
@@ -52,6 +60,33 @@ final class RowMappings {
     @Override
     public RowSet valuesOf(RowSet rows, int valueCount) {
       return rows;
+    }
+  }
+
+  /** See {@link ValueRows#ranks}. */
+  record Ranks(RowSet having) implements ValueRows {
+    @Override
+    public RowSet of(RowSet values) {
+      return having.ranked(values);
+    }
+
+    @Override
+    public int[] carry(int[] carried) {
+      if (having.isFull()) {
+        return Arrays.copyOf(carried, having.size());
+      }
+      int[] byRow = new int[having.size()];
+      Arrays.fill(byRow, NOTHING);
+      int[] rows = having.toArray();
+      for (int value = 0; value < rows.length; value++) {
+        byRow[rows[value]] = carried[value];
+      }
+      return byRow;
+    }
+
+    @Override
+    public RowSet valuesOf(RowSet rows, int valueCount) {
+      return having.ranksOf(rows);
     }
   }
 
@@ -102,11 +137,7 @@ final class RowMappings {
 
     @Override
     public int[] carry(int[] carried) {
-      int[] byRow = new int[references.count()];
-      for (int row = 0; row < byRow.length; row++) {
-        byRow[row] = carried[(int) references.at(row)];
-      }
-      return byRow;
+      return lookUp(references.toInts(), carried);
     }
 
     @Override
@@ -124,11 +155,7 @@ final class RowMappings {
 
     @Override
     public int[] carry(int[] carried) {
-      int[] byRow = new int[references.count()];
-      for (int row = 0; row < byRow.length; row++) {
-        byRow[row] = carried[references.entryOf(row)];
-      }
-      return byRow;
+      return lookUp(references.entryCodes(), carried);
     }
   }
 

@@ -3,6 +3,7 @@ package io.heliograph.storage.attribute;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.RowSet;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows that the values of an attribute belong to: values are in the order of rows, and a row's
@@ -12,6 +13,8 @@ final class ShapeRows implements ValueRows {
 
   private final BytesColumn shapes;
   private final int[] perShape;
+  private final boolean isRepeated;
+  private @Nullable RowSet having;
 
   /**
    * @param shapes of the rows
@@ -20,31 +23,26 @@ final class ShapeRows implements ValueRows {
   ShapeRows(BytesColumn shapes, int[] perShape) {
     this.shapes = shapes;
     this.perShape = perShape;
+    this.isRepeated = Arrays.stream(perShape).anyMatch(count -> count > 1);
   }
 
   @Override
   public RowSet of(RowSet values) {
-    RowSet rows = having();
-    return isRepeated() ? withAny(values, rows) : rows.ranked(values);
+    return isRepeated ? withAny(values) : having().ranked(values);
   }
 
-  private boolean isRepeated() {
-    return Arrays.stream(perShape).anyMatch(count -> count > 1);
-  }
-
-  /** The rows that have a value at all. */
+  /** The rows that have a value at all; read-only. */
   private RowSet having() {
-    RowSet having = RowSet.none(perShape.length);
-    for (int shape = 0; shape < perShape.length; shape++) {
-      if (perShape[shape] > 0) {
-        having.add(shape);
-      }
+    if (having == null) {
+      having = shapes.in(RowSet.all(perShape.length).where(shape -> perShape[shape] > 0));
     }
-    return shapes.in(having);
+    return having;
   }
 
   /** The rows that have at least one of the values, if some have several. */
-  private RowSet withAny(RowSet values, RowSet rows) {
+  private RowSet withAny(RowSet values) {
+    RowSet rows = RowSet.none(shapes.count());
+    rows.or(having());
     int value = 0;
     for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
       int end = value + perShape[shapes.entryOf(row)];
@@ -59,6 +57,9 @@ final class ShapeRows implements ValueRows {
 
   @Override
   public int[] carry(int[] carried) {
+    if (!isRepeated) {
+      return ValueRows.ranks(having()).carry(carried);
+    }
     int[] byRow = new int[shapes.count()];
     int value = 0;
     for (int row = 0; row < byRow.length; row++) {

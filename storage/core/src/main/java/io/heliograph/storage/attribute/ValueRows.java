@@ -4,7 +4,6 @@ import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /**
  * Which rows of a page some values belong to.
@@ -31,7 +30,7 @@ public interface ValueRows {
 
   /** The number of the first value of each row, or {@link #NOTHING}. */
   default int[] firstValues(int valueCount) {
-    return carry(IntStream.range(0, valueCount).toArray());
+    return carry(RowSet.all(valueCount).toArray());
   }
 
   /**
@@ -54,6 +53,11 @@ public interface ValueRows {
   /** Value {@code i} belongs to row {@code i} if it is there; others belong to none. */
   static ValueRows identity(IntPredicate isPresent) {
     return new RowMappings.Present(isPresent);
+  }
+
+  /** Value {@code i} belongs to the {@code i}-th row of a set, which must not change. */
+  static ValueRows ranks(RowSet having) {
+    return new RowMappings.Ranks(having);
   }
 
   /** Value {@code i} belongs to row {@code parents[i]}: a table of children. */

@@ -1,7 +1,11 @@
 package io.heliograph.storage.filter;
 
+import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter.Comparison;
 import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowSet;
 import java.util.Arrays;
 import java.util.List;
 
@@ -22,6 +26,16 @@ final class ComparisonPredicates {
 
   /** A value that exists. */
   record Anything() implements ValuePredicate {
+    @Override
+    public RowSet texts(BytesColumn column, SearchBudget budget) {
+      return RowSet.all(column.entryCount());
+    }
+
+    @Override
+    public RowSet integers(LongColumn column) {
+      return RowSet.all(column.count());
+    }
+
     @Override
     public boolean text(byte[] data, int offset, int length) {
       return true;
@@ -57,7 +71,12 @@ final class ComparisonPredicates {
   record AnyOf(List<ValuePredicate> tests) implements ValuePredicate {
     @Override
     public boolean text(byte[] data, int offset, int length) {
-      return tests.stream().anyMatch(test -> test.text(data, offset, length));
+      for (ValuePredicate test : tests) {
+        if (test.text(data, offset, length)) {
+          return true;
+        }
+      }
+      return false;
     }
 
     @Override
@@ -68,6 +87,13 @@ final class ComparisonPredicates {
     @Override
     public boolean integer(long value) {
       return tests.stream().anyMatch(test -> test.integer(value));
+    }
+
+    @Override
+    public RowSet integers(LongColumn column) {
+      RowSet found = RowSet.none(column.count());
+      tests.forEach(test -> found.or(test.integers(column)));
+      return found;
     }
 
     @Override
@@ -99,6 +125,21 @@ final class ComparisonPredicates {
     @Override
     public boolean integer(long value) {
       return holds(comparison, Long.compare(value, constant));
+    }
+
+    @Override
+    public RowSet integers(LongColumn column) {
+      RowSet found =
+          switch (comparison) {
+            case EQUAL, NOT_EQUAL -> column.between(constant, constant);
+            case LESS_OR_EQUAL, GREATER -> column.between(Long.MIN_VALUE, constant);
+            case GREATER_OR_EQUAL, LESS -> column.between(constant, Long.MAX_VALUE);
+          };
+      // Each range holds the constant, so comparisons that reject it need the complement.
+      if (!integer(constant)) {
+        found.flip();
+      }
+      return found;
     }
 
     @Override

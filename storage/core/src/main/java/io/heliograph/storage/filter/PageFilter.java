@@ -33,6 +33,9 @@ public final class PageFilter {
 
   private record Leaf(Field field, ValuePredicate test) implements Node {}
 
+  /** Testing one text costs about as much as a search through this many. */
+  private static final int ENTRIES_PER_SINGLE_TEST = 16;
+
   private final Node root;
 
   private PageFilter(Node root) {
@@ -193,7 +196,10 @@ public final class PageFilter {
     return switch (values) {
       case Values.Text text -> texts(text.column(), test, wanted, budget);
       case Values.Binary binary -> binaries(binary, test, wanted, budget);
-      case Values.Longs longs -> wanted.where(i -> test.integer(longs.column().at(i)));
+      case Values.Longs longs ->
+          wanted.isSparse()
+              ? wanted.where(i -> test.integer(longs.column().at(i)))
+              : test.integers(longs.column());
       case Values.Doubles doubles -> wanted.where(i -> test.real(doubles.column().at(i)));
       case Values.Flags flags -> wanted.where(i -> test.bool(flags.column().at(i)));
       case Values.Empty empty -> constant(empty.count(), test.other());
@@ -221,10 +227,13 @@ public final class PageFilter {
 
   private static RowSet texts(
       BytesColumn column, ValuePredicate test, RowSet wanted, SearchBudget budget) {
-    if (column.hasDictionary() || !wanted.isSparse()) {
+    if (wanted.count() >= column.entryCount() / ENTRIES_PER_SINGLE_TEST) {
       return column.in(test.texts(column, budget), wanted);
     }
-    return wanted.where(i -> test.text(column.data(), column.start(i), column.length(i)));
+    return wanted.where(i -> {
+      int entry = column.entryOf(i);
+      return test.text(column.dataOf(entry), column.start(entry), column.length(entry));
+    });
   }
 
   private static RowSet constant(int count, boolean all) {

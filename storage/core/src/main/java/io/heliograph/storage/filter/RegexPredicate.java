@@ -7,23 +7,27 @@ import io.heliograph.regex.Requirement;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.RowSet;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /**
- * Matches texts with a regular expression. If every match contains some text, that is searched for
- * first, and only texts that have it are matched. Confined to one thread.
+ * Matches texts with a regular expression. If every match contains one of a few texts, those are
+ * searched for first, and only texts that have one are matched. Confined to one thread.
  */
 final class RegexPredicate implements ValuePredicate {
 
+  /** More searches than this cost as much as one pass of the automaton. */
+  private static final int SEARCHES_MAX = 6;
+
   private final RegexMatcher matcher;
-  private final @Nullable ByteSearch required;
+  private final List<ByteSearch> required;
 
   /** Whether having the required text is all that is asked. */
   private final boolean isContainment;
 
   private RegexPredicate(Regex regex) {
     this.matcher = regex.matcher();
-    this.required = regex.requiredText().map(Requirement.Text::search).orElse(null);
+    this.required =
+        regex.requiredAlternatives(SEARCHES_MAX).stream().map(Requirement.Text::search).toList();
     this.isContainment = regex.isContainment();
   }
 
@@ -53,10 +57,14 @@ final class RegexPredicate implements ValuePredicate {
 
   @Override
   public RowSet texts(BytesColumn column, SearchBudget budget) {
-    if (required == null) {
+    if (required.isEmpty()) {
       return TextScan.entries(column, matcher::matches, budget);
     }
-    return TextScan.entriesWith(
-        required, column, isContainment ? TextScan.ANY : matcher::matches, budget);
+    TextScan.BytesPredicate test = isContainment ? TextScan.ANY : matcher::matches;
+    RowSet found = RowSet.none(column.entryCount());
+    for (ByteSearch search : required) {
+      found.or(TextScan.entriesWith(search, column, test, budget));
+    }
+    return found;
   }
 }

@@ -2,6 +2,7 @@ package io.heliograph.storage.filter;
 
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 
 /** A condition on one value, whatever its type. Confined to one thread, because of buffers. */
@@ -25,6 +26,12 @@ public interface ValuePredicate {
 
   default boolean integer(long value) {
     return false;
+  }
+
+  /** The values of a column of integers that match. */
+  default RowSet integers(LongColumn column) {
+    long[] values = column.toArray();
+    return RowSet.all(values.length).where(i -> integer(values[i]));
   }
 
   default boolean real(double value) {

@@ -53,6 +53,8 @@ class PageFilterRandomizedTest {
           "(?s:.*)(?:/cart/\\d+|order \\d)(?s:.*)",
           "(?s:.*)(?: FAILED |/CART/)(?s:.*)",
           "(?is).* FAILED [a-z]+.*",
+          "(?i).*(?:CART|order|\\d\\.\\d).*",
+          ".*(?:cart|日本|failed) ?(?:/|語|x).*",
           "(?s).*\\w/cart/.*");
 
   private final SplittableRandom random = Seeds.random("PageFilterRandomizedTest");
