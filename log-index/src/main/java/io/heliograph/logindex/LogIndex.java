@@ -26,6 +26,7 @@ import io.heliograph.logindex.search.RecordPredicate;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.RecordSource;
 import io.heliograph.logindex.search.RecordsInOrder;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeCounts;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
@@ -265,6 +266,7 @@ public final class LogIndex implements AutoCloseable {
    * @param fields to count, an attribute at each of its levels; none: every field but bodies and
    *     IDs
    * @param values of each field at most, 1 to 1,000
+   * @param sampling whether and when counts may be estimates
    * @throws IllegalArgumentException as {@link #search}
    */
   public LogFacets facets(
@@ -273,6 +275,7 @@ public final class LogIndex implements AutoCloseable {
       Filter filter,
       List<Field> fields,
       int values,
+      Sampling sampling,
       SearchBudget budget) {
     checkArgument(
         values >= 1 && values <= FACET_VALUES_MAX,
@@ -281,7 +284,9 @@ public final class LogIndex implements AutoCloseable {
         FACET_VALUES_MAX);
     fields.forEach(RecordFields::check);
     return count(
-        tenant, budget, source -> FacetCounts.count(source, range, filter, fields, values));
+        tenant,
+        budget,
+        source -> FacetCounts.count(source, range, filter, fields, values, sampling));
   }
 
   /**
@@ -296,7 +301,9 @@ public final class LogIndex implements AutoCloseable {
     return count(
         tenant,
         budget,
-        source -> new PatternsRead(source, query).mostFrequent(search.limit(), search.buckets()));
+        source ->
+            new PatternsRead(source, query)
+                .mostFrequent(search.limit(), search.buckets(), search.sampling()));
   }
 
   /**

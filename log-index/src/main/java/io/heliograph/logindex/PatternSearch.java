@@ -3,6 +3,7 @@ package io.heliograph.logindex;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import io.heliograph.logindex.search.RecordPredicate;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 
@@ -14,9 +15,15 @@ import io.heliograph.storage.search.TimeRange;
  * @param test a further test of the records that match the filter
  * @param limit patterns at most, 1 to {@value #LIMIT_MAX}
  * @param buckets of time at most, 1 to {@value #BUCKETS_MAX}
+ * @param sampling whether and when counts may be estimates
  */
 public record PatternSearch(
-    TimeRange range, Filter filter, RecordPredicate test, int limit, int buckets) {
+    TimeRange range,
+    Filter filter,
+    RecordPredicate test,
+    int limit,
+    int buckets,
+    Sampling sampling) {
 
   public static final int LIMIT_MAX = 1_000;
   public static final int BUCKETS_MAX = 200;

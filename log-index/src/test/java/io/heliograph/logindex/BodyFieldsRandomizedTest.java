@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.heliograph.logindex.answer.LogAnswer;
 import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.facet.LogFacets;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Filter.Comparison;
@@ -125,6 +126,7 @@ class BodyFieldsRandomizedTest {
                 Filter.ALL,
                 List.of(field),
                 1_000,
+                Sampling.NONE,
                 fixture.budget());
 
     assertThat(facets.facets().stream().mapToLong(FieldFacet::records).sum())

@@ -16,6 +16,7 @@ import io.heliograph.logindex.answer.LogStreams;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.search.RecordPredicate;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.filter.Filter;
@@ -118,7 +119,8 @@ class EvictedRecordsRandomizedTest {
     ask(
         "facets",
         budget -> {
-          LogFacets facets = index().facets(TENANT, range, filter, List.of(), 5, budget);
+          LogFacets facets =
+              index().facets(TENANT, range, filter, List.of(), 5, Sampling.NONE, budget);
           return answer(facets.total(), facets.statistics());
         });
     ask(
@@ -127,7 +129,9 @@ class EvictedRecordsRandomizedTest {
           LogPatterns patterns =
               index()
                   .patterns(
-                      TENANT, new PatternSearch(range, filter, RecordPredicate.ALL, 5, 5), budget);
+                      TENANT,
+                      new PatternSearch(range, filter, RecordPredicate.ALL, 5, 5, Sampling.NONE),
+                      budget);
           return answer(patterns.total(), patterns.statistics());
         });
     ask(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.logindex.answer.AnswerStatistics;
 import io.heliograph.logindex.search.RecordPredicate;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -37,11 +38,14 @@ class LogDamageTest {
               .search(TENANT, LogSearch.newest(TimeRange.ALL, Filter.ALL, RECORDS), budget)
               .statistics(),
           index.histogram(TENANT, TimeRange.ALL, Filter.ALL, 10, budget).statistics(),
-          index.facets(TENANT, TimeRange.ALL, Filter.ALL, List.of(), 10, budget).statistics(),
+          index
+              .facets(TENANT, TimeRange.ALL, Filter.ALL, List.of(), 10, Sampling.NONE, budget)
+              .statistics(),
           index
               .patterns(
                   TENANT,
-                  new PatternSearch(TimeRange.ALL, Filter.ALL, RecordPredicate.ALL, 10, 10),
+                  new PatternSearch(
+                      TimeRange.ALL, Filter.ALL, RecordPredicate.ALL, 10, 10, Sampling.NONE),
                   budget)
               .statistics(),
           index.keys(TENANT, TimeRange.ALL, budget).statistics());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.facet.FieldFacet.ValueCount;
 import io.heliograph.logindex.facet.LogFacets;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -67,6 +68,7 @@ class LogFacetsRandomizedTest {
                 filter,
                 fields,
                 ALL_VALUES,
+                Sampling.NONE,
                 fixture.budget());
 
     List<ModelRecord> matching =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.facet.FieldFacet.ValueCount;
 import io.heliograph.logindex.facet.LogFacets;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -28,7 +29,14 @@ class LogFacetsTest {
   private static LogFacets facets(LogIndexFixture fixture, SearchBudget budget) {
     return fixture
         .index()
-        .facets(LogIndexFixture.TENANT, TimeRange.ALL, Filter.ALL, List.of(USER), 3, budget);
+        .facets(
+            LogIndexFixture.TENANT,
+            TimeRange.ALL,
+            Filter.ALL,
+            List.of(USER),
+            3,
+            Sampling.NONE,
+            budget);
   }
 
   private static void send(LogIndexFixture fixture) {

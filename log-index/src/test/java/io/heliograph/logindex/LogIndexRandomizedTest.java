@@ -9,6 +9,7 @@ import io.heliograph.logindex.answer.LogRecordId;
 import io.heliograph.logindex.answer.LogStream;
 import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.facet.LogFacets;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Field;
@@ -113,6 +114,7 @@ class LogIndexRandomizedTest {
                 Filter.ALL,
                 List.of(LogFields.SERVICE),
                 SERVICES_MAX,
+                Sampling.NONE,
                 fixture.budget());
     Map<Object, Long> counts = new HashMap<>();
     for (FieldFacet facet : found.facets()) {

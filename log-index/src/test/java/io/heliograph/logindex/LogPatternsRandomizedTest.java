@@ -7,6 +7,7 @@ import io.heliograph.logindex.answer.SeverityRange;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.logindex.search.RecordPredicate;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.Seeds;
@@ -100,7 +101,8 @@ class LogPatternsRandomizedTest {
             .index()
             .patterns(
                 LogIndexFixture.TENANT,
-                new PatternSearch(range, filter, RecordPredicate.ALL, 1_000, BUCKETS),
+                new PatternSearch(
+                    range, filter, RecordPredicate.ALL, 1_000, BUCKETS, Sampling.NONE),
                 fixture.budget());
 
     assertThat(patterns.statistics().warnings()).isEmpty();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.logindex.search.RecordPredicate;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.opentelemetry.proto.logs.v1.LogRecord;
@@ -39,7 +40,8 @@ class LogPatternsTest {
         .index()
         .patterns(
             LogIndexFixture.TENANT,
-            new PatternSearch(TimeRange.ALL, Filter.ALL, RecordPredicate.ALL, limit, 10),
+            new PatternSearch(
+                TimeRange.ALL, Filter.ALL, RecordPredicate.ALL, limit, 10, Sampling.NONE),
             fixture.budget());
   }
 

@@ -33,6 +33,9 @@ final class PatternsCommand extends ServerCommand {
       description = "kinds at most (default: 50)")
   private int limit;
 
+  @Option(names = "--exact", description = "read all records instead of a sample of very many")
+  private boolean isExact;
+
   PatternsCommand(Environment environment) {
     super(environment);
     this.range = new RangeOptions(environment);
@@ -45,6 +48,7 @@ final class PatternsCommand extends ServerCommand {
         GetLogPatternsRequest.newBuilder()
             .setRange(range.range())
             .setLimit(limit)
+            .setExact(isExact)
             .setBuckets(PatternTable.BUCKETS);
     try (HeliographClient client = server.connect()) {
       GetLogPatternsResponse answer =

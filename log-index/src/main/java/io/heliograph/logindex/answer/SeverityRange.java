@@ -38,7 +38,7 @@ public enum SeverityRange {
 
   /** The place in the API's histogram of a severity number's range. */
   public static int numberOf(long severityNumber) {
-    return of(severityNumber).number();
+    return severityNumber < 1 || severityNumber > 24 ? 0 : (int) (severityNumber + 3) / 4;
   }
 
   /** The range of a severity number. */

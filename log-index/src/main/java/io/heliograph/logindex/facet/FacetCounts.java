@@ -6,7 +6,11 @@ import io.heliograph.logindex.record.RecordTally;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.RecordSource;
-import io.heliograph.storage.attribute.Values;
+import io.heliograph.logindex.search.SampleWeight;
+import io.heliograph.logindex.search.Sampled;
+import io.heliograph.logindex.search.SampledAggregation;
+import io.heliograph.logindex.search.Sampling;
+import io.heliograph.logindex.search.ScalableCounts;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
@@ -14,13 +18,18 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Tally;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.TimeRange;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** Counts the values of the fields of matching records. Confined to the thread that searches. */
-public final class FacetCounts {
+/** Counts the values of the fields of matching records. Confined to one thread at a time. */
+public final class FacetCounts implements ScalableCounts<FacetCounts> {
+
+  private static final Field SERVICE = Field.intrinsic(RecordFields.SERVICE);
 
   /** Fields counted at most: more would take memory, and nobody would look through them. */
   private static final int FIELDS_MAX = 1_000;
@@ -52,49 +61,85 @@ public final class FacetCounts {
    * @param limit values of each at most
    */
   public static LogFacets count(
-      RecordSource source, TimeRange range, Filter filter, List<Field> fields, int limit) {
-    FacetCounts counts = new FacetCounts(fields, source.budget());
+      RecordSource source,
+      TimeRange range,
+      Filter filter,
+      List<Field> fields,
+      int limit,
+      Sampling sampling) {
     RecordQuery query = RecordQuery.of(filter, range, ScanOrder.NEWEST_FIRST);
-    if (filter.equals(Filter.ALL)
-        && fields.equals(List.of(Field.intrinsic(RecordFields.SERVICE)))) {
-      // The index has tallied most records by service.
-      source.countAll(query, counts::add, counts::add);
-    } else {
-      source.readAll(query, counts::add);
+    boolean hasTallies = filter.equals(Filter.ALL);
+    if (hasTallies && fields.equals(List.of(SERVICE))) {
+      return services(source, query).facets(limit, 0, source.statistics());
     }
-    return counts.facets(limit, source.statistics());
+    Sampled<FacetCounts> sampled =
+        SampledAggregation.run(
+            source, query, sampling, () -> new FacetCounts(fields, source.budget()));
+    FacetCounts counts = sampled.counts();
+    if (hasTallies
+        && sampled.sampledRecords() > 0
+        && (fields.isEmpty() || fields.contains(SERVICE))) {
+      counts.fields.putAll(services(source, query).fields);
+    }
+    return counts.facets(limit, sampled.sampledRecords(), sampled.annotate(source.statistics()));
   }
 
-  private void add(Tally services) {
+  /** Counts all records of a range by service, mostly from the tallies of the index. */
+  private static FacetCounts services(RecordSource source, RecordQuery query) {
+    Supplier<FacetCounts> empty = () -> new FacetCounts(List.of(SERVICE), source.budget());
+    FacetCounts counts = empty.get();
+    counts.merge(source.aggregateUntallied(query, empty, counts::addServices));
+    return counts;
+  }
+
+  private void addServices(Tally services) {
     records += services.rowCount();
     budget.rowsMatched(services.rowCount());
-    ValueCounts known = fields.computeIfAbsent(chosen.getFirst(), field -> new ValueCounts());
-    services.rowsByKey().forEach(known::add);
+    services.rowsByKey().forEach(fields.computeIfAbsent(SERVICE, _ -> new ValueCounts())::add);
     reserve();
   }
 
-  private void add(MatchedPage matched) {
-    records += matched.rows().count();
-    RecordTally tally = new RecordTally(matched.page(), matched.rows(), this::add);
+  @Override
+  public void add(MatchedPage matched) {
+    List<Runnable> additions = new ArrayList<>();
+    RecordTally tally =
+        new RecordTally(
+            matched.page(),
+            matched.rows(),
+            (field, values, weights) -> {
+              budget.checkTime();
+              additions.add(() -> update(field, counts -> counts.add(values, weights)));
+            });
     if (chosen.isEmpty()) {
       tally.everyField();
     }
     chosen.forEach(tally::field);
+    additions.forEach(Runnable::run);
+    records += matched.rows().count();
     reserve();
   }
 
-  private void add(Field field, Values values, long[] weights) {
-    budget.checkTime();
-    ValueCounts known = fields.get(field);
-    if (known == null) {
-      if (fields.size() == FIELDS_MAX) {
-        hasMoreFields = true;
-        return;
-      }
-      known = new ValueCounts();
-      fields.put(field, known);
+  private void update(Field field, Consumer<ValueCounts> change) {
+    if (fields.size() < FIELDS_MAX || fields.containsKey(field)) {
+      change.accept(fields.computeIfAbsent(field, _ -> new ValueCounts()));
+    } else {
+      hasMoreFields = true;
     }
-    known.add(values, weights);
+  }
+
+  @Override
+  public void merge(FacetCounts other) {
+    records += other.records;
+    hasMoreFields |= other.hasMoreFields;
+    other.fields.forEach((field, theirs) -> update(field, counts -> counts.merge(theirs)));
+    other.memory.release();
+    reserve();
+  }
+
+  @Override
+  public void scale(SampleWeight weight) {
+    records = weight.scale(records);
+    fields.values().forEach(counts -> counts.scale(weight));
   }
 
   private void reserve() {
@@ -105,7 +150,7 @@ public final class FacetCounts {
     memory.growTo(sizeBytes);
   }
 
-  private LogFacets facets(int limit, AnswerStatistics statistics) {
+  private LogFacets facets(int limit, long sampledRecords, AnswerStatistics statistics) {
     List<FieldFacet> facets =
         fields.entrySet().stream()
             .map(field -> field.getValue().facet(field.getKey(), limit))
@@ -115,6 +160,7 @@ public final class FacetCounts {
     return new LogFacets(
         facets,
         records,
+        sampledRecords,
         hasMoreFields
             ? statistics.lacking("there are more fields than can be counted at once")
             : statistics);

@@ -8,9 +8,11 @@ import java.util.List;
  *
  * @param facets one for each field that a record has; the most common fields first
  * @param total records that matched
+ * @param sampledRecords the records that were read if the counts are estimates; else 0
  * @param statistics whether all of them were counted, and what it cost
  */
-public record LogFacets(List<FieldFacet> facets, long total, AnswerStatistics statistics) {
+public record LogFacets(
+    List<FieldFacet> facets, long total, long sampledRecords, AnswerStatistics statistics) {
 
   public LogFacets {
     facets = List.copyOf(facets);

@@ -1,6 +1,7 @@
 package io.heliograph.logindex.facet;
 
 import io.heliograph.logindex.facet.FieldFacet.ValueCount;
+import io.heliograph.logindex.search.SampleWeight;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.count.TypedValue;
@@ -16,7 +17,7 @@ import java.util.stream.IntStream;
 
 /**
  * Counts the values of one field in bounded memory: when there are too many, the rarest half is
- * forgotten and the greatest count among them noted. Confined to the thread that searches.
+ * forgotten and the greatest count among them noted. Confined to one thread at a time.
  */
 final class ValueCounts {
 
@@ -64,7 +65,28 @@ final class ValueCounts {
     } else {
       key.putLong(typed.number() ^ Long.MIN_VALUE);
     }
-    int value = values.add(key.array(), 0, key.position());
+    add(key.array(), 0, key.position(), count);
+  }
+
+  void merge(ValueCounts other) {
+    records += other.records;
+    distinct = Math.max(distinct, other.distinct);
+    undercount += other.undercount;
+    BytesDictionary theirs = other.values;
+    for (int value = 0; value < theirs.size(); value++) {
+      add(theirs.data(), theirs.start(value), theirs.length(value), other.counts[value]);
+    }
+  }
+
+  /** A value that the sample has once keeps the count 1: most such values are unique IDs. */
+  void scale(SampleWeight weight) {
+    records = weight.scale(records);
+    undercount = weight.scale(undercount);
+    Arrays.setAll(counts, value -> counts[value] > 1 ? weight.scale(counts[value]) : counts[value]);
+  }
+
+  private void add(byte[] encoded, int offset, int length, long count) {
+    int value = values.add(encoded, offset, length);
     if (value == counts.length) {
       counts = Arrays.copyOf(counts, value * 2);
     }

@@ -13,6 +13,7 @@ import java.util.List;
  * @param examples the latest record of each pattern; fewer if the search ended early
  * @param kinds how many patterns there are, including the ones beyond the limit
  * @param total records that matched, including records whose body is no text
+ * @param sampledRecords the records that were read if pages were sampled; else 0
  * @param statistics whether all of them were looked at, and what it cost
  */
 public record LogPatterns(
@@ -21,6 +22,7 @@ public record LogPatterns(
     LogBatch examples,
     int kinds,
     long total,
+    long sampledRecords,
     AnswerStatistics statistics) {
 
   /**
@@ -36,6 +38,6 @@ public record LogPatterns(
 
   /** The same with another judgement. */
   LogPatterns with(AnswerStatistics other) {
-    return new LogPatterns(patterns, buckets, examples, kinds, total, other);
+    return new LogPatterns(patterns, buckets, examples, kinds, total, sampledRecords, other);
   }
 }

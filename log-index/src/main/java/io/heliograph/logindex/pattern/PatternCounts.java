@@ -6,8 +6,8 @@ import com.google.common.primitives.Longs;
 import io.heliograph.logindex.answer.SeverityRange;
 import io.heliograph.logindex.record.TypedBodies;
 import io.heliograph.logindex.search.MatchedPage;
-import io.heliograph.logindex.search.RecordQuery;
-import io.heliograph.logindex.search.RecordSource;
+import io.heliograph.logindex.search.SampleWeight;
+import io.heliograph.logindex.search.ScalableCounts;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
@@ -16,21 +16,27 @@ import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the patterns of matching records. Bodies that a page holds once for many records are looked
- * at once. Confined to the thread that searches, except for the templates of single pages, which
- * are made by several at once.
+ * at once. Confined to one thread at a time.
  */
-final class PatternCounts {
+final class PatternCounts implements ScalableCounts<PatternCounts> {
+
+  /** The part that records play in the result. */
+  enum Role {
+    /** They are counted by time, which is within the buckets, and by severity. */
+    SUBJECT,
+    /** They are only counted, for comparison. */
+    BASELINE
+  }
 
   /** Templates above which they are merged, and the rarest half of the rest forgotten. */
   private static final int TEMPLATES_MAX = 8_192;
 
-  private static final int UNKNOWN = -1;
   private static final int SEVERITIES = SeverityRange.values().length;
 
   private static final Comparator<Template> MOST_RECORDS_FIRST =
@@ -40,112 +46,105 @@ final class PatternCounts {
           .thenComparing(Template::text);
 
   private final TimeBuckets buckets;
-  private final Texts texts;
+  private final TemplateMaker maker;
   private final RecordShare share;
+  private final Role role;
   private final SearchBudget budget;
   private final Reservation memory;
-  private PageTemplates all = new PageTemplates();
+  private TemplateTable all = new TemplateTable();
   private boolean hasForgotten;
 
   /**
    * @param texts which part of a text is compared
    * @param share of the records that are looked at
    */
-  PatternCounts(TimeBuckets buckets, Texts texts, RecordShare share, SearchBudget budget) {
-
+  PatternCounts(
+      TimeBuckets buckets, Texts texts, RecordShare share, Role role, SearchBudget budget) {
     this.buckets = buckets;
-
-    this.texts = texts;
+    this.maker = new TemplateMaker(texts);
     this.share = share;
+    this.role = role;
     this.budget = budget;
     this.memory = new Reservation(budget);
   }
 
-  /** Adds the records of a query, whose range lies within the buckets. */
-  void add(RecordSource source, RecordQuery query) {
-    source.evaluateAll(
-        query,
-        page -> {
-          LongColumn times = page.page().orderTimes();
-          LongColumn severityNumbers = page.page().severities();
-          return templates(
-              page,
-              (tally, row, weight) -> {
-                long time = times.at(row);
-                int severity = SeverityRange.numberOf(severityNumbers.at(row));
-                tally.add(row, time, severity, buckets.bucket(time), weight);
-              });
-        },
-        this::include);
-  }
-
-  /** Counts records to compare with, whatever their time. */
-  void addBaseline(RecordSource source, RecordQuery query) {
-    source.evaluateAll(
-        query,
-        page -> {
-          PageTemplates found = templates(page, (tally, row, weight) -> tally.addBaseline(weight));
-          found.records = 0;
-          return found;
-        },
-        this::include);
-  }
-
-  /** Counts a record for its template. */
-  @FunctionalInterface
-  private interface RowCount {
-    void add(Tally tally, int row, int weight);
-  }
-
-  private PageTemplates templates(MatchedPage matched, RowCount count) {
+  @Override
+  public void add(MatchedPage matched) {
     RowSet rows = matched.rows();
     TypedBodies bodies = matched.page().bodyTexts();
     BytesColumn column = bodies.column();
-    LongColumn severityNumbers = matched.page().severities();
+    int[] entries = column.entryCodes();
+    int[] severities = matched.page().severities().toInts();
     LongColumn times = matched.page().orderTimes();
-    PageTemplates found = new PageTemplates();
-    found.records = rows.count();
-    TemplateMaker maker = new TemplateMaker(texts);
-    int[] templates = new int[column.entryCount()];
-    Arrays.fill(templates, UNKNOWN);
-    for (int i = 0; i < column.count(); i++) {
+    int[] bucketByRow = buckets.bucketsOf(matched);
+    // Decodes the columns of record keys before anything is counted.
+    var _ = matched.key(rows.next(0));
+    @Nullable Tally[] byEntry = new Tally[column.entryCount()];
+    for (int i = 0; i < entries.length; i++) {
       int row = bodies.row(i);
-      int weight =
-          rows.contains(row) ? share.weight(row, times.at(row), severityNumbers.at(row)) : 0;
+      int weight = rows.contains(row) ? share.weight(row, times.at(row), severities[row]) : 0;
       if (weight > 0) {
-        int entry = column.entryOf(i);
-        if (templates[entry] == UNKNOWN) {
-          maker.make(column.data(), column.start(entry), column.length(entry));
-          templates[entry] = template(maker, found);
+        Tally tally = tally(column, entries[i], byEntry);
+        if (role == Role.BASELINE) {
+          tally.addBaseline(weight);
+        } else {
+          int severity = SeverityRange.numberOf(severities[row]);
+          tally.add(row, times.at(row), severity, bucketByRow[row], weight);
         }
-        count.add(found.tallies.get(templates[entry]), row, weight);
       }
     }
-    found.tallies.forEach(tally -> tally.end(matched));
-    return found;
+    all.tallies.forEach(tally -> tally.end(matched));
+    all.records += role == Role.BASELINE ? 0 : rows.count();
+    bound(budget::checkTime);
   }
 
-  private int template(TemplateMaker maker, PageTemplates found) {
-    int template = found.texts.add(maker.template(), 0, maker.length());
-    if (template == found.tallies.size()) {
-      found.tallies.add(new Tally(SEVERITIES, buckets.count()));
+  /**
+   * @param byEntry caches the tallies of the column's entries
+   */
+  private Tally tally(BytesColumn column, int entry, @Nullable Tally[] byEntry) {
+    Tally tally = byEntry[entry];
+    if (tally == null) {
+      maker.make(column.dataOf(entry), column.start(entry), column.length(entry));
+      int template = all.texts.add(maker.template(), 0, maker.length());
+      if (template == all.tallies.size()) {
+        all.tallies.add(new Tally(SEVERITIES, buckets.count()));
+      }
+      tally = all.tallies.get(template);
+      byEntry[entry] = tally;
     }
-    return template;
+    return tally;
   }
 
-  private void include(PageTemplates ofPage) {
-    all.addAll(ofPage);
+  @Override
+  public void merge(PatternCounts other) {
+    all.addAll(other.all);
+    hasForgotten |= other.hasForgotten;
+    other.memory.release();
+    bound(() -> {});
+  }
+
+  @Override
+  public void scale(SampleWeight weight) {
+    SampleWeight.ByBucket byBucket = weight.byBucket(buckets);
+    all.records = weight.scale(all.records);
+    all.tallies.forEach(tally -> tally.scale(weight, byBucket));
+  }
+
+  /**
+   * @param clock is called now and then, and may throw to end it
+   */
+  private void bound(Runnable clock) {
     memory.growTo(
         all.texts.sizeBytes() + all.tallies.size() * Tally.sizeBytes(SEVERITIES, buckets.count()));
     if (all.texts.size() > TEMPLATES_MAX) {
-      makeRoom();
+      makeRoom(clock);
     }
   }
 
-  private void makeRoom() {
-    List<Template> merged = merged(budget::checkTime);
+  private void makeRoom(Runnable clock) {
+    List<Template> merged = merged(clock);
     hasForgotten |= merged.size() > TEMPLATES_MAX / 2;
-    PageTemplates kept = new PageTemplates();
+    TemplateTable kept = new TemplateTable();
     kept.records = all.records;
     for (Template template : merged.subList(0, Math.min(merged.size(), TEMPLATES_MAX / 2))) {
       kept.texts.add(template.text());

@@ -2,12 +2,16 @@ package io.heliograph.logindex.pattern;
 
 import io.heliograph.logindex.answer.AnswerStatistics;
 import io.heliograph.logindex.answer.LogBatch;
+import io.heliograph.logindex.pattern.PatternCounts.Role;
 import io.heliograph.logindex.search.BatchBuilder;
 import io.heliograph.logindex.search.FoundRecord;
 import io.heliograph.logindex.search.RecordContext;
 import io.heliograph.logindex.search.RecordKey;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.RecordSource;
+import io.heliograph.logindex.search.Sampled;
+import io.heliograph.logindex.search.SampledAggregation;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.storage.search.TimeRange;
 import java.util.HashMap;
@@ -15,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -36,18 +41,24 @@ public final class PatternsRead {
   }
 
   /** The most frequent patterns. */
-  public LogPatterns mostFrequent(int limit, int buckets) {
+  public LogPatterns mostFrequent(int limit, int buckets, Sampling sampling) {
     return TimeBuckets.of(source, query, buckets)
-        .map(times ->
-            patterns(
-                counts(times, Texts.WHOLE, RecordShare.ALL),
-                times,
-                all -> all.subList(0, Math.min(limit, all.size()))))
+        .map(times -> mostFrequent(limit, times, sampling))
         .orElseGet(this::nothing);
   }
 
+  private LogPatterns mostFrequent(int limit, TimeBuckets times, Sampling sampling) {
+    Sampled<PatternCounts> counts =
+        SampledAggregation.run(
+            source,
+            query.within(times.range()),
+            sampling,
+            counts(times, Texts.WHOLE, RecordShare.ALL, Role.SUBJECT));
+    return patterns(counts, times, all -> all.subList(0, Math.min(limit, all.size())));
+  }
+
   private LogPatterns nothing() {
-    return new LogPatterns(List.of(), List.of(), LogBatch.EMPTY, 0, 0, source.statistics());
+    return new LogPatterns(List.of(), List.of(), LogBatch.EMPTY, 0, 0, 0, source.statistics());
   }
 
   /** The chosen patterns, with their counts in the baseline. */
@@ -63,9 +74,12 @@ public final class PatternsRead {
     RecordShare share =
         RecordShare.of(
             source.countCandidates(query) + source.countCandidates(before), COMPARED_RECORDS);
-    PatternCounts counts = counts(whole, Texts.FIRST_LINES, share);
-    counts.addBaseline(source, before);
-    LogPatterns patterns = patterns(counts, whole, choice);
+    PatternCounts counts =
+        source.aggregate(before, counts(whole, Texts.FIRST_LINES, share, Role.BASELINE));
+    counts.merge(
+        source.aggregate(
+            query.within(whole.range()), counts(whole, Texts.FIRST_LINES, share, Role.SUBJECT)));
+    LogPatterns patterns = patterns(new Sampled<>(counts, 0), whole, choice);
     return share.equals(RecordShare.ALL)
         ? patterns
         : patterns.with(
@@ -77,18 +91,21 @@ public final class PatternsRead {
                         + " was looked at, and their counts are estimates"));
   }
 
-  private PatternCounts counts(TimeBuckets times, Texts texts, RecordShare share) {
-    return new PatternCounts(times, texts, share, source.budget());
+  private Supplier<PatternCounts> counts(
+      TimeBuckets times, Texts texts, RecordShare share, Role role) {
+    return () -> new PatternCounts(times, texts, share, role, source.budget());
   }
 
   private LogPatterns patterns(
-      PatternCounts counts, TimeBuckets times, UnaryOperator<List<MessagePattern>> choice) {
+      Sampled<PatternCounts> sampled,
+      TimeBuckets times,
+      UnaryOperator<List<MessagePattern>> choice) {
     RecordQuery within = query.within(times.range());
-    counts.add(source, within);
+    PatternCounts counts = sampled.counts();
     List<MessagePattern> all = counts.patterns();
     List<MessagePattern> patterns = choice.apply(all);
     LogBatch examples = examples(patterns, within);
-    AnswerStatistics statistics = source.statistics();
+    AnswerStatistics statistics = sampled.annotate(source.statistics());
     return new LogPatterns(
         patterns,
         IntStream.range(0, times.count())
@@ -97,6 +114,7 @@ public final class PatternsRead {
         examples,
         all.size(),
         counts.records(),
+        sampled.sampledRecords(),
         counts.hasForgotten()
             ? statistics.lacking("rare patterns were left out, for there are too many")
             : statistics);

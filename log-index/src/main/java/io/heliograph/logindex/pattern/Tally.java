@@ -2,12 +2,13 @@ package io.heliograph.logindex.pattern;
 
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.RecordKey;
+import io.heliograph.logindex.search.SampleWeight;
 import io.heliograph.storage.table.Counts;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The counts and times of the records of one template. Confined to the thread that searches. */
+/** The counts and times of the records of one template. Confined to one thread at a time. */
 final class Tally {
 
   private static final int OVERHEAD_BYTES = 240;
@@ -19,7 +20,7 @@ final class Tally {
   private final int buckets;
 
   /** Its memory is counted with the other fields', by {@link #sizeBytes}. */
-  private final Counts byTime = new Counts(bytes -> {});
+  private Counts byTime = new Counts(bytes -> {});
 
   long count;
 
@@ -73,6 +74,17 @@ final class Tally {
     if (lastRow != NONE) {
       last = later(last, page.key(lastRow));
       lastRow = NONE;
+    }
+  }
+
+  /** Turns the counts of a sample into estimates. The times stay those of the sample. */
+  void scale(SampleWeight weight, SampleWeight.ByBucket byBucket) {
+    Arrays.setAll(bySeverity, severity -> weight.scale(bySeverity[severity]));
+    count = Arrays.stream(bySeverity).sum();
+    long[] estimates = byBucket.distribute(count, byTime());
+    byTime = new Counts(bytes -> {});
+    for (int bucket = 0; bucket < buckets; bucket++) {
+      byTime.add(bucket, estimates[bucket]);
     }
   }
 

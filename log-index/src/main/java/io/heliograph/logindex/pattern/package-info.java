@@ -7,8 +7,8 @@
  * Neither depends on the order of records, so that equal questions have equal answers however the
  * records lie in pages.
  *
- * <p>Starting point: {@link io.heliograph.logindex.pattern.PatternCounts}. Everything belongs to
- * the thread that searches.
+ * <p>Starting point: {@link io.heliograph.logindex.pattern.PatternCounts}. Each worker of a query
+ * has one, and they are merged at the end.
  */
 @NullMarked
 package io.heliograph.logindex.pattern;

@@ -11,6 +11,7 @@ import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Which pages can hold a record whose fields are such. Immutable. */
 public enum RecordIndexedFields implements IndexedFields {
@@ -21,6 +22,12 @@ public enum RecordIndexedFields implements IndexedFields {
   /** Pages with a record of the trace. */
   public static Candidates trace(Bytes traceId) {
     return new Candidates.Term(RecordTerms.TRACE_FIELD, traceId);
+  }
+
+  /** Pages with a record whose severity is in {@code [least, greatest]}, within 1 to 24. */
+  public static Candidates severities(int least, int greatest) {
+    return Candidates.anyOf(
+        IntStream.rangeClosed(least, greatest).mapToObj(n -> severityTerm((byte) n)).toList());
   }
 
   /** Pages with records of the frame. */

@@ -13,6 +13,11 @@ import io.heliograph.storage.page.RowSet;
  */
 public record MatchedPage(RecordPage page, PageSummary summary, int partition, RowSet rows) {
 
+  /** The same page with some of the matching rows, at least one. */
+  MatchedPage only(RowSet fewer) {
+    return new MatchedPage(page, summary, partition, fewer);
+  }
+
   /** The key of a row. */
   public RecordKey key(int row) {
     return new RecordKey(page.orderTimes().at(row), partition, page.offset(row), page.index(row));

@@ -103,7 +103,7 @@ public final class RecordSource {
     return rows;
   }
 
-  private PageScan pages(RecordQuery query, ScanOrder order) {
+  PageScan pages(RecordQuery query, ScanOrder order) {
     return snapshot.scan(query.candidates(), query.range(), order, budget);
   }
 
@@ -144,8 +144,26 @@ public final class RecordSource {
   public <A extends Accumulator<MatchedPage, A>> A aggregate(
       RecordQuery query, Supplier<A> accumulators) {
     Aggregation<MatchedPage, A> aggregation = new Aggregation<>(accumulators);
-    run(() -> aggregation.run(snapshot, pages(query, query.order()), input(query)));
+    run(() -> feed(aggregation, query, pages(query, query.order())));
     return aggregation.merged();
+  }
+
+  /**
+   * As {@link #aggregate} for a query that every record matches, but reads only the pages that the
+   * index has no tally of.
+   *
+   * @param tallies takes the tallies of the others; called by one thread at a time
+   */
+  public <A extends Accumulator<MatchedPage, A>> A aggregateUntallied(
+      RecordQuery query, Supplier<A> accumulators, Consumer<Tally> tallies) {
+    Aggregation<MatchedPage, A> aggregation = new Aggregation<>(accumulators);
+    run(() -> feed(aggregation, query, snapshot.scanUntallied(query.range(), budget, tallies)));
+    return aggregation.merged();
+  }
+
+  /** Adds the matching records of some pages to an aggregation; throws if the budget runs out. */
+  void feed(Aggregation<MatchedPage, ?> aggregation, RecordQuery query, PageScan pages) {
+    aggregation.run(snapshot, pages, input(query));
   }
 
   private PageInput<MatchedPage> input(RecordQuery query) {
@@ -168,35 +186,6 @@ public final class RecordSource {
   /** Reads every page with a match, as far as the budget goes; damaged ones are left out. */
   public void readAll(RecordQuery query, Consumer<MatchedPage> reader) {
     run(() -> scan(query).readAll(reader));
-  }
-
-  /**
-   * The same for several pages at once.
-   *
-   * @param evaluation called by several threads at once
-   * @param sink takes the result of each page, on this thread
-   */
-  public <T> void evaluateAll(
-      RecordQuery query, Function<MatchedPage, T> evaluation, Consumer<T> sink) {
-    run(() -> {
-      PagesAhead<T> results = evaluate(query, page -> Optional.of(evaluation.apply(page)));
-      for (Optional<T> next = results.next(); next.isPresent(); next = results.next()) {
-        sink.accept(next.get());
-      }
-    });
-  }
-
-  /**
-   * As {@link #readAll} for a query that every record matches, but reads only the pages that the
-   * index has no tally of.
-   *
-   * @param tallies takes the tallies of the others
-   */
-  public void countAll(RecordQuery query, Consumer<MatchedPage> reader, Consumer<Tally> tallies) {
-    run(() -> {
-      PageScan pages = snapshot.scanUntallied(query.range(), budget, tallies);
-      new RecordScan(pages, evaluate(pages, query, Optional::of)).readAll(reader);
-    });
   }
 
   /** Opens a page; empty if nothing in it matches. Thread-safe. */

@@ -1,6 +1,9 @@
 package io.heliograph.logindex.search;
 
+import io.heliograph.storage.aggregate.StepGrid;
+import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.search.TimeRange;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -46,6 +49,24 @@ public record TimeBuckets(TimeRange range, long widthNanos, int count) {
   /** The bucket of a time within the range. */
   public int bucket(long unixNanos) {
     return (int) Math.min(count - 1, (unixNanos - range.startUnixNanos()) / widthNanos);
+  }
+
+  /** The bucket of each matching row of a page, by row; other rows have any number. */
+  public int[] bucketsOf(MatchedPage matched) {
+    StepGrid grid = new StepGrid(range.startUnixNanos(), widthNanos, count);
+    PageSummary page = matched.summary();
+    int common = grid.stepOfAll(page.minTimeUnixNanos(), page.maxTimeUnixNanos());
+    if (common >= 0) {
+      int[] buckets = new int[page.rowCount()];
+      Arrays.fill(buckets, common);
+      return buckets;
+    }
+    int[] buckets = grid.stepsOf(matched.page().orderTimes());
+    // A range that ends at the greatest time includes that time.
+    for (int row = 0; row < buckets.length; row++) {
+      buckets[row] = buckets[row] == StepGrid.OUTSIDE ? count - 1 : buckets[row];
+    }
+    return buckets;
   }
 
   /** When a bucket begins. */

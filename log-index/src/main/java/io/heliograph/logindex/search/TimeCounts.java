@@ -3,22 +3,25 @@ package io.heliograph.logindex.search;
 import com.google.common.primitives.Longs;
 import io.heliograph.logindex.answer.LogHistogram;
 import io.heliograph.logindex.answer.SeverityRange;
-import io.heliograph.storage.page.LongColumn;
-import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.aggregate.Accumulator;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Counts records by time and by range of severity. Confined to the thread that searches. */
-public final class TimeCounts {
+/** Counts records by time and by range of severity. Confined to one thread at a time. */
+public final class TimeCounts implements Accumulator<MatchedPage, TimeCounts> {
+
+  private static final int SEVERITIES = SeverityRange.values().length;
 
   private final TimeBuckets buckets;
-  private final long[][] counts;
+
+  /** By bucket, then by range of severity. */
+  private final long[] counts;
 
   private TimeCounts(TimeBuckets buckets) {
     this.buckets = buckets;
-    this.counts = new long[buckets.count()][SeverityRange.values().length];
+    this.counts = new long[buckets.count() * SEVERITIES];
   }
 
   /** The records of a query in {@code most} buckets of time or fewer. */
@@ -27,26 +30,33 @@ public final class TimeCounts {
     if (times.isEmpty()) {
       return new LogHistogram(List.of(), 0, source.statistics());
     }
-    TimeCounts counted = new TimeCounts(times.get());
-    source.readAll(query.within(times.get().range()), counted::add);
+    TimeBuckets buckets = times.get();
+    TimeCounts counted =
+        source.aggregate(query.within(buckets.range()), () -> new TimeCounts(buckets));
     return new LogHistogram(
-        IntStream.range(0, counted.counts.length).mapToObj(counted::bucket).toList(),
-        Arrays.stream(counted.counts).flatMapToLong(Arrays::stream).sum(),
+        IntStream.range(0, buckets.count()).mapToObj(counted::bucket).toList(),
+        Arrays.stream(counted.counts).sum(),
         source.statistics());
   }
 
-  private void add(MatchedPage matched) {
-    LongColumn times = matched.page().orderTimes();
-    LongColumn severities = matched.page().severities();
-    RowSet rows = matched.rows();
-    for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
-      int severity = SeverityRange.numberOf(severities.at(row));
-      counts[buckets.bucket(times.at(row))][severity]++;
+  @Override
+  public void add(MatchedPage matched) {
+    int[] severities = matched.page().severities().toInts();
+    int[] bucketByRow = buckets.bucketsOf(matched);
+    for (int row : matched.rows().toArray()) {
+      counts[bucketByRow[row] * SEVERITIES + SeverityRange.numberOf(severities[row])]++;
     }
+  }
+
+  @Override
+  public void merge(TimeCounts other) {
+    Arrays.setAll(counts, i -> counts[i] + other.counts[i]);
   }
 
   private LogHistogram.Bucket bucket(int bucket) {
     return new LogHistogram.Bucket(
-        buckets.startUnixNanos(bucket), buckets.endUnixNanos(bucket), Longs.asList(counts[bucket]));
+        buckets.startUnixNanos(bucket),
+        buckets.endUnixNanos(bucket),
+        Longs.asList(counts).subList(bucket * SEVERITIES, (bucket + 1) * SEVERITIES));
   }
 }

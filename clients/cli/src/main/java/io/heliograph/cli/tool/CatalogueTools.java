@@ -3,6 +3,7 @@ package io.heliograph.cli.tool;
 import io.heliograph.api.v1.AttributeKey;
 import io.heliograph.api.v1.AttributeValue;
 import io.heliograph.api.v1.GetLogFacetsRequest;
+import io.heliograph.api.v1.GetLogFacetsResponse;
 import io.heliograph.api.v1.GetOperationMetricsRequest;
 import io.heliograph.api.v1.GetServiceGraphRequest;
 import io.heliograph.api.v1.GetServiceGraphResponse;
@@ -102,8 +103,10 @@ record CatalogueTools(HeliographClient client, Links links) {
     String key = arguments.text("key");
     if (key.isEmpty()) {
       page.table(keys(isOfLogs, arguments.range()));
+    } else if (isOfLogs) {
+      logValues(key, arguments, page);
     } else {
-      page.table(isOfLogs ? logValues(key, arguments) : spanValues(key, arguments));
+      page.table(spanValues(key, arguments));
     }
   }
 
@@ -133,19 +136,20 @@ record CatalogueTools(HeliographClient client, Links links) {
     return table;
   }
 
-  private Table logValues(String key, Arguments arguments) {
-    return values(
-        client
-            .logFacets(
-                GetLogFacetsRequest.newBuilder()
-                    .addFields(key)
-                    .setRange(arguments.range())
-                    .setLimit(arguments.count("limit", 50, MOST_VALUES))
-                    .build())
-            .getFacetsList()
-            .stream()
-            .flatMap(facet -> facet.getValuesList().stream())
-            .toList());
+  private void logValues(String key, Arguments arguments, BoundedPage page) {
+    GetLogFacetsResponse response =
+        client.logFacets(
+            GetLogFacetsRequest.newBuilder()
+                .addFields(key)
+                .setRange(arguments.range())
+                .setLimit(arguments.count("limit", 50, MOST_VALUES))
+                .build());
+    page.table(
+        values(
+            response.getFacetsList().stream()
+                .flatMap(facet -> facet.getValuesList().stream())
+                .toList()));
+    page.incomplete(response.getStatistics());
   }
 
   private Table spanValues(String key, Arguments arguments) {

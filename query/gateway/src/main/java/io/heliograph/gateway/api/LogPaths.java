@@ -85,6 +85,7 @@ final class LogPaths {
         .setRange(asked.query().range())
         .setQuery(asked.query().text("query"))
         .addAllFields(asked.query().texts("field"))
+        .setExact(asked.query().flag("exact"))
         .setLimit(asked.query().count("limit"))
         .build();
   }
@@ -95,6 +96,7 @@ final class LogPaths {
         .setQuery(asked.query().text("query"))
         .setLimit(asked.query().count("limit"))
         .setBuckets(asked.query().count("buckets"))
+        .setExact(asked.query().flag("exact"))
         .build();
   }
 }

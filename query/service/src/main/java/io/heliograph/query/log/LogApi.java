@@ -28,6 +28,7 @@ import io.heliograph.logindex.answer.LogContext;
 import io.heliograph.logindex.answer.LogHistogram;
 import io.heliograph.logindex.answer.LogKeys;
 import io.heliograph.logindex.facet.LogFacets;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.query.call.AnswerStream;
 import io.heliograph.query.call.Answers;
@@ -219,12 +220,18 @@ public final class LogApi implements BindableService {
             filter(call.tenant(), request.getFilter(), request.getQuery()),
             request.getFieldsList().stream().map(SearchBox::field).distinct().toList(),
             values,
+            sampling(request.getExact()),
             call.budget());
     return GetLogFacetsResponse.newBuilder()
         .addAllFacets(facets.facets().stream().map(LogMessages::facet).toList())
         .setTotal(facets.total())
+        .setSampledRecords(facets.sampledRecords())
         .setStatistics(LogMessages.statistics(facets.statistics()))
         .build();
+  }
+
+  private static Sampling sampling(boolean isExact) {
+    return isExact ? Sampling.NONE : Sampling.DEFAULT;
   }
 
   private GetLogPatternsResponse patterns(Call call, GetLogPatternsRequest request) {
@@ -241,7 +248,8 @@ public final class LogApi implements BindableService {
                 "buckets",
                 request.getBuckets(),
                 DEFAULT_PATTERN_BUCKETS,
-                PatternSearch.BUCKETS_MAX));
+                PatternSearch.BUCKETS_MAX),
+            sampling(request.getExact()));
     return PatternMessages.response(index.patterns(call.tenant(), search, call.budget()));
   }
 

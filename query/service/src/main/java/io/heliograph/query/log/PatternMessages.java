@@ -17,6 +17,7 @@ public final class PatternMessages {
         GetLogPatternsResponse.newBuilder()
             .setKinds(patterns.kinds())
             .setTotal(patterns.total())
+            .setSampledRecords(patterns.sampledRecords())
             .setExamples(LogMessages.batch(patterns.examples()))
             .setStatistics(LogMessages.statistics(patterns.statistics()));
     patterns.patterns().forEach(pattern -> response.addPatterns(message(pattern)));

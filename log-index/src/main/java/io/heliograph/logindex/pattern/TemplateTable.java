@@ -4,11 +4,8 @@ import io.heliograph.storage.page.BytesDictionary;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The templates of some records. Confined to one thread at a time: a page's templates are made by
- * the thread that evaluates it, and then belong to the searching thread.
- */
-final class PageTemplates {
+/** The templates of some records. Confined to one thread at a time. */
+final class TemplateTable {
 
   final BytesDictionary texts = new BytesDictionary();
 
@@ -19,7 +16,7 @@ final class PageTemplates {
   long records;
 
   /** Takes over the tallies of others. */
-  void addAll(PageTemplates others) {
+  void addAll(TemplateTable others) {
     records += others.records;
     for (int i = 0; i < others.tallies.size(); i++) {
       int template = texts.add(others.texts.data(), others.texts.start(i), others.texts.length(i));
