@@ -35,6 +35,8 @@ export interface LogFacets {
   /** Those that most records have come first. */
   readonly facets: readonly LogFacet[];
   readonly total: number;
+  /** The records that were read if the counts are estimates; else 0. */
+  readonly sampledRecords: number;
   readonly statistics: Statistics;
 }
 
@@ -60,6 +62,7 @@ export async function getLogFacets(
   return {
     facets: (json.facets ?? []).map(readFacet),
     total: readCount(json.total),
+    sampledRecords: readCount(json.sampledRecords),
     statistics: readStatistics(json.statistics),
   };
 }

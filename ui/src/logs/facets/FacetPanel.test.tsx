@@ -16,7 +16,7 @@ const facet = (field: string, count: number): Facet => ({
     isChosen: k === 9,
   })),
 });
-const show = (toggle = vi.fn()) => {
+const show = (toggle = vi.fn(), isSampled = false) => {
   render(
     <FacetPanel
       facets={[
@@ -24,6 +24,7 @@ const show = (toggle = vi.fn()) => {
         ...["a", "b", "c", "d", "e", "f", "g"].map((one) => facet(one, 2)),
       ]}
       isStale={false}
+      isSampled={isSampled}
       toggle={toggle}
     />,
   );
@@ -43,6 +44,11 @@ test("the first values and the chosen ones are shown, the others on request", as
   await userEvent.click(screen.getByRole("button", { name: "6 more" }));
   await userEvent.click(screen.getByText("service-11"));
   expect(toggle).toHaveBeenCalledWith("service", "service-11");
+});
+
+test.each([true, false])("the panel says whether counts are estimates: %s", (isSampled) => {
+  show(vi.fn(), isSampled);
+  expect(screen.queryAllByText(/estimated from a sample/)).toHaveLength(isSampled ? 1 : 0);
 });
 
 test("a text finds fields and values, in facets that are closed too", async () => {

@@ -13,11 +13,12 @@ const VALUES_AT_FIRST = 5;
 interface FacetPanelProps {
   readonly facets: readonly Facet[];
   readonly isStale: boolean;
+  readonly isSampled: boolean;
   readonly toggle: (field: string, value: string) => void;
 }
 
 /** Every field of the matching records with its most frequent values; choosing one writes the condition into the query. */
-export function FacetPanel({ facets, isStale, toggle }: FacetPanelProps) {
+export function FacetPanel({ facets, isStale, isSampled, toggle }: FacetPanelProps) {
   const [wanted, setWanted] = useState("");
   const [turned, setTurned] = useState<ReadonlySet<string>>(new Set());
   const text = wanted.trim().toLowerCase();
@@ -46,6 +47,11 @@ export function FacetPanel({ facets, isStale, toggle }: FacetPanelProps) {
           spellCheck={false}
         />
       </label>
+      {isSampled && (
+        <p className={css.sampled}>
+          Counts are estimated from a sample. Rare values may be missing.
+        </p>
+      )}
       {shown.map((facet, index) => {
         const isOpen =
           text !== "" ||

@@ -15,6 +15,8 @@ const VALUES = 12;
 interface Facets {
   readonly facets: readonly Facet[];
   readonly isStale: boolean;
+  /** Whether some counts are estimated from a sample. */
+  readonly isSampled: boolean;
 }
 
 /** What a source's records can be narrowed by. */
@@ -96,7 +98,11 @@ function useSearchFacets(source: LogSource, isEnabled: boolean): Facets {
       others.flatMap((one) => one.data?.facets ?? []).find((one) => one.field === facet.field) ??
       facet,
   );
-  return { facets: facetsOf(found, query), isStale: all.isPlaceholderData };
+  return {
+    facets: facetsOf(found, query),
+    isStale: all.isPlaceholderData,
+    isSampled: [all, ...others].some((one) => (one.data?.sampledRecords ?? 0) > 0),
+  };
 }
 
 function useStreamFacets(source: LogSource, isEnabled: boolean): Facets {
@@ -108,5 +114,9 @@ function useStreamFacets(source: LogSource, isEnabled: boolean): Facets {
     queryFn: ({ signal }) => listLogStreams(http, "", range, signal),
     placeholderData: keepPreviousData,
   });
-  return { facets: streamFacets(streams.data ?? [], query), isStale: streams.isPlaceholderData };
+  return {
+    facets: streamFacets(streams.data ?? [], query),
+    isStale: streams.isPlaceholderData,
+    isSampled: false,
+  };
 }
