@@ -107,6 +107,11 @@ final class BodyColumns {
     return known;
   }
 
+  /** The same for a text search, which looks into maps by itself, but not into nested arrays. */
+  List<Values> searchedValues() {
+    return types.count(ValueType.ARRAY) > 0 ? values() : byType();
+  }
+
   /** Something without a value for each row whose body is no text. */
   Values untextual() {
     return new Values.Empty(

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.record;
 
+import java.util.stream.IntStream;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.LevelItems;
@@ -238,6 +239,13 @@ public final class RecordPage implements ColumnResolver {
     };
   }
 
+  @Override
+  public List<Values> resolveForTextSearch(Field field) {
+    return field instanceof Field.Intrinsic(String name) && name.equals(RecordFields.BODY)
+        ? bodies().searchedValues()
+        : resolve(field);
+  }
+
   private List<Values> attribute(Field.Attribute field) {
     Bytes key = Bytes.utf8(field.name());
     List<Values> found = new ArrayList<>();
@@ -310,6 +318,9 @@ public final class RecordPage implements ColumnResolver {
 
   /* A value that stands for "absent" belongs to no record. */
   private static ValueRows notEmpty(BytesColumn column) {
-    return ValueRows.identity(row -> !column.isEmpty(row));
+    boolean isNeverEmpty =
+        column.hasDictionary()
+            && IntStream.range(0, column.entryCount()).allMatch(entry -> column.length(entry) > 0);
+    return isNeverEmpty ? ValueRows.identity() : ValueRows.identity(row -> !column.isEmpty(row));
   }
 }

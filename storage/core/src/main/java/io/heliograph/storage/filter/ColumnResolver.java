@@ -19,4 +19,12 @@ public interface ColumnResolver {
    * @throws IllegalArgumentException if the store has no such intrinsic field
    */
   List<Values> resolve(Field field);
+
+  /**
+   * The same for a condition that {@linkplain ValuePredicate#looksIntoTexts looks into texts}. Such
+   * a condition finds the texts inside a map by itself, so they need not be values of their own.
+   */
+  default List<Values> resolveForTextSearch(Field field) {
+    return resolve(field);
+  }
 }

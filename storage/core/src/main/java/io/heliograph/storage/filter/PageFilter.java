@@ -179,7 +179,9 @@ public final class PageFilter {
 
   private static RowSet leaf(Leaf leaf, ColumnResolver page, RowSet among, SearchBudget budget) {
     RowSet rows = RowSet.none(page.rowCount());
-    for (Values values : page.resolve(leaf.field())) {
+    Field field = leaf.field();
+    for (Values values :
+        leaf.test().looksIntoTexts() ? page.resolveForTextSearch(field) : page.resolve(field)) {
       RowSet wanted = values.rows().valuesOf(among, values.count());
       RowSet matching = matching(values, leaf.test(), wanted, budget);
       if (!matching.isEmpty()) {
@@ -206,6 +208,7 @@ public final class PageFilter {
     };
   }
 
+  /* An encoded array or map holds its texts verbatim, so it can be searched before it is parsed. */
   private static RowSet binaries(
       Values.Binary values, ValuePredicate test, RowSet wanted, SearchBudget budget) {
     BytesColumn column = values.column();
@@ -213,12 +216,12 @@ public final class PageFilter {
       case BYTES -> column.in(TextScan.entries(column, test::binary, budget), wanted);
       case ARRAY -> {
         CompositeMatcher elements = new CompositeMatcher(test);
-        yield column.in(TextScan.entries(column, elements::array, budget), wanted);
+        yield column.in(TextScan.entriesWithAny(test.required(), column, elements::array, budget), wanted);
       }
       case KVLIST -> {
         CompositeMatcher texts = new CompositeMatcher(test);
         yield test.looksIntoTexts()
-            ? column.in(TextScan.entries(column, texts::map, budget), wanted)
+            ? column.in(TextScan.entriesWithAny(test.required(), column, texts::map, budget), wanted)
             : constant(values.count(), test.other());
       }
       default -> constant(values.count(), test.other());

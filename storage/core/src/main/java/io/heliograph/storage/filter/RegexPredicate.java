@@ -57,14 +57,12 @@ final class RegexPredicate implements ValuePredicate {
 
   @Override
   public RowSet texts(BytesColumn column, SearchBudget budget) {
-    if (required.isEmpty()) {
-      return TextScan.entries(column, matcher::matches, budget);
-    }
-    TextScan.BytesPredicate test = isContainment ? TextScan.ANY : matcher::matches;
-    RowSet found = RowSet.none(column.entryCount());
-    for (ByteSearch search : required) {
-      found.or(TextScan.entriesWith(search, column, test, budget));
-    }
-    return found;
+    return TextScan.entriesWithAny(
+        required, column, isContainment ? TextScan.ANY : matcher::matches, budget);
+  }
+
+  @Override
+  public List<ByteSearch> required() {
+    return required;
   }
 }

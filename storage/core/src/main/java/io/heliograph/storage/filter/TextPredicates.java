@@ -46,5 +46,10 @@ final class TextPredicates {
     public RowSet texts(BytesColumn column, SearchBudget budget) {
       return TextScan.entriesWith(wanted, column, TextScan.ANY, budget);
     }
+
+    @Override
+    public List<ByteSearch> required() {
+      return List.of(wanted);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.heliograph.storage.filter;
 
+import java.util.List;
 import io.heliograph.regex.ByteSearch;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.BytesColumn;
@@ -63,6 +64,19 @@ final class TextScan {
         found.add(entry);
       }
       at = next(wanted, column, end, budget);
+    }
+    return found;
+  }
+
+  /** The matching entries among those that contain one of some byte strings, if any are given. */
+  static RowSet entriesWithAny(
+      List<ByteSearch> wanted, BytesColumn column, BytesPredicate test, SearchBudget budget) {
+    if (wanted.isEmpty()) {
+      return entries(column, test, budget);
+    }
+    RowSet found = RowSet.none(column.entryCount());
+    for (ByteSearch search : wanted) {
+      found.or(entriesWith(search, column, test, budget));
     }
     return found;
   }

@@ -1,5 +1,7 @@
 package io.heliograph.storage.filter;
 
+import io.heliograph.regex.ByteSearch;
+import java.util.List;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.LongColumn;
@@ -48,6 +50,11 @@ public interface ValuePredicate {
    */
   default boolean looksIntoTexts() {
     return false;
+  }
+
+  /** Byte strings of which every matching value contains at least one; empty if none are known. */
+  default List<ByteSearch> required() {
+    return List.of();
   }
 
   /** Whether a value that can't be compared matches: one that holds nothing, a map. */

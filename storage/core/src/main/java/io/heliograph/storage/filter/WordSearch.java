@@ -73,14 +73,8 @@ final class WordSearch {
 
   /** The entries that match, for a test that no text passes without the words. */
   RowSet entries(BytesColumn column, TextScan.BytesPredicate test, SearchBudget budget) {
-    if (forms.isEmpty()) {
-      return TextScan.entries(column, test, budget);
-    }
-    RowSet found = RowSet.none(column.entryCount());
-    for (ByteSearch form : forms) {
-      found.or(TextScan.entriesWith(form, column, test, budget));
-    }
-    if (hides(column)) {
+    RowSet found = TextScan.entriesWithAny(forms, column, test, budget);
+    if (!forms.isEmpty() && hides(column)) {
       found.or(
           TextScan.entries(
               column,
