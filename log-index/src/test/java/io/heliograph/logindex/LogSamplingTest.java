@@ -110,7 +110,7 @@ class LogSamplingTest {
     assertThat(sampled.sampledRecords()).isBetween(2_000L, 5_000L);
     assertThat(sampled.statistics().complete()).isTrue();
     assertThat(sampled.statistics().warnings()).singleElement().asString().contains("estimated");
-    assertThat(sampled.total()).isCloseTo(exact.total(), withinPercentage(1));
+    assertThat(sampled.total()).isEqualTo(exact.total());
     assertThat(count(sampled, Value.of("XETR")))
         .isCloseTo(count(exact, Value.of("XETR")), withinPercentage(15));
     assertThat(facets(Filter.ALL, SAMPLING).facets()).isEqualTo(sampled.facets());

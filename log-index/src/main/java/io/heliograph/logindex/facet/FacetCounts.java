@@ -79,7 +79,9 @@ public final class FacetCounts implements ScalableCounts<FacetCounts> {
     if (hasTallies
         && sampled.sampledRecords() > 0
         && (fields.isEmpty() || fields.contains(SERVICE))) {
-      counts.fields.putAll(services(source, query).fields);
+      FacetCounts exact = services(source, query);
+      counts.fields.putAll(exact.fields);
+      counts.records = exact.records;
     }
     return counts.facets(limit, sampled.sampledRecords(), sampled.annotate(source.statistics()));
   }

@@ -44,7 +44,11 @@ final class ValueCounts {
 
   /** Adds the values of a page. */
   void add(Values page, long[] weights) {
-    records += Arrays.stream(weights).sum();
+    long sum = 0;
+    for (long weight : weights) {
+      sum += weight;
+    }
+    records += sum;
     if (TypedValue.areScalars(page.type())) {
       counter.count(page, weights);
     }

@@ -115,7 +115,8 @@ public final class PatternsRead {
         all.size(),
         counts.records(),
         sampled.sampledRecords(),
-        counts.hasForgotten()
+        // The warning about a sample already says that rare patterns may be missing.
+        counts.hasForgotten() && sampled.sampledRecords() == 0
             ? statistics.lacking("rare patterns were left out, for there are too many")
             : statistics);
   }

@@ -51,20 +51,28 @@ public record TimeBuckets(TimeRange range, long widthNanos, int count) {
     return (int) Math.min(count - 1, (unixNanos - range.startUnixNanos()) / widthNanos);
   }
 
+  /** The bucket that all rows of a page are in; negative if there is no such bucket. */
+  int bucketOfAll(PageSummary page) {
+    return grid().stepOfAll(page.minTimeUnixNanos(), page.maxTimeUnixNanos());
+  }
+
+  private StepGrid grid() {
+    return new StepGrid(range.startUnixNanos(), widthNanos, count);
+  }
+
   /** The bucket of each matching row of a page, by row; other rows have any number. */
   public int[] bucketsOf(MatchedPage matched) {
-    StepGrid grid = new StepGrid(range.startUnixNanos(), widthNanos, count);
     PageSummary page = matched.summary();
-    int common = grid.stepOfAll(page.minTimeUnixNanos(), page.maxTimeUnixNanos());
+    int common = bucketOfAll(page);
     if (common >= 0) {
       int[] buckets = new int[page.rowCount()];
       Arrays.fill(buckets, common);
       return buckets;
     }
-    int[] buckets = grid.stepsOf(matched.page().orderTimes());
+    int[] buckets = grid().stepsOf(matched.page().orderTimes());
     // A range that ends at the greatest time includes that time.
-    for (int row = 0; row < buckets.length; row++) {
-      buckets[row] = buckets[row] == StepGrid.OUTSIDE ? count - 1 : buckets[row];
+    if (page.maxTimeUnixNanos() == Long.MAX_VALUE) {
+      Arrays.setAll(buckets, row -> buckets[row] == StepGrid.OUTSIDE ? count - 1 : buckets[row]);
     }
     return buckets;
   }

@@ -1,5 +1,8 @@
 package io.heliograph.logindex.search;
 
+import io.heliograph.storage.page.codec.StoredIntegers;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.page.LongColumn;
 import com.google.common.primitives.Longs;
 import io.heliograph.logindex.answer.LogHistogram;
 import io.heliograph.logindex.answer.SeverityRange;
@@ -41,10 +44,70 @@ public final class TimeCounts implements Accumulator<MatchedPage, TimeCounts> {
 
   @Override
   public void add(MatchedPage matched) {
-    int[] severities = matched.page().severities().toInts();
-    int[] bucketByRow = buckets.bucketsOf(matched);
-    for (int row : matched.rows().toArray()) {
-      counts[bucketByRow[row] * SEVERITIES + SeverityRange.numberOf(severities[row])]++;
+    LongColumn severities = matched.page().severities();
+    RowSet rows = matched.rows();
+    int common = buckets.bucketOfAll(matched.summary());
+    if (rows.isFull()) {
+      severities.scan(common >= 0 ? new OneBucket(common) : new ByRow(buckets.bucketsOf(matched)));
+    } else if (rows.isSparse()) {
+      LongColumn times = matched.page().orderTimes();
+      for (int row : rows.toArray()) {
+        counts[cell(buckets.bucket(times.at(row)), severities.at(row))]++;
+      }
+    } else {
+      int[] severityByRow = severities.toInts();
+      int[] bucketByRow = buckets.bucketsOf(matched);
+      for (int row : rows.toArray()) {
+        counts[cell(bucketByRow[row], severityByRow[row])]++;
+      }
+    }
+  }
+
+  private static int cell(int bucket, long severity) {
+    return bucket * SEVERITIES + SeverityRange.numberOf(severity);
+  }
+
+  /** Counts the severities of a whole page that lies in one bucket, without its times. */
+  private final class OneBucket implements StoredIntegers.Visitor {
+    private final int bucket;
+
+    OneBucket(int bucket) {
+      this.bucket = bucket;
+    }
+
+    @Override
+    public void run(long severity, int from, int to) {
+      counts[cell(bucket, severity)] += to - from;
+    }
+
+    @Override
+    public void block(long[] severities, int size, int first) {
+      for (int i = 0; i < size; i++) {
+        counts[cell(bucket, severities[i])]++;
+      }
+    }
+  }
+
+  /** Counts the severities of a whole page that spans several buckets. */
+  private final class ByRow implements StoredIntegers.Visitor {
+    private final int[] bucketByRow;
+
+    ByRow(int[] bucketByRow) {
+      this.bucketByRow = bucketByRow;
+    }
+
+    @Override
+    public void run(long severity, int from, int to) {
+      for (int row = from; row < to; row++) {
+        counts[cell(bucketByRow[row], severity)]++;
+      }
+    }
+
+    @Override
+    public void block(long[] severities, int size, int first) {
+      for (int i = 0; i < size; i++) {
+        counts[cell(bucketByRow[first + i], severities[i])]++;
+      }
     }
   }
 
