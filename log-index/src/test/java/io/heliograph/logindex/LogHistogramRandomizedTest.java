@@ -46,7 +46,9 @@ class LogHistogramRandomizedTest {
         Filter filter = new Filter.Substring(LogFields.BODY, text, false);
         int most = random.nextBoolean() ? random.nextInt(1, 5) : random.nextInt(1, 40);
         LogHistogram histogram =
-            fixture.index().histogram(LogIndexFixture.TENANT, range, filter, most, fixture.budget());
+            fixture
+                .index()
+                .histogram(LogIndexFixture.TENANT, range, filter, most, fixture.budget());
 
         assertThat(histogram.buckets()).isNotEmpty();
         histogram.buckets().forEach(bucket -> check(bucket, text));
@@ -60,11 +62,14 @@ class LogHistogramRandomizedTest {
     for (int i = 0; i < REQUEST_RECORDS; i++) {
       int severity = sent.size() / 700 % 2 == 0 ? 9 : random.nextInt(25);
       String text =
-          "order" + (random.nextBoolean() ? " filled" : "") + (random.nextInt(40) == 0 ? " late" : "");
+          "order"
+              + (random.nextBoolean() ? " filled" : "")
+              + (random.nextInt(40) == 0 ? " late" : "");
       Sent record = new Sent(sent.size() + random.nextLong(50), severity, text);
       sent.add(record);
       // The key of a map is not searched.
-      KeyValueList map = KeyValueList.newBuilder().addValues(Requests.attribute("late", text)).build();
+      KeyValueList map =
+          KeyValueList.newBuilder().addValues(Requests.attribute("late", text)).build();
       records.add(
           Requests.at(record.nanos())
               .setSeverityNumberValue(severity)

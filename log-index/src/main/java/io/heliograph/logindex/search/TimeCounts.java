@@ -1,12 +1,12 @@
 package io.heliograph.logindex.search;
 
-import io.heliograph.storage.page.codec.StoredIntegers;
-import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.page.LongColumn;
 import com.google.common.primitives.Longs;
 import io.heliograph.logindex.answer.LogHistogram;
 import io.heliograph.logindex.answer.SeverityRange;
 import io.heliograph.storage.aggregate.Accumulator;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.page.codec.StoredIntegers;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -216,12 +216,14 @@ public final class PageFilter {
       case BYTES -> column.in(TextScan.entries(column, test::binary, budget), wanted);
       case ARRAY -> {
         CompositeMatcher elements = new CompositeMatcher(test);
-        yield column.in(TextScan.entriesWithAny(test.required(), column, elements::array, budget), wanted);
+        yield column.in(
+            TextScan.entriesWithAny(test.required(), column, elements::array, budget), wanted);
       }
       case KVLIST -> {
         CompositeMatcher texts = new CompositeMatcher(test);
         yield test.looksIntoTexts()
-            ? column.in(TextScan.entriesWithAny(test.required(), column, texts::map, budget), wanted)
+            ? column.in(
+                TextScan.entriesWithAny(test.required(), column, texts::map, budget), wanted)
             : constant(values.count(), test.other());
       }
       default -> constant(values.count(), test.other());

@@ -1,10 +1,10 @@
 package io.heliograph.storage.filter;
 
-import java.util.List;
 import io.heliograph.regex.ByteSearch;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.RowSet;
+import java.util.List;
 
 /** Walks the entries of a column, which lie one behind the other. */
 final class TextScan {

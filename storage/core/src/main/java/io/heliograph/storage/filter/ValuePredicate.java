@@ -1,11 +1,11 @@
 package io.heliograph.storage.filter;
 
 import io.heliograph.regex.ByteSearch;
-import java.util.List;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
+import java.util.List;
 
 /** A condition on one value, whatever its type. Confined to one thread, because of buffers. */
 public interface ValuePredicate {
