@@ -69,6 +69,7 @@ class LogDamageTest {
   @Test
   void damagedPage_isLeftOutOfEveryAnswer() throws IOException {
     try (LogIndexFixture fixture = new LogIndexFixture(LogIndexConfig.DEFAULT, directory)) {
+      fixture.disableColumnCache();
       List<LogRecord> records = new ArrayList<>();
       for (int i = 0; i < RECORDS; i++) {
         records.add(Requests.at(i, "order " + i * 7919 + " filled"));

@@ -41,7 +41,6 @@ final class LogIndexFixture implements AutoCloseable {
   static final long START_UNIX_NANOS = 1_700_000_000_000_000_000L;
 
   private static final long MEMORY_BYTES = 256L << 20;
-  private static final long COLUMN_CACHE_BYTES = 4L << 20;
 
   final VirtualClock clock = new VirtualClock(Instant.ofEpochSecond(0, START_UNIX_NANOS));
   final MemoryBudget memory = new MemoryBudget(MEMORY_BYTES);
@@ -52,6 +51,7 @@ final class LogIndexFixture implements AutoCloseable {
   private final Path directory;
   private final Executor maintenance;
   private RemoteObjects remote = RemoteObjects.NONE;
+  private long columnCacheBytes = 4L << 20;
   private LogIndex index;
 
   /** A frame and its place. */
@@ -73,8 +73,14 @@ final class LogIndexFixture implements AutoCloseable {
         config,
         directory,
         PageStoreEnvironment.onConsumerThread(clock, clock::nanoTime, memory, maintenance, 4)
-            .caching(new ColumnCache(COLUMN_CACHE_BYTES))
+            .caching(new ColumnCache(columnCacheBytes))
             .reading((object, stub) -> remote.open(object, stub)));
+  }
+
+  /** Reopens the index so that every query reads the files. */
+  void disableColumnCache() {
+    columnCacheBytes = 0;
+    reopen();
   }
 
   LogIndex index() {
