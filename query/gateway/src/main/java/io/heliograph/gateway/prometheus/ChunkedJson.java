@@ -26,7 +26,7 @@ final class ChunkedJson extends OutputStream {
   private static final JsonFactory JSON = new JsonFactory();
 
   /** A smaller chunk is copied, which costs less than a write to the socket. */
-  private static final int SEPARATE_BYTES_MIN = 1 << 15;
+  private static final int SEPARATE_BYTES_MIN = 1 << 17;
 
   private final List<HttpData> chunks = new ArrayList<>();
   private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
@@ -54,7 +54,7 @@ final class ChunkedJson extends OutputStream {
     out.flush();
     for (HttpData chunk : encoded) {
       if (chunk.length() < SEPARATE_BYTES_MIN) {
-        chunk.toInputStream().transferTo(pending);
+        pending.write(chunk.array(), 0, chunk.length());
       } else {
         endPending();
         chunks.add(chunk);

@@ -23,8 +23,13 @@ final class ResultSeriesJson {
 
   private static final JsonFactory JSON = new JsonFactory().setRootValueSeparator(",");
 
-  /** About half a millisecond of work. */
-  private static final int CHUNK_BYTES = 1 << 18;
+  /** A chunk is a tenth to half a millisecond of work. */
+  private static final int CHUNK_BYTES_MIN = 1 << 16;
+
+  private static final int CHUNK_BYTES_MAX = 1 << 18;
+
+  /** Chunks grow once a result has so many. */
+  private static final int CHUNKS_WANTED = 4;
 
   /** Estimates of encoded sizes. */
   private static final int SAMPLE_BYTES = 36;
@@ -39,26 +44,36 @@ final class ResultSeriesJson {
 
   /** The elements of the result's array with their commas, in order. */
   static List<HttpData> encode(List<QueriedSeries> series, boolean isMatrix) {
-    return chunks(series).parallelStream().map(chunk -> encode(series, chunk, isMatrix)).toList();
+    List<Chunk> chunks = chunks(series);
+    return chunks.size() == 1
+        ? List.of(encode(series, chunks.getFirst(), isMatrix))
+        : chunks.parallelStream().map(chunk -> encode(series, chunk, isMatrix)).toList();
   }
 
   private static List<Chunk> chunks(List<QueriedSeries> series) {
+    long total = 0;
+    for (QueriedSeries one : series) {
+      total += estimatedBytes(one);
+    }
+    int chunkBytes = Math.clamp(total / CHUNKS_WANTED, CHUNK_BYTES_MIN, CHUNK_BYTES_MAX);
     List<Chunk> chunks = new ArrayList<>();
     int from = 0;
     long bytes = 0;
     for (int i = 0; i < series.size(); i++) {
-      QueriedSeries one = series.get(i);
-      bytes +=
-          LABEL_BYTES * (one.getLabelsCount() + 1L)
-              + (long) SAMPLE_BYTES * one.getValuesCount()
-              + (long) HISTOGRAM_BYTES * one.getHistogramsCount();
-      if (bytes >= CHUNK_BYTES || i == series.size() - 1) {
-        chunks.add(new Chunk(from, i + 1, (int) Math.min(bytes, 4 * CHUNK_BYTES)));
+      bytes += estimatedBytes(series.get(i));
+      if (bytes >= chunkBytes || i == series.size() - 1) {
+        chunks.add(new Chunk(from, i + 1, (int) Math.min(bytes, 4 * CHUNK_BYTES_MAX)));
         from = i + 1;
         bytes = 0;
       }
     }
     return chunks;
+  }
+
+  private static long estimatedBytes(QueriedSeries series) {
+    return LABEL_BYTES * (series.getLabelsCount() + 1L)
+        + (long) SAMPLE_BYTES * series.getValuesCount()
+        + (long) HISTOGRAM_BYTES * series.getHistogramsCount();
   }
 
   private static HttpData encode(List<QueriedSeries> series, Chunk chunk, boolean isMatrix) {
@@ -108,7 +123,8 @@ final class ResultSeriesJson {
   }
 
   private static void writeSamples(SampleBuffer buffer, QueriedSeries series) {
-    for (int i = 0; i < series.getValuesCount(); i++) {
+    int count = series.getValuesCount();
+    for (int i = 0; i < count; i++) {
       if (i > 0) {
         buffer.write(',');
       }

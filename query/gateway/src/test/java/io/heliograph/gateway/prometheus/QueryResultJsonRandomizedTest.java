@@ -40,7 +40,7 @@ class QueryResultJsonRandomizedTest {
   private final SplittableRandom random = Seeds.random("QueryResultJsonRandomizedTest");
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1, 7, 300})
+  @ValueSource(ints = {0, 1, 25, 300})
   void matrix_hasTheTextOfEachSample(int seriesCount) {
     QueryResponse.Builder response = QueryResponse.newBuilder().setType("vector").addWarnings("w");
     StringJoiner expected = new StringJoiner(",");
