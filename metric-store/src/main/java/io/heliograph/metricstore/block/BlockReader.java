@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -129,6 +130,15 @@ public final class BlockReader {
 
   /** The payload of the frame at {@code offset}, checked. */
   byte[] frame(long offset) {
+    return frame(offset, byte[]::new).array();
+  }
+
+  /**
+   * The same in an array that may be longer.
+   *
+   * @param arrays returns an array of at least a length
+   */
+  ByteBuffer frame(long offset, IntFunction<byte[]> arrays) {
     long end = summary.sizeBytes() - BlockLayout.FOOTER_BYTES;
     if (offset < BlockLayout.HEADER_BYTES || offset > end - BlockLayout.FRAME_HEADER_BYTES) {
       throw new CorruptFileException(path(), offset, "frame offset: outside (expected: inside)");
@@ -140,12 +150,12 @@ public final class BlockReader {
         || length > end - offset - BlockLayout.FRAME_HEADER_BYTES) {
       throw new CorruptFileException(path(), offset, "frame length: " + length);
     }
-    byte[] payload = new byte[length];
+    byte[] payload = arrays.apply(length);
     file.read(offset + BlockLayout.FRAME_HEADER_BYTES, payload, 0, length);
     if (header.getInt(4) != Checksum.of(payload, 0, length)) {
       throw new CorruptFileException(path(), offset, "frame checksum: other (expected: its own)");
     }
-    return payload;
+    return ByteBuffer.wrap(payload, 0, length);
   }
 
   /** The payload of the compressed frame at {@code offset}, checked and decompressed. */

@@ -25,9 +25,6 @@ public final class PointScan {
 
   private static final int KEPT_TIMES_MAX = 1 << 18;
 
-  /** Series are read in nearly the order of the pages: the next one may be one page back. */
-  private static final int CHUNK_PAGES_MAX = 2;
-
   /** These are dear to decompress, and a merge comes back to them: its order is another. */
   private static final int EXEMPLAR_PAGES_MAX = 32;
 
@@ -39,7 +36,7 @@ public final class PointScan {
   private final SummaryDecoder summaries = new SummaryDecoder();
   private final Map<Integer, long[]> timeColumns = new HashMap<>();
   private final Map<Integer, TimeHours> timeHours = new HashMap<>();
-  private final KeptFrames pages = new KeptFrames(CHUNK_PAGES_MAX);
+  private final ChunkPages pages;
   private final KeptFrames summaryPages = new KeptFrames(1);
   private final KeptFrames timePages = new KeptFrames(1);
   private final KeptFrames exemplarPages = new KeptFrames(EXEMPLAR_PAGES_MAX);
@@ -58,6 +55,7 @@ public final class PointScan {
     this.block = block;
     this.index = index;
     this.exemplars = exemplars;
+    this.pages = new ChunkPages(block, this::countPage);
   }
 
   /** Of a merge, which needs a block's indexes once: they do not stay in its memory. */
@@ -138,7 +136,12 @@ public final class PointScan {
   }
 
   private ByteInput chunk(long pageOffset, int row) {
-    return new ByteInput(pages.at(pageOffset, false), index.offsets[row]);
+    return pages.from(pageOffset, index.offsets[row]);
+  }
+
+  private void countPage(int payloadBytes) {
+    pagesRead++;
+    bytesRead += payloadBytes + FRAME_HEADER_BYTES;
   }
 
   private long[] timeColumn(int column) {
@@ -238,29 +241,18 @@ public final class PointScan {
 
     private final int most;
     private final Map<Long, byte[]> payloads = new LinkedHashMap<>();
-    private long lastOffset = -1;
-    private byte[] last = new byte[0];
 
     KeptFrames(int most) {
       this.most = most;
     }
 
     byte[] at(long offset, boolean isCompressed) {
-      if (offset != lastOffset) {
-        last = find(offset, isCompressed);
-        lastOffset = offset;
-      }
-      return last;
-    }
-
-    private byte[] find(long offset, boolean isCompressed) {
       byte[] known = payloads.get(offset);
       if (known != null) {
         return known;
       }
       byte[] payload = isCompressed ? block.compressedFrame(offset) : block.frame(offset);
-      pagesRead++;
-      bytesRead += payload.length + FRAME_HEADER_BYTES;
+      countPage(payload.length);
       if (payloads.size() == most) {
         payloads.remove(payloads.keySet().iterator().next());
       }

@@ -13,7 +13,7 @@ final class CachedSelection<T> {
 
   private static final int ENTRY_BYTES = 1024;
   private static final int SERIES_BYTES = 112;
-  private static final int PLACE_BYTES = 28;
+  private static final int PLACE_BYTES = 16;
 
   /** With more new series than this, and than are selected, selecting again is faster. */
   private static final int ADDED_SERIES_MAX = 1024;

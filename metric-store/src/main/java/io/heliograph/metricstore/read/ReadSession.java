@@ -462,8 +462,8 @@ public final class ReadSession implements AutoCloseable {
       return;
     }
     note(series);
-    for (SelectedSeries.Place place : series.places()) {
-      sources.get(place.source()).readNumbers(place.series(), into);
+    for (int place = 0; place < series.placeCount(); place++) {
+      sources.get(series.sourceAt(place)).readNumbers(series.numberAt(place), into);
     }
     if (unchargedNumbers >= UNCHARGED_NUMBERS_MAX) {
       chargeNumbers();

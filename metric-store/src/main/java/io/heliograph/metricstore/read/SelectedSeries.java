@@ -32,7 +32,11 @@ public final class SelectedSeries {
   private final SeriesParts parts;
   private final PointShape shape;
   private final boolean isOverflow;
-  private final List<Place> places = new ArrayList<>(2);
+
+  /**
+   * Pairs of a source and the series' number there: queries follow fewer pointers than to objects.
+   */
+  private int[] places = new int[0];
 
   private SelectedSeries(SeriesId id, SeriesParts parts, PointShape shape) {
     this.id = id;
@@ -76,7 +80,9 @@ public final class SelectedSeries {
   }
 
   void add(int source, int series) {
-    places.add(new Place(source, series));
+    places = Arrays.copyOf(places, places.length + 2);
+    places[places.length - 2] = source;
+    places[places.length - 1] = series;
   }
 
   public SeriesId id() {
@@ -98,7 +104,23 @@ public final class SelectedSeries {
 
   /** Oldest source first. */
   public List<Place> places() {
-    return places;
+    List<Place> all = new ArrayList<>(placeCount());
+    for (int place = 0; place < placeCount(); place++) {
+      all.add(new Place(sourceAt(place), numberAt(place)));
+    }
+    return all;
+  }
+
+  int placeCount() {
+    return places.length / 2;
+  }
+
+  int sourceAt(int place) {
+    return places[2 * place];
+  }
+
+  int numberAt(int place) {
+    return places[2 * place + 1];
   }
 
   public Series toSeries() {
