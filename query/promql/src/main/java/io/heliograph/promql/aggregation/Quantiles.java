@@ -20,10 +20,14 @@ public final class Quantiles {
     if (q < 0 || q > 1) {
       return q < 0 ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
     }
-    double[] sorted = sorted(numbers);
-    double rank = q * (sorted.length - 1);
+    return ofSorted(q, sorted(numbers), numbers.length);
+  }
+
+  /** The same of the first {@code count} numbers, at least one, for a {@code q} from 0 to 1. */
+  public static double ofSorted(double q, double[] sorted, int count) {
+    double rank = q * (count - 1);
     int lower = (int) Math.floor(rank);
-    int upper = Math.min(sorted.length - 1, lower + 1);
+    int upper = Math.min(count - 1, lower + 1);
     double weight = rank - lower;
     return sorted[lower] * (1 - weight) + sorted[upper] * weight;
   }

@@ -26,6 +26,13 @@ public final class CompensatedSum {
 
   /** The rounding error of the addition {@code a + b = rounded}. */
   public static double lostBy(double a, double b, double rounded) {
+    // Knuth's two-sum has no branch that depends on the data; it is NaN if a step overflows.
+    double ofB = rounded - a;
+    double error = (a - (rounded - ofB)) + (b - ofB);
+    return Double.isNaN(error) ? lostByOverflow(a, b, rounded) : error;
+  }
+
+  private static double lostByOverflow(double a, double b, double rounded) {
     if (Double.isInfinite(rounded)) {
       return 0;
     }

@@ -32,6 +32,7 @@ public final class RangeEvaluation {
   private final RangeBounds bounds;
   private final Steps steps;
   private final Notes notes;
+  private final List<double[]> scalars;
   private final RangeFunction function;
   private final Optional<SummaryFunctions.SummaryFunction> ofSummaries;
 
@@ -52,7 +53,8 @@ public final class RangeEvaluation {
     this.notes = context.notes(call.arguments(ValueType.MATRIX).getFirst().place());
     RangeFunctions.check(name, bounds.ends());
     Notes ofFirst = context.notes(call.arguments().getFirst().place());
-    this.function = RangeFunctions.of(name, scalars.get(), ofFirst);
+    this.scalars = scalars.get();
+    this.function = RangeFunctions.of(name, this.scalars, ofFirst);
     this.ofSummaries = SummaryFunctions.of(name);
   }
 
@@ -76,7 +78,7 @@ public final class RangeEvaluation {
   private final class Operator implements SeriesOperator<RangeSeries> {
 
     private final SampleTally tally = context.tally(steps);
-    private final Optional<RangeKernel> kernel = RangeKernels.of(name, bounds, steps);
+    private final Optional<RangeKernel> kernel = RangeKernels.of(name, scalars, bounds, steps);
     private final boolean losesName = RangeFunctions.losesName(name);
     private @Nullable SampleWindows windows;
     private String checkedMetric = "";

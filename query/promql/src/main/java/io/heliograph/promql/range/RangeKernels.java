@@ -4,18 +4,21 @@ import io.heliograph.promql.evaluation.Steps;
 import io.heliograph.promql.histogram.CompensatedSum;
 import io.heliograph.promql.series.FloatSamples;
 import io.heliograph.promql.syntax.Expr.RangeEnds;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** The range kernels by function name. */
 final class RangeKernels {
 
-  /** Sliding sums pay if each sample is in about this many windows. */
+  /** Sliding windows pay if each sample is in about this many windows. */
   private static final int SLIDING_OVERLAP_MIN = 2;
 
   private RangeKernels() {}
 
   /** A new kernel; empty if the function has none. */
-  static Optional<RangeKernel> of(String name, RangeBounds bounds, Steps steps) {
+  static Optional<RangeKernel> of(
+      String name, List<double[]> scalars, RangeBounds bounds, Steps steps) {
     if (bounds.ends() != RangeEnds.PLAIN) {
       return Optional.empty();
     }
@@ -33,9 +36,19 @@ final class RangeKernels {
           case "max_over_time" -> extreme(1);
           case "sum_over_time" -> slides ? slidingSum(false) : null;
           case "avg_over_time" -> slides ? slidingSum(true) : null;
+          case "deriv" -> new TrendKernel(steps, null);
+          case "predict_linear" -> new TrendKernel(steps, scalars.getFirst());
+          case "quantile_over_time" ->
+              slides && areShares(scalars.getFirst())
+                  ? new QuantileKernel(scalars.getFirst())
+                  : null;
           default -> null;
         };
     return Optional.ofNullable(kernel);
+  }
+
+  private static boolean areShares(double[] numbers) {
+    return Arrays.stream(numbers).allMatch(number -> number >= 0 && number <= 1);
   }
 
   private static RangeKernel lastChange(boolean isCounter) {

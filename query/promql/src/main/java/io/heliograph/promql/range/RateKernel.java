@@ -66,7 +66,9 @@ final class RateKernel implements RangeKernel {
   }
 
   private double factor(int step, double first, double change) {
-    if (isCounter && change > 0 && first >= 0) {
+    // The usual counter is too far from zero, which shows without a division.
+    boolean isFarFromZero = first >= change && sampled[step] >= toStart[step];
+    if (!isFarFromZero && isCounter && change > 0 && first >= 0) {
       double toZero = sampled[step] * (first / change);
       if (toZero < toStart[step]) {
         return Extrapolation.factor(sampled[step], toZero, toEnd[step]) / divisor;

@@ -33,13 +33,22 @@ record Trend(double slope, double value) {
       sumXy.add(x * y);
       sumXx.add(x * x);
     }
-    if (isConstant) {
-      return Double.isInfinite(first) ? new Trend(Double.NaN, Double.NaN) : new Trend(0, first);
-    }
-    double covariance = sumXy.value() - sumX.value() * sumY.value() / count;
-    double variance = sumXx.value() - sumX.value() * sumX.value() / count;
+    return isConstant
+        ? constant(first)
+        : ofSums(count, sumX.value(), sumY.value(), sumXy.value(), sumXx.value());
+  }
+
+  /** The line through samples that all have one value. */
+  static Trend constant(double value) {
+    return Double.isInfinite(value) ? new Trend(Double.NaN, Double.NaN) : new Trend(0, value);
+  }
+
+  /** The line through other samples, from sums over their seconds x and their values y. */
+  static Trend ofSums(int count, double sumX, double sumY, double sumXy, double sumXx) {
+    double covariance = sumXy - sumX * sumY / count;
+    double variance = sumXx - sumX * sumX / count;
     double slope = covariance / variance;
-    return new Trend(slope, sumY.value() / count - slope * sumX.value() / count);
+    return new Trend(slope, sumY / count - slope * sumX / count);
   }
 
   /** The value so many seconds later. */

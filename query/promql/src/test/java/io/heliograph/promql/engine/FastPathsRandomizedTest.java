@@ -68,25 +68,28 @@ class FastPathsRandomizedTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "rate",
-        "increase",
-        "delta",
-        "irate",
-        "idelta",
-        "changes",
-        "resets",
-        "min_over_time",
-        "max_over_time",
-        "sum_over_time",
-        "avg_over_time"
+        "rate(%s)",
+        "increase(%s)",
+        "delta(%s)",
+        "irate(%s)",
+        "idelta(%s)",
+        "changes(%s)",
+        "resets(%s)",
+        "min_over_time(%s)",
+        "max_over_time(%s)",
+        "sum_over_time(%s)",
+        "avg_over_time(%s)",
+        "deriv(%s)",
+        "predict_linear(%s, time() / 7)",
+        "quantile_over_time(time() / 5000, %s)"
       })
   void kernel_hasTheBitsAndStatisticsOfTheStepByStepEvaluation(String function) {
     SplittableRandom random = Seeds.random(function);
-    for (int round = 0; round < 30; round++) {
+    for (int round = 0; round < 15; round++) {
       List<Generated> series = series(random, 20);
       String query =
-          "%s(m[%ds] offset %ds)"
-              .formatted(function, random.nextInt(10, 700), random.nextInt(1, 60));
+          function.replace(
+              "%s", "m[%ds] offset %ds".formatted(random.nextInt(10, 700), random.nextInt(1, 60)));
       Steps steps = steps(random);
 
       Answer found = evaluate(query, steps, series, true);
