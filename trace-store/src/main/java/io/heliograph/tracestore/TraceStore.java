@@ -3,6 +3,8 @@ package io.heliograph.tracestore;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.store.PageStoreConsumer;
 import io.heliograph.ingestlog.store.PublishedFrames;
+import io.heliograph.storage.aggregate.Accumulator;
+import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.engine.PageStore;
@@ -175,21 +177,49 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /**
-   * Shows spans as columns.
+   * Adds spans, as columns, to the accumulators of an aggregation.
    *
-   * @param sink called by several threads at once, in no order
    * @throws IllegalArgumentException if the filter names an unknown field or has a malformed value
    *     or expression
    */
-  public ReadOutcome scan(
-      String tenant, SpanScan scan, SearchBudget budget, Consumer<SpanRows> sink) {
-    return read(tenant, scan.range(), budget, reads -> SpanScanner.scan(reads, scan, sink));
+  public ReadOutcome aggregate(
+      String tenant, SpanScan scan, SearchBudget budget, Aggregation<SpanRows, ?> aggregation) {
+    return read(
+        tenant,
+        scan.range(),
+        budget,
+        reads -> SpanScanner.aggregate(reads, scan, () -> outlines.of(tenant), aggregation));
   }
 
-  /** As {@link #scan}, but selects spans by their end time. */
-  public EndedSpanScan.Outcome scanEnded(
-      String tenant, EndedSpanScan scan, SearchBudget budget, Consumer<SpanRows> sink) {
-    return read(tenant, scan.ends(), budget, reads -> EndedSpanScanner.scan(reads, scan, sink));
+  /** As {@link #aggregate}, but selects spans by their end time. */
+  public EndedSpanScan.Outcome aggregateEnded(
+      String tenant,
+      EndedSpanScan scan,
+      SearchBudget budget,
+      Aggregation<SpanRows, ?> aggregation) {
+    return read(
+        tenant, scan.ends(), budget, reads -> EndedSpanScanner.aggregate(reads, scan, aggregation));
+  }
+
+  /**
+   * As {@link #aggregate}, for a caller that keeps no partial results.
+   *
+   * @param sink called by several threads at once, in no order
+   */
+  public ReadOutcome scan(
+      String tenant, SpanScan scan, SearchBudget budget, Consumer<SpanRows> sink) {
+    return aggregate(tenant, scan, budget, new Aggregation<>(() -> new Forwarder(sink)));
+  }
+
+  private record Forwarder(Consumer<SpanRows> sink) implements Accumulator<SpanRows, Forwarder> {
+
+    @Override
+    public void add(SpanRows rows) {
+      sink.accept(rows);
+    }
+
+    @Override
+    public void merge(Forwarder other) {}
   }
 
   /**

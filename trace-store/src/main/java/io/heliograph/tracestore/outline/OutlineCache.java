@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Caches the outlines of each tenant's pages for searches by duration.
+ * Caches the outlines of each tenant's pages for searches by duration and scans of whole traces.
  *
  * <p>A search reserves the memory of the outlines that it uses. Between searches they are only
  * softly reachable, so that the heap takes them back before anything else lacks memory.

@@ -50,6 +50,43 @@ final class PageFamily implements SpanParents.Spans {
     return parents;
   }
 
+  /**
+   * The parents of all rows of a page. The stored ones are right for a trace whose spans are all
+   * visible and have distinct IDs.
+   *
+   * @param stored by row; corrected in place and returned
+   */
+  static int[] parentRows(SpanPage page, int[] stored, RowSet visible) {
+    RowSet hidden = RowSet.none(visible.size());
+    hidden.or(visible);
+    hidden.flip();
+    int nextHidden = hidden.next(0);
+    for (int trace = 0; trace < page.traces().count(); trace++) {
+      RowRange rows = page.traces().rows(trace);
+      if (nextHidden >= 0 && nextHidden < rows.to()) {
+        resolve(page, rows, visible, stored);
+        nextHidden = hidden.next(rows.to());
+      } else if (page.hasSharedSpanId(trace)) {
+        resolve(page, rows, visible, stored);
+      }
+    }
+    return stored;
+  }
+
+  private static void resolve(SpanPage page, RowRange trace, RowSet visible, int[] parentRows) {
+    Arrays.fill(parentRows, trace.from(), trace.to(), SpanParents.ABSENT);
+    int first = visible.next(trace.from());
+    if (first < 0 || first >= trace.to()) {
+      return;
+    }
+    int[] within = parents(page, trace, visible);
+    for (int span = 0; span < within.length; span++) {
+      if (within[span] != SpanParents.ABSENT) {
+        parentRows[trace.from() + span] = trace.from() + within[span];
+      }
+    }
+  }
+
   private static int[] members(RowRange trace, RowSet visible) {
     int[] members = new int[trace.size()];
     int count = 0;

@@ -187,6 +187,17 @@ final class ParentColumns implements SpanParents.Spans {
       return codes.at(row) != NONE;
     }
 
+    /**
+     * By row: the first row of its trace that has its parent's ID, or {@link SpanParents#ABSENT}.
+     */
+    int[] rows() {
+      int[] rows = codes.toInts();
+      for (int row = 0; row < rows.length; row++) {
+        rows[row] = rows[row] >= NEAR ? row - distance(rows[row]) : SpanParents.ABSENT;
+      }
+      return rows;
+    }
+
     /** The parent's ID; 0 where none was sent, and where zeros were sent. */
     long id(int row) {
       long code = codes.at(row);

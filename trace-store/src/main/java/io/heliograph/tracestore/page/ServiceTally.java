@@ -89,6 +89,12 @@ public final class ServiceTally {
     return Bytes.copyOf(key.unsafeArray(), 0, key.length() - 1).utf8();
   }
 
+  /** Whether a key can be of spans whose resources name no service. */
+  public static boolean mayBeUnnamed(Bytes key) {
+    byte[] unknown = SpanOrigins.UNKNOWN_SERVICE;
+    return Arrays.equals(key.unsafeArray(), 0, key.length() - 1, unknown, 0, unknown.length);
+  }
+
   /** Whether a key is of spans with status error. */
   public static boolean isError(Bytes key) {
     return key.at(key.length() - 1) == ERROR;

@@ -23,7 +23,7 @@ import java.util.IdentityHashMap;
 final class SpanOrigins {
 
   /** The service of a resource that doesn't name one. */
-  private static final byte[] UNKNOWN_SERVICE = "unknown_service".getBytes(UTF_8);
+  static final byte[] UNKNOWN_SERVICE = "unknown_service".getBytes(UTF_8);
 
   private static final byte[] SERVICE_NAME = "service.name".getBytes(UTF_8);
 

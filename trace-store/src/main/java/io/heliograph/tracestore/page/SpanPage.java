@@ -24,6 +24,7 @@ public final class SpanPage {
   private final PageReader page;
   private @Nullable TraceRows traces;
   private @Nullable BytesColumn spanIds;
+  private @Nullable RowSet tracesWithSharedIds;
   private ParentColumns.@Nullable Reader parents;
 
   public SpanPage(PageReader page) {
@@ -87,8 +88,26 @@ public final class SpanPage {
    *
    * @param visible the spans that there are; others have no parent and are none
    */
-  public int[] parentsWithin(RowRange trace, RowSet visible) {
+  int[] parentsWithin(RowRange trace, RowSet visible) {
     return PageFamily.parents(this, trace, visible);
+  }
+
+  /**
+   * The row of each row's parent, as {@link SpanParents} finds it; negative if it has none in the
+   * page.
+   *
+   * @param visible the spans that exist; others have no parent and are no parents
+   */
+  public int[] parentRows(RowSet visible) {
+    return PageFamily.parentRows(this, parents().rows(), visible);
+  }
+
+  /** Whether several of a trace's spans in this page have the same ID. */
+  public boolean hasSharedSpanId(int trace) {
+    if (tracesWithSharedIds == null) {
+      tracesWithSharedIds = SharedSpanIds.traces(this);
+    }
+    return tracesWithSharedIds.contains(trace);
   }
 
   /** Whether a parent's span ID was sent, be it zeros. */

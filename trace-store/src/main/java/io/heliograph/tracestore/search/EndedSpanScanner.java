@@ -1,6 +1,8 @@
 package io.heliograph.tracestore.search;
 
 import com.google.common.math.LongMath;
+import io.heliograph.storage.aggregate.Aggregation;
+import io.heliograph.storage.aggregate.PageInput;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -8,6 +10,7 @@ import io.heliograph.storage.index.PageRange;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.span.SpanField;
@@ -29,28 +32,48 @@ public final class EndedSpanScanner {
 
   private final TraceReads reads;
   private final EndedSpanScan scan;
-  private final Consumer<SpanRows> sink;
 
-  private EndedSpanScanner(TraceReads reads, EndedSpanScan scan, Consumer<SpanRows> sink) {
+  private EndedSpanScanner(TraceReads reads, EndedSpanScan scan) {
     this.reads = reads;
     this.scan = scan;
-    this.sink = sink;
   }
 
-  /**
-   * Shows the spans as {@link SpanRows#inRange}.
-   *
-   * @param sink as in {@link SpanScanner#scan}
-   */
-  public static EndedSpanScan.Outcome scan(
-      TraceReads reads, EndedSpanScan scan, Consumer<SpanRows> sink) {
-    return new EndedSpanScanner(reads, scan, sink).run();
+  /** As {@link SpanScanner#aggregate}; the spans that were found are {@link SpanRows#inRange}. */
+  public static EndedSpanScan.Outcome aggregate(
+      TraceReads reads, EndedSpanScan scan, Aggregation<SpanRows, ?> aggregation) {
+    return new EndedSpanScanner(reads, scan).run(aggregation);
   }
 
-  private EndedSpanScan.Outcome run() {
-    reads.run(() ->
-        byDuration().forEach(part -> SpanScanner.sweep(reads, part, this::canMatch, this::show)));
+  private EndedSpanScan.Outcome run(Aggregation<SpanRows, ?> aggregation) {
+    reads.run(() -> {
+      for (SpanScan part : byDuration()) {
+        SpanScanner started = new SpanScanner(reads, part);
+        aggregation.run(reads.snapshot(), started.pages(), new EndedSpans(started));
+      }
+    });
     return new EndedSpanScan.Outcome(reads.outcome(), reads.snapshot().applied().end(0));
+  }
+
+  /** Narrows a scan by start times to the spans that end in the range. */
+  private final class EndedSpans implements PageInput<SpanRows> {
+
+    private final SpanScanner started;
+
+    EndedSpans(SpanScanner started) {
+      this.started = started;
+    }
+
+    @Override
+    public boolean isWhole(ScannedPage page) {
+      return false;
+    }
+
+    @Override
+    public void read(ScannedPage page, Consumer<SpanRows> sink) {
+      if (canMatch(page.summary())) {
+        started.read(page, rows -> show(rows, sink));
+      }
+    }
   }
 
   /** Scans of disjoint ranges of start times. */
@@ -84,7 +107,7 @@ public final class EndedSpanScanner {
     return scan.reaches(end(page.maxTimeUnixNanos(), longest), page.maxLogOffset());
   }
 
-  private void show(SpanRows rows) {
+  private void show(SpanRows rows, Consumer<SpanRows> sink) {
     LongColumn starts = rows.page().starts();
     LongColumn durations = rows.page().durations();
     LongColumn offsets = rows.page().logOffsets();

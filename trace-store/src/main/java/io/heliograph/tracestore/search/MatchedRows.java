@@ -115,11 +115,16 @@ final class MatchedRows {
     known.put(evaluated.page(), evaluated.matched());
   }
 
+  /** Whether all spans of a page had arrived when the search began. */
+  boolean isAllVisible(ScannedPage scanned) {
+    return scanned.summary().maxLogOffset() < pinned.end(scanned.logPartition());
+  }
+
   /** The spans that had arrived when the search began. */
   RowSet visible(ScannedPage scanned, SpanPage page) {
     PageSummary summary = scanned.summary();
     long end = pinned.end(scanned.logPartition());
-    if (summary.maxLogOffset() < end) {
+    if (isAllVisible(scanned)) {
       return RowSet.all(page.rowCount());
     }
     if (summary.minLogOffset() >= end) {

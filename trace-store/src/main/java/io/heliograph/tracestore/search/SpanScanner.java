@@ -1,76 +1,99 @@
 package io.heliograph.tracestore.search;
 
+import io.heliograph.storage.aggregate.Aggregation;
+import io.heliograph.storage.aggregate.PageInput;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.outline.LocalTraces;
+import io.heliograph.tracestore.outline.TenantOutlines;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.span.TraceId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-/** Shows the spans of a scan, pages side by side on as many threads as there are cores. */
-public final class SpanScanner {
+/** Presents the pages of a scan to an aggregation. Thread-safe. */
+public final class SpanScanner implements PageInput<SpanRows> {
 
   private final TraceReads reads;
   private final SpanScan scan;
   private final MatchedRows rows;
-  private final Consumer<SpanRows> sink;
+  private final LocalTraces local;
 
   /** Traces in several pages that one of the threads has taken. */
   private final Set<TraceId> taken = ConcurrentHashMap.newKeySet();
 
-  private SpanScanner(TraceReads reads, SpanScan scan, Consumer<SpanRows> sink) {
+  /**
+   * @throws IllegalArgumentException if the filter is malformed
+   */
+  SpanScanner(TraceReads reads, SpanScan scan) {
+    this(reads, scan, new MatchedRows(reads, scan.filter(), scan.range()), LocalTraces.UNKNOWN);
+  }
 
+  private SpanScanner(TraceReads reads, SpanScan scan, MatchedRows rows, LocalTraces local) {
     this.reads = reads;
     this.scan = scan;
-    this.rows = new MatchedRows(reads, scan.filter(), scan.range());
-    this.sink = sink;
+    this.rows = rows;
+    this.local = local;
   }
 
   /**
-   * Shows the spans.
+   * Adds each span once to an accumulator of the aggregation, which must be done with whole traces
+   * when it returns.
    *
-   * @param sink called by several threads at once, in no order; each span is shown once. Is done
-   *     with whole traces when it returns
+   * @param outlines of the tenant whose snapshot is read
    * @throws IllegalArgumentException if the filter is malformed
    */
-  public static ReadOutcome scan(TraceReads reads, SpanScan scan, Consumer<SpanRows> sink) {
-    reads.run(() -> sweep(reads, scan, page -> true, sink));
+  public static ReadOutcome aggregate(
+      TraceReads reads,
+      SpanScan scan,
+      Supplier<TenantOutlines> outlines,
+      Aggregation<SpanRows, ?> aggregation) {
+    MatchedRows rows = new MatchedRows(reads, scan.filter(), scan.range());
+    reads.run(() -> {
+      PageScan pages = rows.scan(ScanOrder.OLDEST_FIRST);
+      LocalTraces local = LocalTraces.UNKNOWN;
+      if (scan.extent() == SpanScan.Extent.TRACES && LocalTraces.canBeKnown(reads)) {
+        List<ScannedPage> listed = pages.rest();
+        local = LocalTraces.of(reads, listed, outlines);
+        pages = pages.again(listed);
+      }
+      aggregation.run(reads.snapshot(), pages, new SpanScanner(reads, scan, rows, local));
+    });
     return reads.outcome();
   }
 
-  /** The same as one part of a read; opens only the pages that are wanted. */
-  static void sweep(
-      TraceReads reads, SpanScan scan, Predicate<PageSummary> isWanted, Consumer<SpanRows> sink) {
-    SpanScanner scanner = new SpanScanner(reads, scan, sink);
-    reads
-        .snapshot()
-        .sweep(
-            scanner.rows.scan(ScanOrder.OLDEST_FIRST),
-            scanned -> {
-              if (isWanted.test(scanned.summary())) {
-                scanner.show(scanned);
-              }
-            });
+  /** The pages that can have a match. */
+  PageScan pages() {
+    return rows.scan(ScanOrder.OLDEST_FIRST);
   }
 
-  private void show(ScannedPage scanned) {
+  /** Whole traces leave out repeated spans, which the metadata of a page counts. */
+  @Override
+  public boolean isWhole(ScannedPage page) {
+    return scan.extent() == SpanScan.Extent.SPANS
+        && scan.range().covers(page.summary())
+        && rows.isAllVisible(page);
+  }
+
+  @Override
+  public void read(ScannedPage scanned, Consumer<SpanRows> sink) {
     switch (scan.extent()) {
-      case SPANS -> showSpans(scanned);
-      case TRACES -> rows.evaluate(scanned).ifPresent(this::showTraces);
+      case SPANS -> showSpans(scanned, sink);
+      case TRACES -> rows.evaluate(scanned).ifPresent(matched -> showTraces(matched, sink));
     }
   }
 
-  private void showSpans(ScannedPage scanned) {
+  private void showSpans(ScannedPage scanned, Consumer<SpanRows> sink) {
     SpanPage page = new SpanPage(scanned.open());
     RowSet visible = rows.visible(scanned, page);
     RowSet inRange = visible;
@@ -84,15 +107,7 @@ public final class SpanScanner {
     }
   }
 
-  private void showTraces(MatchedRows.MatchedPage matched) {
-    List<TraceId> traceIds = new ArrayList<>();
-    matched.forEachTrace(trace -> traceIds.add(matched.traceId(trace)));
-    traceIds.removeIf(taken::contains);
-    new WholeTraces(reads, rows)
-        .show(
-            traceIds,
-            other -> other.equals(matched.scanned()) ? matched.page() : new SpanPage(other.open()),
-            taken::add,
-            sink);
+  private void showTraces(MatchedRows.MatchedPage matched, Consumer<SpanRows> sink) {
+    new WholeTraces(reads, rows).show(matched, local.in(matched.scanned()), taken, sink);
   }
 }

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -42,7 +43,20 @@ final class WholeTraces {
   private static final int GROWTH = 2;
 
   /** Spans of a trace that are neighbours in a page. */
-  private record Fragment(SpanPage page, RowSet visible, RowRange rows) {}
+  private record Fragment(SpanPage page, RowSet visible, int trace) {
+
+    RowRange rows() {
+      return page.traces().rows(trace);
+    }
+  }
+
+  /**
+   * The traces that are shown in their own page.
+   *
+   * @param chosen their rows
+   * @param starts in which all spans of the page start
+   */
+  private record InPlace(RowSet visible, RowSet chosen, TimeRange starts) {}
 
   private final TraceReads reads;
   private final MatchedRows rows;
@@ -73,7 +87,47 @@ final class WholeTraces {
       Function<ScannedPage, SpanPage> open,
       Predicate<TraceId> isWanted,
       Consumer<SpanRows> sink) {
-    Map<SpanPage, RowSet> inPlace = new LinkedHashMap<>();
+    show(traceIds, open, isWanted, new LinkedHashMap<>(), sink);
+  }
+
+  /**
+   * The same for the traces that have a match in a page.
+   *
+   * @param isLocal true for traces that are known to have no spans in other pages, by their numbers
+   * @param taken the traces in several pages that were shown already; thread-safe, added to
+   */
+  void show(
+      MatchedRows.MatchedPage matched,
+      IntPredicate isLocal,
+      Set<TraceId> taken,
+      Consumer<SpanRows> sink) {
+    SpanPage page = matched.page();
+    RowSet local = RowSet.none(page.rowCount());
+    List<TraceId> others = new ArrayList<>();
+    matched.forEachTrace(trace -> {
+      if (isLocal.test(trace)) {
+        addDistinct(new Fragment(page, matched.visible(), trace), local);
+      } else if (!taken.contains(matched.traceId(trace))) {
+        others.add(matched.traceId(trace));
+      }
+    });
+    Map<SpanPage, InPlace> inPlace = new LinkedHashMap<>();
+    inPlace.put(
+        page, new InPlace(matched.visible(), local, TimeRange.of(matched.scanned().summary())));
+    show(
+        others,
+        other -> other.equals(matched.scanned()) ? page : new SpanPage(other.open()),
+        taken::add,
+        inPlace,
+        sink);
+  }
+
+  private void show(
+      Collection<TraceId> traceIds,
+      Function<ScannedPage, SpanPage> open,
+      Predicate<TraceId> isWanted,
+      Map<SpanPage, InPlace> inPlace,
+      Consumer<SpanRows> sink) {
     Map<TraceId, List<Fragment>> split = new LinkedHashMap<>();
     find(Set.copyOf(traceIds), open)
         .forEach((traceId, fragments) -> {
@@ -81,44 +135,72 @@ final class WholeTraces {
             split.put(traceId, fragments);
           } else {
             Fragment only = fragments.getFirst();
-            RowSet shown =
-                inPlace.computeIfAbsent(only.page(), page -> RowSet.none(page.rowCount()));
-            shown.or(distinct(traceId, fragments).getFirst());
+            addDistinct(
+                only,
+                inPlace
+                    .computeIfAbsent(
+                        only.page(),
+                        page ->
+                            new InPlace(
+                                only.visible(), RowSet.none(page.rowCount()), TimeRange.ALL))
+                    .chosen());
           }
         });
     split.keySet().removeIf(isWanted.negate());
-    inPlace.forEach((page, visible) -> sink.accept(rows(page, visible)));
+    inPlace.forEach((page, spans) -> {
+      spans.chosen().and(spans.visible());
+      if (!spans.chosen().isEmpty()) {
+        sink.accept(rows(page, spans.chosen(), spans.starts()));
+      }
+    });
     showSplit(split, sink);
   }
 
-  private SpanRows rows(SpanPage page, RowSet visible) {
-    LongColumn starts = page.starts();
-    RowSet inRange = visible.where(row -> rows.range().contains(starts.at(row)));
-    return new SpanRows(page, visible, inRange, true, TimeRange.ALL);
+  /**
+   * Adds the rows of a trace that has one fragment, without duplicates; hidden rows may be among
+   * them.
+   */
+  private static void addDistinct(Fragment only, RowSet target) {
+    if (only.page().hasSharedSpanId(only.trace())) {
+      target.or(distinct(only.page().traces().id(only.trace()), List.of(only)).getFirst());
+    } else {
+      target.add(only.rows().from(), only.rows().to());
+    }
+  }
+
+  private SpanRows rows(SpanPage page, RowSet visible, TimeRange starts) {
+    TimeRange range = rows.range();
+    if (range.contains(starts.startUnixNanos()) && range.contains(starts.lastUnixNanos())) {
+      return new SpanRows(page, visible, visible, true, starts);
+    }
+    LongColumn times = page.starts();
+    return new SpanRows(
+        page, visible, visible.where(row -> range.contains(times.at(row))), true, starts);
   }
 
   private Map<TraceId, List<Fragment>> find(
       Set<TraceId> wanted, Function<ScannedPage, SpanPage> open) {
     Map<TraceId, List<Fragment>> found = new LinkedHashMap<>();
-    reads.forEachPageOf(
-        wanted, TimeRange.ALL, scanned -> include(scanned, open.apply(scanned), wanted, found));
+    if (!wanted.isEmpty()) {
+      reads.forEachPageOf(
+          wanted, TimeRange.ALL, scanned -> include(scanned, open.apply(scanned), wanted, found));
+    }
     return found;
   }
 
   private void include(
       ScannedPage scanned, SpanPage page, Set<TraceId> wanted, Map<TraceId, List<Fragment>> found) {
     RowSet visible = rows.visible(scanned, page);
-    page.traces()
-        .forEachOf(
-            wanted,
-            (traceId, range) -> {
-              int first = visible.next(range.from());
-              if (first >= 0 && first < range.to()) {
-                found
-                    .computeIfAbsent(traceId, ignored -> new ArrayList<>(1))
-                    .add(new Fragment(page, visible, range));
-              }
-            });
+    for (int trace = 0; trace < page.traces().count(); trace++) {
+      TraceId traceId = page.traces().id(trace);
+      if (wanted.contains(traceId)) {
+        Fragment fragment = new Fragment(page, visible, trace);
+        int first = visible.next(fragment.rows().from());
+        if (first >= 0 && first < fragment.rows().to()) {
+          found.computeIfAbsent(traceId, ignored -> new ArrayList<>(1)).add(fragment);
+        }
+      }
+    }
   }
 
   /** The visible spans of each fragment without repeated ones. */
@@ -204,7 +286,7 @@ final class WholeTraces {
       }
       builder.finish();
       SpanPage page = new SpanPage(builder.snapshot());
-      return Optional.of(rows(page, RowSet.all(page.rowCount())));
+      return Optional.of(rows(page, RowSet.all(page.rowCount()), TimeRange.ALL));
     } catch (CapacityExceededException e) {
       return Optional.empty();
     }

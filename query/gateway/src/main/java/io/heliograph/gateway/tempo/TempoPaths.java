@@ -1,5 +1,7 @@
 package io.heliograph.gateway.tempo;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.protobuf.Message;
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpHeaderNames;
@@ -18,6 +20,8 @@ import io.heliograph.api.v1.GetStatusRequest;
 import io.heliograph.gateway.bridge.ApiCalls;
 import io.heliograph.gateway.bridge.GrpcErrors;
 import io.heliograph.gateway.bridge.IncompleteHeader;
+import io.heliograph.gateway.tempo.tempopb.QueryInstantResponse;
+import io.heliograph.gateway.tempo.tempopb.QueryRangeResponse;
 import io.heliograph.query.call.ApiErrors;
 import java.time.InstantSource;
 import java.util.Locale;
@@ -154,9 +158,15 @@ public final class TempoPaths {
             .contentType(isProtobuf ? MediaType.PROTOBUF : MediaType.JSON)
             .add(IncompleteHeader.of(warnings))
             .build(),
-        isProtobuf
-            ? HttpData.wrap(message.toByteArray())
-            : HttpData.ofUtf8(TempoJson.write(message)));
+        HttpData.wrap(isProtobuf ? message.toByteArray() : json(message)));
+  }
+
+  private static byte[] json(Message message) {
+    return switch (message) {
+      case QueryRangeResponse range -> TempoSeriesJson.write(range);
+      case QueryInstantResponse instant -> TempoSeriesJson.write(instant);
+      default -> TempoJson.write(message).getBytes(UTF_8);
+    };
   }
 
   private HttpResponse trace(

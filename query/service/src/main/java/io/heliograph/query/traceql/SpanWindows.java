@@ -42,15 +42,15 @@ public final class SpanWindows {
     TimeRange ends =
         new TimeRange(windows.unixNanos(0) - windows.windowNanos() + 1, windows.endUnixNanos() + 1);
     Extent extent = query.needsWholeTraces() ? Extent.TRACES : Extent.SPANS;
-    TraceMetrics.Accumulators accumulators = new TraceMetrics.Accumulators(query, call);
+    var aggregation = SpanAccumulator.aggregation(query, call.budget());
     EndedSpanScan.Outcome outcome =
-        store.scanEnded(
+        store.aggregateEnded(
             call.tenant(),
             new EndedSpanScan(ends, late, query.countedSpans(), extent),
             call.budget(),
-            accumulators::add);
+            aggregation);
     List<Values> series =
-        accumulators.merged().series().stream()
+        aggregation.merged().series().stream()
             .map(one ->
                 new Values(one.labels().stream().map(FieldMessages::label).toList(), one.values()))
             .toList();

@@ -9,17 +9,13 @@ import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.table.SpanTable;
 import io.heliograph.tracestore.page.SpanPage;
-import io.heliograph.tracestore.page.SpanPage.RowRange;
 import io.heliograph.tracestore.page.SpanResolver;
 import io.heliograph.tracestore.search.SpanRows;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Spans that the store shows, as TraceQL is evaluated on them. Confined to one thread. */
 final class StoredSpans implements SpanTable {
-
-  private static final int NO_PARENT = -1;
 
   private final SpanRows rows;
   private final SpanPage page;
@@ -96,22 +92,9 @@ final class StoredSpans implements SpanTable {
   public int[] parents() {
     int[] known = parents;
     if (known == null) {
-      known = findParents();
+      known = page.parentRows(rows.visible());
       parents = known;
     }
     return known;
-  }
-
-  private int[] findParents() {
-    int[] found = new int[page.rowCount()];
-    Arrays.fill(found, NO_PARENT);
-    for (int trace = 0; trace < traceCount(); trace++) {
-      RowRange range = page.traces().rows(trace);
-      int[] within = page.parentsWithin(range, rows.visible());
-      for (int span = 0; span < within.length; span++) {
-        found[range.from() + span] = within[span] < 0 ? NO_PARENT : range.from() + within[span];
-      }
-    }
-    return found;
   }
 }

@@ -10,19 +10,15 @@ import io.heliograph.query.call.Call;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.metrics.Exemplar;
 import io.heliograph.traceql.metrics.Series;
-import io.heliograph.traceql.metrics.SeriesAccumulator;
 import io.heliograph.traceql.metrics.SeriesQuery;
 import io.heliograph.traceql.metrics.Steps;
 import io.heliograph.traceql.syntax.Query;
 import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.read.ReadOutcome;
-import io.heliograph.tracestore.search.SpanRows;
 import io.heliograph.tracestore.search.SpanScan;
 import io.heliograph.tracestore.search.SpanScan.Extent;
 import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Answers TraceQL queries for series. Thread-safe. */
 public final class TraceMetrics {
@@ -47,11 +43,11 @@ public final class TraceMetrics {
     SpanScan scan =
         new SpanScan(
             range, query.candidates(), query.needsWholeTraces() ? Extent.TRACES : Extent.SPANS);
-    Accumulators accumulators = new Accumulators(query, call);
-    ReadOutcome outcome = store.scan(call.tenant(), scan, call.budget(), accumulators::add);
+    var aggregation = SpanAccumulator.aggregation(query, call.budget());
+    ReadOutcome outcome = store.aggregate(call.tenant(), scan, call.budget(), aggregation);
     QueryTraceMetricsResponse.Builder response =
         QueryTraceMetricsResponse.newBuilder().setStatistics(Answers.statistics(outcome));
-    for (Series series : accumulators.merged().series()) {
+    for (Series series : aggregation.merged().series()) {
       call.budget().reserve(Answers.VALUE_BYTES * series.values().length);
       response.addSeries(message(series, steps));
     }
@@ -70,33 +66,6 @@ public final class TraceMetrics {
             request.getStepNanos() == 0
                 ? Steps.instant(start, end)
                 : Steps.aligned(start, end, request.getStepNanos()));
-  }
-
-  /** One accumulator for each thread that is shown spans at a time. Thread-safe. */
-  static final class Accumulators {
-
-    private final SeriesQuery query;
-    private final Call call;
-    private final Queue<SeriesAccumulator> idle = new ConcurrentLinkedQueue<>();
-
-    Accumulators(SeriesQuery query, Call call) {
-      this.query = query;
-      this.call = call;
-    }
-
-    void add(SpanRows rows) {
-      SeriesAccumulator waiting = idle.poll();
-      SeriesAccumulator taken = waiting == null ? query.accumulator(call.budget()) : waiting;
-      taken.add(new StoredSpans(rows), rows.inRange());
-      idle.add(taken);
-    }
-
-    /** To be called when nothing is added any more. */
-    SeriesAccumulator merged() {
-      SeriesAccumulator all = query.accumulator(call.budget());
-      idle.forEach(all::merge);
-      return all;
-    }
   }
 
   private static TraceMetricSeries message(Series series, Steps steps) {

@@ -1,6 +1,5 @@
 package io.heliograph.traceql.evaluation;
 
-import java.math.BigDecimal;
 import java.util.Arrays;
 
 /**
@@ -10,7 +9,10 @@ import java.util.Arrays;
  * <p>After J. R. Shewchuk, Adaptive Precision Floating-Point Arithmetic, 1997: the sum is kept as
  * several doubles whose digits don't overlap. For integers below 2^53 that is one.
  */
-final class ExactSum {
+public final class ExactSum {
+
+  /** Memory of one with a few parts. */
+  public static final int SIZE_BYTES = 80;
 
   private static final double EXACT_MAX = 0x1p1000;
 
@@ -20,7 +22,14 @@ final class ExactSum {
   private int size;
   private double rest;
 
-  void add(double value) {
+  /** Adds an integer exactly, also one that no double can hold. */
+  public void addInteger(long value) {
+    long low = value & 0xffff_ffffL;
+    add((double) (value - low));
+    add((double) low);
+  }
+
+  public void add(double value) {
     if (!(Math.abs(value) <= EXACT_MAX)) {
       rest += value;
       return;
@@ -48,21 +57,30 @@ final class ExactSum {
     return (left - (sum - ofRight)) + (right - ofRight);
   }
 
-  void add(ExactSum other) {
+  public void add(ExactSum other) {
     for (int part = 0; part < other.size; part++) {
       add(other.parts[part]);
     }
     rest += other.rest;
   }
 
-  double value() {
-    if (size <= 1) {
-      return (size == 0 ? 0 : parts[0]) + rest;
+  public double value() {
+    if (size == 0) {
+      return rest;
     }
-    BigDecimal sum = BigDecimal.ZERO;
-    for (int part = 0; part < size; part++) {
-      sum = sum.add(new BigDecimal(parts[part]));
+    int next = size - 1;
+    double sum = parts[next];
+    double error = 0;
+    while (next > 0 && error == 0) {
+      double before = sum;
+      next--;
+      sum = before + parts[next];
+      error = error(before, parts[next], sum);
     }
-    return sum.doubleValue() + rest;
+    // A tie was rounded to even, but the parts below decide it.
+    if (next > 0 && (error < 0) == (parts[next - 1] < 0) && (sum + 2 * error) - sum == 2 * error) {
+      sum += 2 * error;
+    }
+    return sum + rest;
   }
 }

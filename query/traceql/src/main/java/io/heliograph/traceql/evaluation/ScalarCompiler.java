@@ -61,11 +61,12 @@ record ScalarCompiler(ConditionCompiler conditions, SpansetCompiler spansets) {
       Sets sets = spans.sets(table);
       ValueSummary[] summaries = new ValueSummary[sets.count()];
       Arrays.setAll(summaries, set -> new ValueSummary());
-      RowSet rows = spans.rows();
-      double[] numbers = field.in(table).numbers(rows);
-      for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
-        if (!Double.isNaN(numbers[row])) {
-          summaries[sets.byRow()[row]].add(numbers[row]);
+      int[] rows = spans.rows().toArray();
+      double[] numbers = new double[rows.length];
+      field.in(table).readNumbers(rows, numbers);
+      for (int i = 0; i < rows.length; i++) {
+        if (!Double.isNaN(numbers[i])) {
+          summaries[sets.byRow()[rows[i]]].add(numbers[i]);
         }
       }
       return Arrays.stream(summaries)

@@ -63,12 +63,17 @@ final class Buckets {
             * StrictMath.pow(2, (Math.abs(bucket) - OF_ONE + share) / PER_DOUBLING);
   }
 
-  /** The power of two that bounds the doubling of a bucket, away from 0. */
-  static double doublingBound(int bucket) {
-    return bucket == 0
+  /** The number of the doubling that has a bucket, in the same order; 0 has zeros. */
+  static int doubling(int bucket) {
+    return bucket / PER_DOUBLING;
+  }
+
+  /** The power of two that bounds a doubling, away from 0. */
+  static double bound(int doubling) {
+    return doubling == 0
         ? 0
-        : Math.signum(bucket)
-            * StrictMath.pow(2, Math.floorDiv(Math.abs(bucket) - OF_ONE, PER_DOUBLING) + 1);
+        : Math.scalb(
+            Math.signum((double) doubling), Math.abs(doubling) - OF_ONE / PER_DOUBLING + 1);
   }
 
   /**

@@ -12,6 +12,7 @@ import io.heliograph.traceql.syntax.Scope;
 import io.heliograph.traceql.syntax.SpanField;
 import io.heliograph.traceql.table.Column;
 import io.heliograph.traceql.table.FieldSource;
+import io.heliograph.traceql.table.Selection;
 import io.heliograph.traceql.table.SpanTable;
 import io.heliograph.traceql.table.StoredColumn;
 import io.heliograph.traceql.table.TableView;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 
 /** Collects how often the values of each field occur in a selection of spans and in the others. */
 final class ComparisonCollector implements Collector {
@@ -58,10 +60,11 @@ final class ComparisonCollector implements Collector {
     RowSet selected = comparison.selection().evaluate(table, table.budget());
     selected.and(rows);
     RowSet inWindow = inWindow(selected, table.spans());
+    Selection selection = Selection.of(rows);
     for (FieldExpr.Field field : fields(table.spans())) {
       table.budget().checkTime();
       Column column = new StoredColumn(FieldSource.values(field, table), field.type());
-      tally(Printer.print(field)).add(column.codes(table.rowCount()), rows, inWindow, steps);
+      tally(Printer.print(field)).add(column.codes(selection), rows, inWindow, steps);
     }
   }
 
@@ -124,10 +127,10 @@ final class ComparisonCollector implements Collector {
   }
 
   @Override
-  public List<Series> series() {
+  public Stream<Series> series() {
     List<Series> series = new ArrayList<>();
     tallies.forEach(
         (name, tally) -> tally.write(name, comparison.expression().valuesMax(), series));
-    return series.stream().sorted(LabelOrder.SERIES).toList();
+    return series.stream();
   }
 }

@@ -1,99 +1,195 @@
 package io.heliograph.traceql.metrics;
 
-import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.aggregate.GroupNumbers;
+import io.heliograph.storage.page.LongColumn;
 import io.heliograph.traceql.table.SpanTable;
-import io.heliograph.traceql.table.TableView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses spans of a series as exemplars, spread over its steps. Which they are depends on the
- * spans alone, not on the order in which they come. Confined to one thread.
+ * Chooses spans of each series as exemplars, spread over its steps. The steps are divided into
+ * places; a slot is one place of one series, and keeps the span with the least hash. So the choice
+ * depends on the spans alone, not on their order. Confined to one thread.
  */
 final class ExemplarChoice {
 
-  private static final int OBJECT_BYTES = 160;
+  private static final int EXEMPLAR_BYTES = 96;
   private static final long MIX = 0x9E3779B97F4A7C15L;
+  private static final int NONE = -1;
 
-  /** A span with a number that looks random; the least one is chosen. */
-  record Candidate(long hash, Exemplar exemplar) {
-    static final Comparator<Candidate> ORDER =
-        Comparator.comparingLong(Candidate::hash)
-            .thenComparing(candidate -> candidate.exemplar.traceId())
-            .thenComparingLong(candidate -> candidate.exemplar.spanId())
-            .thenComparingDouble(candidate -> candidate.exemplar.value());
+  private static final Comparator<Exemplar> ORDER =
+      Comparator.<Exemplar>comparingLong(exemplar -> hash(exemplar.startUnixNanos()))
+          .thenComparing(Exemplar::traceId)
+          .thenComparingLong(Exemplar::spanId)
+          .thenComparingDouble(Exemplar::value);
+
+  private final int placeCount;
+  private final int stepCount;
+  private final Memory memory;
+  private final PairNumbers slots;
+  private @Nullable Exemplar[] chosen = {};
+
+  /**
+   * @param exemplarsMax how many exemplars a series may have
+   */
+  ExemplarChoice(int exemplarsMax, Steps steps, Memory memory) {
+    this.placeCount = Math.min(exemplarsMax, steps.count());
+    this.stepCount = steps.count();
+    this.memory = memory;
+    this.slots = new PairNumbers(memory);
   }
 
-  /** Where the exemplars of each step are. */
-  private final Places places;
-
-  private final List<Candidate> chosen;
-
-  /** The hash of each place's candidate; the greatest number if there is none. */
-  private final long[] hashes;
-
-  ExemplarChoice(Places places, Memory memory) {
-    memory.take((long) places.count() * OBJECT_BYTES);
-    this.places = places;
-    this.hashes = new long[places.count()];
-    this.chosen = new ArrayList<>(hashes.length);
-    for (int place = 0; place < hashes.length; place++) {
-      hashes[place] = Long.MAX_VALUE;
-      chosen.add(new Candidate(Long.MAX_VALUE, new Exemplar(Bytes.EMPTY, 0, 0, 0)));
-    }
-  }
-
-  /** Looks at a span of a step. */
-  void offer(TableView table, int row, int step, double value) {
-    if (hashes.length == 0) {
-      return;
-    }
-    long start = table.spans().starts().at(row);
-    long hash = (start * MIX) >>> 1;
-    int place = places.ofSteps()[step];
-    if (hash <= hashes[place]) {
-      SpanTable spans = table.spans();
-      Bytes traceId = spans.traceId(table.traces()[row]);
-      offer(place, new Candidate(hash, new Exemplar(traceId, spans.spanId(row), value, start)));
-    }
-  }
-
-  private void offer(int place, Candidate candidate) {
-    if (Candidate.ORDER.compare(candidate, chosen.get(place)) < 0) {
-      chosen.set(place, candidate);
-      hashes[place] = candidate.hash;
-    }
-  }
-
-  void merge(ExemplarChoice other) {
-    for (int place = 0; place < hashes.length; place++) {
-      offer(place, other.chosen.get(place));
-    }
-  }
-
-  /** The chosen candidates, by time. */
-  List<Candidate> chosen() {
-    return chosen.stream().filter(candidate -> candidate.hash != Long.MAX_VALUE).toList();
+  private static long hash(long startUnixNanos) {
+    return (startUnixNanos * MIX) >>> 1;
   }
 
   /**
-   * Places for exemplars, spread over the steps of a series. Immutable.
+   * Considers the spans of a table. IDs are read only for the best span of a group, and only if it
+   * can replace the exemplar of its slot.
    *
-   * @param ofSteps the place of each step; without meaning if there is none
+   * @param series of each group
+   * @param steps of each group, or {@link Steps#NONE}
+   * @param values parallel to the rows of the groups; empty if spans are only counted
    */
-  @SuppressWarnings("ArrayRecordComponent")
-  record Places(int count, int[] ofSteps) {
+  void offer(SpanTable spans, GroupNumbers groups, int[] series, int[] steps, double[] values) {
+    if (placeCount == 0) {
+      return;
+    }
+    int[] slotOfGroup = new int[groups.count()];
+    long[] bounds = new long[groups.count()];
+    for (int group = 0; group < bounds.length; group++) {
+      boolean counts = steps[group] != Steps.NONE;
+      slotOfGroup[group] = counts ? slot(series[group], place(steps[group])) : NONE;
+      bounds[group] = counts ? bound(slotOfGroup[group]) : NONE;
+    }
+    new TableSpans(spans, groups, slotOfGroup, values).offerBest(bounds);
+  }
+
+  private int place(int step) {
+    return (int) ((long) step * placeCount / stepCount);
+  }
+
+  private int slot(int series, int place) {
+    int slot = slots.number(series, place);
+    grow();
+    return slot;
+  }
+
+  private void grow() {
+    if (slots.count() > chosen.length) {
+      chosen = Arrays.copyOf(chosen, memory.grow(chosen.length, slots.count(), Long.BYTES));
+    }
+  }
+
+  /** The greatest hash that can replace the exemplar of a slot. */
+  private long bound(int slot) {
+    Exemplar known = chosen[slot];
+    return known == null ? Long.MAX_VALUE : hash(known.startUnixNanos());
+  }
+
+  private void keepLeast(int slot, Exemplar exemplar) {
+    Exemplar known = chosen[slot];
+    if (known == null) {
+      memory.take(EXEMPLAR_BYTES);
+    }
+    if (known == null || ORDER.compare(exemplar, known) < 0) {
+      chosen[slot] = exemplar;
+    }
+  }
+
+  /**
+   * @param series translates the series of the other instance
+   */
+  void merge(ExemplarChoice other, IntUnaryOperator series) {
+    int[] own = slots.addAll(other.slots, series, IntUnaryOperator.identity());
+    grow();
+    for (int slot = 0; slot < own.length; slot++) {
+      Exemplar theirs = other.chosen[slot];
+      if (theirs != null) {
+        keepLeast(own[slot], theirs);
+      }
+    }
+  }
+
+  /** The exemplars so far of each series, by time. */
+  IntFunction<List<Exemplar>> bySeries(int seriesCount) {
+    if (placeCount == 0) {
+      return series -> List.of();
+    }
+    PairNumbers.Index index = slots.byFirst(seriesCount);
+    return series -> {
+      List<Exemplar> exemplars = new ArrayList<>();
+      index.forEach(
+          series,
+          slot -> {
+            if (chosen[slot] != null) {
+              exemplars.add(chosen[slot]);
+            }
+          });
+      exemplars.sort(Comparator.comparingLong(Exemplar::startUnixNanos));
+      return exemplars;
+    };
+  }
+
+  /** The selected spans of one table, by their index among the rows of the groups. */
+  private final class TableSpans {
+
+    private final SpanTable spans;
+    private final LongColumn starts;
+    private final int[] rows;
+    private final int[] groups;
+    private final int[] slotOfGroup;
+    private final double[] values;
+
+    TableSpans(SpanTable spans, GroupNumbers groups, int[] slotOfGroup, double[] values) {
+      this.spans = spans;
+      this.starts = spans.starts();
+      this.rows = groups.rows();
+      this.groups = groups.groups();
+      this.slotOfGroup = slotOfGroup;
+      this.values = values;
+    }
 
     /**
-     * @param most how many exemplars a series may have
+     * @param bounds by group, the greatest hash to consider; lowered as better spans are found
      */
-    static Places of(int most, Steps steps) {
-      int count = Math.min(most, steps.count());
-      int[] ofSteps = new int[steps.count()];
-      Arrays.setAll(ofSteps, step -> (int) ((long) step * count / steps.count()));
-      return new Places(count, ofSteps);
+    void offerBest(long[] bounds) {
+      int[] best = new int[bounds.length];
+      Arrays.fill(best, NONE);
+      for (int span = 0; span < rows.length; span++) {
+        long hash = hash(starts.at(rows[span]));
+        int group = groups[span];
+        if (hash <= bounds[group] && !Double.isNaN(value(span))) {
+          if (hash == bounds[group]) {
+            // The IDs decide between equal hashes.
+            offer(best[group]);
+          }
+          bounds[group] = hash;
+          best[group] = span;
+        }
+      }
+      for (int span : best) {
+        offer(span);
+      }
+    }
+
+    private double value(int span) {
+      return values.length == 0 ? 0 : values[span];
+    }
+
+    private void offer(int span) {
+      if (span != NONE) {
+        int row = rows[span];
+        keepLeast(
+            slotOfGroup[groups[span]],
+            new Exemplar(
+                spans.traceId(spans.traceOf(row)), spans.spanId(row), value(span), starts.at(row)));
+      }
     }
   }
 }

@@ -1,24 +1,76 @@
 package io.heliograph.traceql.metrics;
 
-import com.google.common.collect.Comparators;
 import io.heliograph.traceql.evaluation.Label;
 import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.syntax.Printer;
 import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Orders labels by name and value, numbers before texts, so that answers are always the same. */
 final class LabelOrder {
 
-  static final Comparator<FieldValue> VALUES =
+  private static final Comparator<FieldValue> NUMBERS_FIRST =
       Comparator.<FieldValue>comparingInt(value -> value.isNumber() ? 0 : 1)
-          .thenComparingDouble(FieldValue::toDouble)
-          .thenComparing(value -> Printer.print(value));
+          .thenComparingDouble(FieldValue::toDouble);
 
-  private static final Comparator<Label> ORDER =
-      Comparator.comparing(Label::name).thenComparing(Label::value, VALUES);
-
-  static final Comparator<Series> SERIES =
-      Comparator.comparing(Series::labels, Comparators.lexicographical(ORDER));
+  static final Comparator<FieldValue> VALUES =
+      NUMBERS_FIRST.thenComparing(value -> Printer.print(value));
 
   private LabelOrder() {}
+
+  static List<Series> sorted(Stream<Series> series) {
+    return series.map(Key::new).sorted().map(Key::series).toList();
+  }
+
+  /** A series as a sort key. Prints each label value at most once. Confined to one thread. */
+  static final class Key implements Comparable<Key> {
+
+    private final Series series;
+    private final @Nullable String[] printed;
+
+    Key(Series series) {
+      this.series = series;
+      this.printed = new String[series.labels().size()];
+    }
+
+    Series series() {
+      return series;
+    }
+
+    @Override
+    public int compareTo(Key other) {
+      for (int place = 0; place < Math.min(printed.length, other.printed.length); place++) {
+        int order = compare(place, other);
+        if (order != 0) {
+          return order;
+        }
+      }
+      return Integer.compare(printed.length, other.printed.length);
+    }
+
+    private int compare(int place, Key other) {
+      Label own = series.labels().get(place);
+      Label theirs = other.series.labels().get(place);
+      int order = own.name().compareTo(theirs.name());
+      order = order != 0 ? order : NUMBERS_FIRST.compare(own.value(), theirs.value());
+      order = order != 0 ? order : printed(place).compareTo(other.printed(place));
+      // Bytes can print like a value of another type.
+      return order != 0 ? order : Boolean.compare(isOpaque(own), isOpaque(theirs));
+    }
+
+    private static boolean isOpaque(Label label) {
+      return label.value() instanceof FieldValue.Opaque;
+    }
+
+    private String printed(int place) {
+      String text = printed[place];
+      if (text == null) {
+        text = Printer.print(series.labels().get(place).value());
+        printed[place] = text;
+      }
+      return text;
+    }
+  }
 }

@@ -1,6 +1,9 @@
 package io.heliograph.traceql.metrics;
 
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.encoding.Growth;
+import io.heliograph.traceql.evaluation.Label;
+import io.heliograph.traceql.syntax.FieldValue;
 import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 
@@ -11,6 +14,9 @@ import java.util.function.IntToDoubleFunction;
 final class Memory {
 
   private static final long PIECE_BYTES = 1 << 20;
+  private static final long SERIES_BYTES = 128;
+  private static final long LABEL_BYTES = 96;
+  private static final long EXEMPLAR_BYTES = 48;
 
   private final SearchBudget budget;
   private long left;
@@ -31,6 +37,31 @@ final class Memory {
       left += piece;
     }
     left -= bytes;
+  }
+
+  /**
+   * Reserves the memory by which an array grows.
+   *
+   * @return its new length, at least {@code needed}
+   */
+  int grow(int length, int needed, int elementBytes) {
+    int grown = Growth.size(length, needed);
+    take((long) elementBytes * (grown - length));
+    return grown;
+  }
+
+  /** Reserves the memory of a series that is kept, and returns the series. */
+  Series keep(Series series) {
+    take(
+        SERIES_BYTES
+            + (long) Double.BYTES * series.values().length
+            + EXEMPLAR_BYTES * series.exemplars().size());
+    for (Label label : series.labels()) {
+      take(
+          LABEL_BYTES
+              + (label.value() instanceof FieldValue.Text(String text) ? 2L * text.length() : 0));
+    }
+    return series;
   }
 
   /**

@@ -19,6 +19,8 @@ import java.util.Optional;
  *
  * @param spans selects the spans that count
  * @param field the field to aggregate; empty for functions that count spans
+ * @param exemplarsMax how many exemplars a series may have
+ * @param totals empty if the function needs the spans themselves
  */
 record OverTime(
     MetricExpr.OverTime expression,
@@ -26,7 +28,8 @@ record OverTime(
     Optional<Operand> field,
     List<Operand> by,
     Steps steps,
-    ExemplarChoice.Places exemplars)
+    int exemplarsMax,
+    Optional<TotalsQuery> totals)
     implements Collector.Maker {
 
   static OverTime of(
@@ -37,12 +40,18 @@ record OverTime(
         expression.field().map(conditions::operand),
         expression.by().stream().map(conditions::operand).toList(),
         steps,
-        ExemplarChoice.Places.of(exemplarsMax, steps));
+        exemplarsMax,
+        exemplarsMax == 0 && !steps.areWindows() ? TotalsQuery.of(expression) : Optional.empty());
   }
 
   @Override
   public Collector make(Memory memory) {
     return new OverTimeCollector(this, memory);
+  }
+
+  @Override
+  public boolean takesTotals() {
+    return totals.isPresent();
   }
 
   MetricExpr.Function function() {

@@ -1,41 +1,55 @@
 package io.heliograph.traceql.metrics;
 
+import io.heliograph.storage.aggregate.GroupNumbers;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.traceql.syntax.FieldValue;
-import io.heliograph.traceql.table.Groups;
+import io.heliograph.traceql.table.Codes;
+import io.heliograph.traceql.table.Column;
+import io.heliograph.traceql.table.Operand;
+import io.heliograph.traceql.table.Selection;
+import io.heliograph.traceql.table.SpanTable;
 import io.heliograph.traceql.table.TableView;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Collects the spans of each step by the values of fields.
  *
- * <p>The values of a table have numbers, and a number leads to its series once it was looked up. So
- * a span costs a few array accesses and no object.
+ * <p>The spans of a table are grouped by dictionary codes and by step. Each group looks up its
+ * cell, one step of one series, once; a span then costs a few array accesses and no object. Only
+ * cells that have spans take memory, and they do not refer to any table.
  */
 final class OverTimeCollector implements Collector {
 
-  private static final int SERIES_BYTES = 256;
-  private static final long LETTER_BYTES = 2;
-
-  /** The state and exemplars collected from the spans of a series. */
-  private record Collected(StepState state, ExemplarChoice exemplars) {
-
-    void merge(Collected other) {
-      state.merge(other.state);
-      exemplars.merge(other.exemplars);
-    }
-  }
-
   private final OverTime function;
   private final Memory memory;
-  private final Map<List<FieldValue>, Collected> series = new HashMap<>();
+  private final SeriesKeys keys;
+
+  /** Pairs of series and step. */
+  private final PairNumbers cells;
+
+  private final CellValues aggregates;
+  private final ExemplarChoice exemplars;
+
+  /** Reused for each table: the values of the selected spans. Empty if spans are only counted. */
+  private double[] values = {};
+
+  /** Reused for each table: the step of each row. */
+  private int[] stepCodes = {};
 
   OverTimeCollector(OverTime function, Memory memory) {
     this.function = function;
     this.memory = memory;
+    this.keys = new SeriesKeys(function.labelNames(), memory);
+    this.cells = new PairNumbers(memory);
+    this.aggregates = CellValues.of(function.function(), memory);
+    this.exemplars = new ExemplarChoice(function.exemplarsMax(), function.steps(), memory);
   }
 
   @Override
@@ -44,98 +58,121 @@ final class OverTimeCollector implements Collector {
     if (rows.isEmpty()) {
       return;
     }
-    Groups groups = Groups.of(function.by(), table);
+    Optional<Column> field = function.field().map(operand -> operand.in(table));
+    field.ifPresent(column -> column.retainPresent(rows));
+    if (rows.isEmpty()) {
+      return;
+    }
+    GroupNumbers groups = new GroupNumbers(rows);
+    field.ifPresent(column -> readValues(column, groups.rows()));
+    List<Codes> labels = splitByLabels(groups, table, new Selection(rows, groups.rows()));
+    if (stepCodes.length < rows.size()) {
+      stepCodes = new int[memory.grow(stepCodes.length, rows.size(), Integer.BYTES)];
+    }
     if (function.steps().areWindows()) {
-      addToWindows(table, rows, groups, values(table, rows));
+      addToWindows(table, groups, labels);
     } else {
-      add(table, rows, groups, values(table, rows));
+      addToSteps(table.spans(), groups, labels);
     }
   }
 
-  /** The values to aggregate, by row; empty if there are none. */
-  private double[] values(TableView table, RowSet rows) {
-    return function
-        .field()
-        .map(field -> field.in(table).numbers(rows))
-        .orElseGet(() -> new double[0]);
+  private void readValues(Column column, int[] rows) {
+    if (values.length < rows.length) {
+      values = new double[memory.grow(values.length, rows.length, Double.BYTES)];
+    }
+    column.readNumbers(rows, values);
   }
 
-  private void add(TableView table, RowSet rows, Groups groups, double[] values) {
-    StepCursor steps = new StepCursor(function.steps(), table.spans());
-    @Nullable Collected[] ofGroups = new Collected[groups.count()];
-    for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
-      int step = steps.of(row);
-      double value = values.length == 0 ? 0 : values[row];
-      if (step != Steps.NONE && !Double.isNaN(value)) {
-        Collected collected = series(row, groups, ofGroups);
-        collected.state.add(step, value);
-        collected.exemplars.offer(table, row, step, value);
+  private List<Codes> splitByLabels(GroupNumbers groups, TableView table, Selection selection) {
+    List<Codes> labels = new ArrayList<>();
+    for (Operand operand : function.by()) {
+      Codes codes = operand.in(table).codes(selection);
+      groups.split(codes.byPlace(), codes.count());
+      labels.add(codes);
+    }
+    return labels;
+  }
+
+  private void addToSteps(SpanTable spans, GroupNumbers groups, List<Codes> labels) {
+    StepCursor cursor = new StepCursor(function.steps(), spans);
+    cursor.split(groups, stepCodes);
+    int[] series = keys.numbers(groups, labels);
+    int[] steps = byGroup(groups, cursor::of);
+    // Exemplars read more columns. If that fails, no span of the table has been counted yet.
+    exemplars.offer(spans, groups, series, steps, values);
+    addToCells(groups, series, steps);
+  }
+
+  /** A span is in several windows: each round adds the groups to their next one. */
+  private void addToWindows(TableView table, GroupNumbers groups, List<Codes> labels) {
+    WindowCursor cursor = new WindowCursor(function.steps(), table.spans());
+    cursor.split(groups, stepCodes);
+    int[] series = keys.numbers(groups, labels);
+    int[] windows = byGroup(groups, cursor::first);
+    int[] lasts = byGroup(groups, cursor::last);
+    int[] steps = new int[windows.length];
+    while (true) {
+      Arrays.setAll(steps, group -> windows[group] <= lasts[group] ? windows[group]++ : Steps.NONE);
+      if (Arrays.stream(steps).allMatch(step -> step == Steps.NONE)) {
+        return;
+      }
+      addToCells(groups, series, steps);
+    }
+  }
+
+  private static int[] byGroup(GroupNumbers groups, IntUnaryOperator ofRow) {
+    int[] byGroup = new int[groups.count()];
+    Arrays.setAll(byGroup, group -> ofRow.applyAsInt(groups.firstRow(group)));
+    return byGroup;
+  }
+
+  private void addToCells(GroupNumbers groups, int[] series, int[] steps) {
+    int[] cellOfGroup = new int[series.length];
+    for (int group = 0; group < series.length; group++) {
+      cellOfGroup[group] =
+          steps[group] == Steps.NONE
+              ? CellValues.NO_CELL
+              : cells.number(series[group], steps[group]);
+    }
+    aggregates.grow(cells.count());
+    aggregates.add(groups, cellOfGroup, values);
+  }
+
+  @Override
+  public void addTotals(int step, List<SpanTotal> totals) {
+    CellValues.SpanCounts counts = (CellValues.SpanCounts) aggregates;
+    TotalsQuery query = function.totals().orElseThrow();
+    for (SpanTotal total : totals) {
+      if (query.selects(total)) {
+        List<FieldValue> labels = query.labels(total);
+        int cell = cells.number(keys.number(labels), step);
+        counts.grow(cells.count());
+        counts.add(cell, total.spans());
       }
     }
-  }
-
-  private void addToWindows(TableView table, RowSet rows, Groups groups, double[] values) {
-    WindowCursor windows = new WindowCursor(function.steps(), table.spans());
-    @Nullable Collected[] ofGroups = new Collected[groups.count()];
-    for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
-      double value = values.length == 0 ? 0 : values[row];
-      if (!Double.isNaN(value)) {
-        StepState state = series(row, groups, ofGroups).state;
-        int last = windows.last(row);
-        for (int step = windows.first(row); step <= last; step++) {
-          state.add(step, value);
-        }
-      }
-    }
-  }
-
-  /**
-   * The series of a row.
-   *
-   * @param ofGroups caches the series of the table's groups
-   */
-  private Collected series(int row, Groups groups, @Nullable Collected[] ofGroups) {
-    int group = groups.byRow()[row];
-    Collected collected = ofGroups[group];
-    if (collected == null) {
-      collected = series(groups.values().apply(group));
-      ofGroups[group] = collected;
-    }
-    return collected;
-  }
-
-  /** The series with some values of the fields. */
-  private Collected series(List<FieldValue> key) {
-    Collected known = series.get(key);
-    if (known == null) {
-      memory.take(SERIES_BYTES);
-      for (FieldValue value : key) {
-        memory.take(
-            value instanceof FieldValue.Text(String text) ? LETTER_BYTES * text.length() : 0);
-      }
-      known =
-          new Collected(
-              StepState.of(function.function(), function.steps(), memory),
-              new ExemplarChoice(function.exemplars(), memory));
-      series.put(key, known);
-    }
-    return known;
   }
 
   @Override
   public void merge(Collector other) {
-    ((OverTimeCollector) other).series.forEach((key, collected) -> series(key).merge(collected));
+    OverTimeCollector theirs = (OverTimeCollector) other;
+    int[] series = keys.addAll(theirs.keys);
+    int[] own = cells.addAll(theirs.cells, number -> series[number], IntUnaryOperator.identity());
+    aggregates.grow(cells.count());
+    for (int cell = 0; cell < own.length; cell++) {
+      aggregates.merge(own[cell], theirs.aggregates, cell);
+    }
+    exemplars.merge(theirs.exemplars, number -> series[number]);
   }
 
   /** Where spans are counted and not grouped, there is a series even if there is no span. */
   @Override
-  public List<Series> series() {
-    if (function.by().isEmpty() && function.function().countsSpans()) {
-      series(List.of());
-    }
-    OverTimeSeries writer = new OverTimeSeries(function, memory);
-    series.forEach(
-        (key, collected) -> writer.write(key, collected.state, collected.exemplars.chosen()));
-    return writer.series();
+  public Stream<Series> series() {
+    OverTimeSeries writer = new OverTimeSeries(function, cells, keys.count(), aggregates);
+    IntFunction<List<Exemplar>> exemplarsOf = exemplars.bySeries(keys.count());
+    return IntStream.range(0, keys.count())
+        .boxed()
+        .<Series>mapMulti((series, sink) ->
+            writer.write(series, keys.labels(series), exemplarsOf.apply(series), sink))
+        .filter(Series::hasValues);
   }
 }

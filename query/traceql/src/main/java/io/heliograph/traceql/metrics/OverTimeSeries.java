@@ -1,19 +1,22 @@
 package io.heliograph.traceql.metrics;
 
+import com.google.common.collect.Lists;
 import io.heliograph.storage.table.Counts;
 import io.heliograph.traceql.evaluation.Label;
-import io.heliograph.traceql.evaluation.ValueSummary;
 import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.syntax.MetricExpr;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the series of a function of spans. Confined to one thread. */
+/** Makes the series of a function of spans from its cells. Confined to one thread. */
 final class OverTimeSeries {
 
   /** The label of a quantile. */
@@ -23,56 +26,96 @@ final class OverTimeSeries {
   private static final String BUCKET = "__bucket";
 
   private final OverTime function;
-  private final Memory memory;
-  private final List<String> names;
+  private final PairNumbers cells;
+  private final PairNumbers.Index cellsOfSeries;
+  private final CellValues aggregates;
+  private final List<Double> quantiles;
   private final double unit;
-  private final int stepCount;
-  private final List<Series> series = new ArrayList<>();
 
-  OverTimeSeries(OverTime function, Memory memory) {
+  /**
+   * @param cells pairs of series and step
+   */
+  OverTimeSeries(OverTime function, PairNumbers cells, int seriesCount, CellValues aggregates) {
     this.function = function;
-    this.memory = memory;
-    this.names = function.labelNames();
+    this.cells = cells;
+    this.cellsOfSeries = cells.byFirst(seriesCount);
+    this.aggregates = aggregates;
+    this.quantiles = function.expression().quantiles().stream().distinct().sorted().toList();
     this.unit = function.unit();
-    this.stepCount = function.steps().count();
   }
 
-  /** The series that have a value, in the order of their labels. */
-  List<Series> series() {
-    return series.stream().filter(Series::hasValues).sorted(LabelOrder.SERIES).toList();
-  }
-
-  void write(List<FieldValue> key, StepState state, List<ExemplarChoice.Candidate> candidates) {
-    List<Label> labels = new ArrayList<>();
-    for (int place = 0; place < key.size(); place++) {
-      labels.add(new Label(names.get(place), key.get(place)));
-    }
-    List<Exemplar> exemplars =
-        candidates.stream()
-            .map(ExemplarChoice.Candidate::exemplar)
-            .sorted(Comparator.comparingLong(Exemplar::startUnixNanos))
-            .toList();
-    switch (state) {
-      case StepState.Numbers numbers -> counts(labels, numbers.counts(), exemplars);
-      case StepState.Summaries summaries ->
-          add(labels, step -> value(summaries.bySteps()[step]) / unit, exemplars);
-      case StepState.Histograms histograms -> {
+  /**
+   * Writes the series of one label set: one, or one per quantile or bucket.
+   *
+   * @param exemplars by time, with values as the spans have them
+   */
+  void write(int series, List<Label> labels, List<Exemplar> exemplars, Consumer<Series> sink) {
+    if (!labels.isEmpty() && !cellsOfSeries.hasPairs(series)) {
+// All spans with these labels are outside of the steps.
+return;
+}
+switch (aggregates) {
+      case CellValues.SpanCounts counts -> sink.accept(counts(series, labels, counts, exemplars));
+      case CellValues.Extremes extremes ->
+          sink.accept(inUnits(labels, values(series, Double.NaN, extremes::extreme), exemplars));
+      case CellValues.Sums sums -> {
+        boolean isSum = function.function() == MetricExpr.Function.SUM;
+        IntToDoubleFunction value = cell -> sums.sum(cell) / (isSum ? 1 : sums.count(cell));
+        sink.accept(inUnits(labels, values(series, Double.NaN, value), exemplars));
+      }
+      case CellValues.Histograms histograms -> {
         if (function.function() == MetricExpr.Function.QUANTILE) {
-          quantiles(labels, histograms.bySteps(), exemplars);
+          quantiles(series, labels, histograms, exemplars, sink);
         } else {
-          buckets(labels, histograms.bySteps(), exemplars);
+          buckets(series, labels, histograms, exemplars, sink);
         }
       }
     }
   }
 
   /**
-   * @param exemplars with values as the spans have them
+   * The values of a series by step.
+   *
+   * @param absent the value of steps without a cell
    */
-  private void add(List<Label> labels, IntToDoubleFunction values, List<Exemplar> exemplars) {
-    List<Exemplar> converted =
-        exemplars.stream().map(exemplar -> exemplar.with(exemplar.value() / unit)).toList();
-    series.add(new Series(labels, memory.values(stepCount, values), converted));
+  private double[] values(int series, double absent, IntToDoubleFunction ofCell) {
+    double[] values = new double[function.steps().count()];
+    Arrays.fill(values, absent);
+    cellsOfSeries.forEach(series, cell -> values[cells.second(cell)] = ofCell.applyAsDouble(cell));
+    return values;
+  }
+
+  /** The same for counts. A group exists only in the windows in which it has spans. */
+  private double[] counts(int series, List<Label> labels, IntToDoubleFunction ofCell) {
+    double zero = !labels.isEmpty() && function.steps().areWindows() ? Double.NaN : 0;
+    return values(
+        series,
+        zero,
+        cell -> {
+          double count = ofCell.applyAsDouble(cell);
+          return count == 0 ? zero : count;
+        });
+  }
+
+  /** A span that was only counted is shown on the line. */
+  private Series counts(
+      int series, List<Label> labels, CellValues.SpanCounts counts, List<Exemplar> exemplars) {
+    double seconds =
+        function.function() == MetricExpr.Function.RATE ? function.steps().stepSeconds() : 1;
+    double[] values = counts(series, labels, cell -> counts.count(cell) / seconds);
+    return new Series(
+        labels, values, Lists.transform(exemplars, one -> one.with(values[step(one)])));
+  }
+
+  private Series inUnits(List<Label> labels, double[] values, List<Exemplar> exemplars) {
+    for (int step = 0; step < values.length; step++) {
+      values[step] /= unit;
+    }
+    return new Series(labels, values, inUnits(exemplars));
+  }
+
+  private List<Exemplar> inUnits(List<Exemplar> exemplars) {
+    return Lists.transform(exemplars, exemplar -> exemplar.with(exemplar.value() / unit));
   }
 
   private static List<Label> with(List<Label> labels, String name, double value) {
@@ -81,83 +124,63 @@ final class OverTimeSeries {
     return more;
   }
 
-  /** A span that was only counted is shown on the line. */
-  private void counts(List<Label> labels, Counts counts, List<Exemplar> exemplars) {
-    double seconds =
-        function.function() == MetricExpr.Function.RATE ? function.steps().stepSeconds() : 1;
-    IntToDoubleFunction values = step -> count(labels, counts.at(step) / seconds);
-    add(
-        labels,
-        values,
-        exemplars.stream()
-            .map(exemplar -> exemplar.with(values.applyAsDouble(step(exemplar))))
-            .toList());
-  }
-
-  /** A group exists only in the windows in which it has spans. */
-  private double count(List<Label> labels, double value) {
-    return value == 0 && !labels.isEmpty() && function.steps().areWindows() ? Double.NaN : value;
-  }
-
   private int step(Exemplar exemplar) {
     return function.steps().of(exemplar.startUnixNanos());
   }
 
-  private double value(@Nullable ValueSummary summary) {
-    if (summary == null) {
-      return Double.NaN;
-    }
-    return switch (function.function()) {
-      case MIN -> summary.min();
-      case MAX -> summary.max();
-      case AVERAGE -> summary.average();
-      case SUM -> summary.sum();
-      case RATE, COUNT, QUANTILE, HISTOGRAM -> summary.count();
-    };
-  }
-
   /** Each exemplar goes to the first quantile that isn't below it, or else to the last one. */
   private void quantiles(
-      List<Label> labels, @Nullable Counts[] histograms, List<Exemplar> exemplars) {
-    List<Exemplar> left = new ArrayList<>(exemplars);
-    List<Double> quantiles =
-        function.expression().quantiles().stream().distinct().sorted().toList();
+      int series,
+      List<Label> labels,
+      CellValues.Histograms histograms,
+      List<Exemplar> exemplars,
+      Consumer<Series> sink) {
+    List<Exemplar> left = exemplars;
     for (double quantile : quantiles) {
-      IntToDoubleFunction values = step -> Buckets.quantile(histograms[step], quantile);
+      double[] values =
+          values(
+              series, Double.NaN, cell -> Buckets.quantile(histograms.histogram(cell), quantile));
       boolean isLast = quantile == quantiles.getLast();
-      List<Exemplar> own =
-          left.stream()
-              .filter(
-                  exemplar -> isLast || exemplar.value() <= values.applyAsDouble(step(exemplar)))
-              .toList();
-      left.removeAll(own);
-      add(with(labels, QUANTILE, quantile), step -> values.applyAsDouble(step) / unit, own);
+      List<Exemplar> own = new ArrayList<>();
+      List<Exemplar> above = new ArrayList<>();
+      left.forEach(one -> (isLast || one.value() <= values[step(one)] ? own : above).add(one));
+      left = above;
+      sink.accept(inUnits(with(labels, QUANTILE, quantile), values, own));
     }
   }
 
   /** A series for each doubling that has values, so that there are not too many. */
   private void buckets(
-      List<Label> labels, @Nullable Counts[] histograms, List<Exemplar> exemplars) {
-    SortedMap<Double, double[]> byBound = new TreeMap<>();
-    for (int step = 0; step < histograms.length; step++) {
-      Counts counts = histograms[step];
-      for (int bucket = counts == null ? 0 : counts.from();
-          counts != null && bucket < counts.to();
-          bucket++) {
-        if (counts.at(bucket) > 0) {
-          double bound = Buckets.doublingBound(bucket);
-          byBound.computeIfAbsent(bound, ignored -> memory.values(stepCount, any -> 0))[step] +=
-              counts.at(bucket);
+      int series,
+      List<Label> labels,
+      CellValues.Histograms histograms,
+      List<Exemplar> exemplars,
+      Consumer<Series> sink) {
+    Set<Integer> doublings = new TreeSet<>();
+    cellsOfSeries.forEach(series, cell -> addUsed(histograms.histogram(cell), doublings));
+    Map<Integer, List<Exemplar>> byDoubling =
+        exemplars.stream()
+            .collect(Collectors.groupingBy(one -> Buckets.doubling(Buckets.of(one.value()))));
+    for (int doubling : doublings) {
+      List<Label> ofBucket = with(labels, BUCKET, Buckets.bound(doubling) / unit);
+      double[] values =
+          counts(series, ofBucket, cell -> count(histograms.histogram(cell), doubling));
+      sink.accept(
+          new Series(ofBucket, values, inUnits(byDoubling.getOrDefault(doubling, List.of()))));
+    }
+  }
+
+  private static void addUsed(@Nullable Counts histogram, Set<Integer> doublings) {
+    if (histogram != null) {
+      for (int doubling = histogram.from(); doubling < histogram.to(); doubling++) {
+        if (histogram.at(doubling) > 0) {
+          doublings.add(doubling);
         }
       }
     }
-    byBound.forEach((bound, values) -> {
-      List<Exemplar> own =
-          exemplars.stream()
-              .filter(exemplar -> Buckets.doublingBound(Buckets.of(exemplar.value())) == bound)
-              .toList();
-      List<Label> ofBucket = with(labels, BUCKET, bound / unit);
-      add(ofBucket, step -> count(ofBucket, values[step]), own);
-    });
+  }
+
+  private static double count(@Nullable Counts histogram, int doubling) {
+    return histogram == null ? 0 : (double) histogram.at(doubling);
   }
 }

@@ -33,6 +33,11 @@ public record Series(List<Label> labels, double[] values, List<Exemplar> exempla
   }
 
   boolean hasValues() {
-    return Arrays.stream(values).anyMatch(value -> !Double.isNaN(value));
+    for (double value : values) {
+      if (!Double.isNaN(value)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

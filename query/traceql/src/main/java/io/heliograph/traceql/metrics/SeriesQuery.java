@@ -27,12 +27,17 @@ import java.util.stream.Stream;
 public final class SeriesQuery {
 
   private final MetricExpr expression;
+  private final Steps steps;
   private final Sources sources;
   private final Map<MetricExpr.OfSpans, Collector.Maker> functions;
 
   private SeriesQuery(
-      MetricExpr expression, Sources sources, Map<MetricExpr.OfSpans, Collector.Maker> functions) {
+      MetricExpr expression,
+      Steps steps,
+      Sources sources,
+      Map<MetricExpr.OfSpans, Collector.Maker> functions) {
     this.expression = expression;
+    this.steps = steps;
     this.sources = sources;
     this.functions = functions;
   }
@@ -54,7 +59,7 @@ public final class SeriesQuery {
       functions.computeIfAbsent(
           function, ignored -> maker(function, conditions, steps, exemplarsMax));
     }
-    return new SeriesQuery(query.expression(), conditions.sources(), functions);
+    return new SeriesQuery(query.expression(), steps, conditions.sources(), functions);
   }
 
   private static Collector.Maker maker(
@@ -118,6 +123,7 @@ public final class SeriesQuery {
     Memory memory = new Memory(budget);
     Map<MetricExpr, Collector> collectors = new LinkedHashMap<>();
     functions.forEach((function, maker) -> collectors.put(function, maker.make(memory)));
-    return new SeriesAccumulator(expression, sources, collectors, budget);
+    boolean takesTotals = functions.values().stream().allMatch(Collector.Maker::takesTotals);
+    return new SeriesAccumulator(expression, steps, takesTotals, sources, collectors, budget);
   }
 }

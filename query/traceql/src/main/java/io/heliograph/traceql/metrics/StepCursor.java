@@ -1,5 +1,6 @@
 package io.heliograph.traceql.metrics;
 
+import io.heliograph.storage.aggregate.GroupNumbers;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.table.SpanTable;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class StepCursor {
 
   private final Steps steps;
+  private final TimeRange range;
 
   /** Null if all spans start in one step. */
   private final @Nullable LongColumn starts;
@@ -22,10 +24,31 @@ final class StepCursor {
 
   StepCursor(Steps steps, SpanTable spans) {
     this.steps = steps;
-    TimeRange range = spans.startRange();
-    step = steps.of(range.startUnixNanos());
-    boolean isOne = step != Steps.NONE && step == steps.of(range.lastUnixNanos());
-    starts = isOne ? null : spans.starts();
+    range = spans.startRange();
+    step = steps.ofAll(range);
+    starts = step == Steps.NONE ? spans.starts() : null;
+  }
+
+  /**
+   * Splits groups by the steps of their spans.
+   *
+   * @param scratch has room for all rows
+   */
+  void split(GroupNumbers groups, int[] scratch) {
+    if (starts == null) {
+      return;
+    }
+    // Code 0 is for spans outside of all steps. Few codes keep the groups in a dense table.
+    int first = nearest(range.startUnixNanos());
+    for (int row : groups.rows()) {
+      int own = ofTime(starts.at(row));
+      scratch[row] = own == Steps.NONE ? 0 : own - first + 1;
+    }
+    groups.split(scratch, nearest(range.lastUnixNanos()) - first + 2);
+  }
+
+  private int nearest(long unixNanos) {
+    return steps.of(Math.clamp(unixNanos, steps.startUnixNanos(), steps.endUnixNanos()));
   }
 
   /** The step of a row's span, or {@link Steps#NONE}. */

@@ -2,6 +2,8 @@ package io.heliograph.traceql.metrics;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.heliograph.storage.search.TimeRange;
+
 /**
  * The times that series have values for. A value stands at the end of its step, as in Prometheus:
  * it says what was in the step before it. The first step has its begin, too. Immutable.
@@ -97,6 +99,12 @@ public record Steps(long startUnixNanos, long stepNanos, int count, long windowN
       return NONE;
     }
     return unixNanos == startUnixNanos ? 0 : (int) ((unixNanos - startUnixNanos - 1) / stepNanos);
+  }
+
+  /** The step that all times of a range are in, or {@link #NONE}. */
+  int ofAll(TimeRange range) {
+    int first = of(range.startUnixNanos());
+    return first == of(range.lastUnixNanos()) ? first : NONE;
   }
 
   double stepSeconds() {

@@ -1,5 +1,6 @@
 package io.heliograph.traceql.metrics;
 
+import io.heliograph.storage.aggregate.GroupNumbers;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.traceql.table.SpanTable;
 
@@ -17,6 +18,22 @@ final class WindowCursor {
     this.steps = steps;
     this.starts = spans.starts();
     this.durations = spans.durations();
+  }
+
+  /**
+   * Splits groups by the windows of their spans.
+   *
+   * @param scratch has room for all rows
+   */
+  void split(GroupNumbers groups, int[] scratch) {
+    for (int row : groups.rows()) {
+      scratch[row] = first(row);
+    }
+    groups.split(scratch, steps.count() + 1);
+    for (int row : groups.rows()) {
+      scratch[row] = last(row);
+    }
+    groups.split(scratch, steps.count());
   }
 
   /** The first window of a row's span. */

@@ -2,7 +2,6 @@ package io.heliograph.traceql.table;
 
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.traceql.syntax.FieldValue;
-import java.util.Arrays;
 
 /**
  * An expression's value on each row of a table. Where a field has several, the first one counts.
@@ -12,22 +11,24 @@ public interface Column {
   /** The value, or {@link FieldValue.Nil}. */
   FieldValue at(int row);
 
-  /** A number for each value, the same one for equal values mostly. */
-  default Codes codes(int rowCount) {
-    return Codes.of(this, rowCount);
+  /**
+   * Removes rows that have no value from a set, as far as that is known without evaluating them.
+   */
+  default void retainPresent(RowSet rows) {}
+
+  /** A code for the value of each selected row. The codes of other rows are undefined. */
+  default Codes codes(Selection selection) {
+    return Codes.of(this, selection);
   }
 
   /**
-   * The values of some rows that are numbers, durations in nanoseconds; NaN elsewhere.
+   * Reads the values of some rows as numbers: durations in nanoseconds, NaN for other types.
    *
-   * @return by row of the table
+   * @param target receives the value of {@code rows[i]} at index {@code i}
    */
-  default double[] numbers(RowSet rows) {
-    double[] numbers = new double[rows.size()];
-    Arrays.fill(numbers, Double.NaN);
-    for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
-      numbers[row] = at(row).toDouble();
+  default void readNumbers(int[] rows, double[] target) {
+    for (int i = 0; i < rows.length; i++) {
+      target[i] = at(rows[i]).toDouble();
     }
-    return numbers;
   }
 }

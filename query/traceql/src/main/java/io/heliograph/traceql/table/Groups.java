@@ -1,5 +1,6 @@
 package io.heliograph.traceql.table;
 
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.traceql.syntax.FieldValue;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,9 +22,10 @@ public record Groups(int[] byRow, int count, IntFunction<List<FieldValue>> value
 
   public static Groups of(List<Operand> fields, TableView table) {
     int rowCount = table.rowCount();
+    Selection all = Selection.of(RowSet.all(rowCount));
     Groups groups = new Groups(new int[rowCount], 1, group -> List.of());
     for (int field = 0; field < fields.size(); field++) {
-      Codes codes = fields.get(field).in(table).codes(rowCount);
+      Codes codes = fields.get(field).in(table).codes(all);
       groups = field == 0 ? first(codes) : groups.divided(codes);
     }
     return groups;

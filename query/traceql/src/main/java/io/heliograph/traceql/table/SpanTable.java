@@ -36,6 +36,21 @@ public interface SpanTable extends ColumnResolver {
    */
   int firstRow(int trace);
 
+  /** The trace that has a row. */
+  default int traceOf(int row) {
+    int low = 0;
+    int high = traceCount() - 1;
+    while (low < high) {
+      int middle = (low + high + 1) >>> 1;
+      if (firstRow(middle) <= row) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return low;
+  }
+
   /** 16 bytes. */
   Bytes traceId(int trace);
 

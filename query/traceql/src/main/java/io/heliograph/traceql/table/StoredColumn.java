@@ -2,6 +2,7 @@ package io.heliograph.traceql.table;
 
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.Values;
+import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.traceql.syntax.FieldType;
 import io.heliograph.traceql.syntax.FieldValue;
@@ -55,61 +56,105 @@ public final class StoredColumn implements Column {
     return FieldValue.nil();
   }
 
+  @Override
+  public void retainPresent(RowSet rows) {
+    rows.and(FieldSource.rows(parts, rows.size()));
+  }
+
   /** Code 0 is for rows without a value; then come the codes of each part. */
   @Override
-  public Codes codes(int rowCount) {
-    int[] byRow = new int[rowCount];
-    List<Codes> ofParts = new ArrayList<>();
+  public Codes codes(Selection selection) {
+    int[] byRow = new int[parts.isEmpty() ? selection.set().size() : 0];
+    List<Codes.Decoder> decoders = new ArrayList<>();
     int[] bases = new int[parts.size() + 1];
     bases[0] = 1;
     for (int part = 0; part < parts.size(); part++) {
-      ofParts.add(Codes.of(parts.get(part), reader));
-      bases[part + 1] = bases[part] + ofParts.get(part).count();
+      Values values = parts.get(part);
+      Codes codes =
+          Codes.of(values, values.rows().valuesOf(selection.set(), values.count()), reader);
+      int[] carried = values.rows().carry(codes.byPlace());
+      byRow =
+          part == 0 ? shifted(carried, selection) : filled(byRow, carried, bases[part], selection);
+      decoders.add(codes.values());
+      bases[part + 1] = bases[part] + codes.count();
     }
-    for (int part = parts.size() - 1; part >= 0; part--) {
-      int[] carried = parts.get(part).rows().carry(ofParts.get(part).byPlace());
-      for (int row = 0; row < rowCount; row++) {
-        byRow[row] = carried[row] == ValueRows.NOTHING ? byRow[row] : bases[part] + carried[row];
-      }
-    }
-    return new Codes(byRow, bases[parts.size()], code -> value(code, bases, ofParts));
+    return new Codes(byRow, bases[parts.size()], new PartsDecoder(decoders, bases));
   }
 
-  private static FieldValue value(int code, int[] bases, List<Codes> ofParts) {
-    if (code == 0) {
-      return FieldValue.nil();
+  /** Makes 0 of {@link ValueRows#NOTHING}, in place. */
+  private static int[] shifted(int[] carried, Selection selection) {
+    for (int row : selection.rows()) {
+      carried[row] -= ValueRows.NOTHING;
     }
-    int part = ofParts.size() - 1;
-    while (bases[part] > code) {
-      part--;
+    return carried;
+  }
+
+  /** Gives the codes of a further part to the rows that have none yet, in place. */
+  private static int[] filled(int[] byRow, int[] carried, int base, Selection selection) {
+    for (int row : selection.rows()) {
+      if (byRow[row] == 0 && carried[row] != ValueRows.NOTHING) {
+        byRow[row] = base + carried[row];
+      }
     }
-    return ofParts.get(part).values().apply(code - bases[part]);
+    return byRow;
+  }
+
+  /**
+   * @param bases the first code of each part
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record PartsDecoder(List<Codes.Decoder> parts, int[] bases) implements Codes.Decoder {
+
+    @Override
+    public FieldValue apply(int code) {
+      int part = part(code);
+      return part < 0 ? FieldValue.nil() : parts.get(part).apply(code - bases[part]);
+    }
+
+    @Override
+    public int addTo(ValueDictionary dictionary, int code) {
+      int part = part(code);
+      return part < 0
+          ? dictionary.add(FieldValue.nil())
+          : parts.get(part).addTo(dictionary, code - bases[part]);
+    }
+
+    /** -1 for code 0. */
+    private int part(int code) {
+      int part = parts.size() - 1;
+      while (part >= 0 && bases[part] > code) {
+        part--;
+      }
+      return part;
+    }
   }
 
   @Override
-  public double[] numbers(RowSet rows) {
-    double[] numbers = new double[rows.size()];
-    Arrays.fill(numbers, Double.NaN);
-    for (int part = parts.size() - 1; part >= 0; part--) {
-      Values values = parts.get(part);
+  public void readNumbers(int[] rows, double[] target) {
+    if (parts.size() == 1
+        && parts.getFirst() instanceof Values.Longs(LongColumn column, ValueRows ofValues)
+        && ofValues.equals(ValueRows.identity())) {
+      for (int i = 0; i < rows.length; i++) {
+        target[i] = (double) column.at(rows[i]);
+      }
+      return;
+    }
+    Arrays.fill(target, 0, rows.length, Double.NaN);
+    for (Values values : parts.reversed()) {
       int[] first = values.rows().firstValues(values.count());
-      for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
-        if (first[row] != ValueRows.NOTHING) {
-          numbers[row] = number(values, first[row]);
+      for (int i = 0; i < rows.length; i++) {
+        if (first[rows[i]] != ValueRows.NOTHING) {
+          target[i] = number(values, first[rows[i]]);
         }
       }
     }
-    return numbers;
   }
 
   private static double number(Values values, int index) {
     return switch (values) {
       case Values.Longs longs -> longs.column().at(index);
       case Values.Doubles doubles -> doubles.column().at(index);
-      case Values.Text text -> Double.NaN;
-      case Values.Flags flags -> Double.NaN;
-      case Values.Binary binary -> Double.NaN;
-      case Values.Empty empty -> Double.NaN;
+      case Values.Text _, Values.Flags _, Values.Binary _, Values.Empty _ -> Double.NaN;
     };
   }
 }

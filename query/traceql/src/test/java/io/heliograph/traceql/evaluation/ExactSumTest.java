@@ -27,6 +27,23 @@ class ExactSumTest {
     }
   }
 
+  /** Powers of two make sums that lie halfway between two doubles, or just beside that. */
+  @Test
+  void sum_nearTie_isRoundedCorrectly() {
+    for (int i = 0; i < 5_000; i++) {
+      ExactSum sum = new ExactSum();
+      long integer = random.nextLong() >> random.nextInt(Long.SIZE);
+      sum.addInteger(integer);
+      BigDecimal exact = BigDecimal.valueOf(integer);
+      for (int n = random.nextInt(5); n > 0; n--) {
+        double value = Math.scalb(random.nextBoolean() ? 1.0 : -1.0, 53 * random.nextInt(-2, 3));
+        sum.add(value);
+        exact = exact.add(new BigDecimal(value));
+      }
+      assertThat(sum.value()).isEqualTo(exact.doubleValue());
+    }
+  }
+
   @Test
   void sum_withInfinity_isInfinite() {
     ExactSum sum = new ExactSum();

@@ -148,6 +148,22 @@ class SeriesQueryTest {
   }
 
   @Test
+  void topk_ofSeriesBeyondTheBudget_keepsOnlyTheBest() {
+    ReferenceSpan[] spans =
+        IntStream.rangeClosed(1, 1_000)
+            .mapToObj(id -> span(id, SpanStatus.OK, "city " + id))
+            .toArray(ReferenceSpan[]::new);
+    Steps many = Steps.aligned(0, 2_000_000 * SECOND, 1_000 * SECOND);
+
+    List<Series> series =
+        series("{ } | max_over_time(0 - duration) by (.city) | topk(1)", many, spans);
+
+    assertThat(series)
+        .flatExtracting(Series::labels)
+        .containsExactly(new Label(".city", new FieldValue.Text("city 1")));
+  }
+
+  @Test
   void extrapolation_isRefused() {
     Query.Metrics query = (Query.Metrics) Parser.parse("{ } | rate() with (extrapolate=true)");
 

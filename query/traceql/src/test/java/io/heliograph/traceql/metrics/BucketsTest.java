@@ -26,8 +26,8 @@ class BucketsTest {
   @Test
   void powersOfTwo_endTheirBuckets() {
     assertThat(Buckets.of(8)).isEqualTo(Buckets.of(7.9)).isLessThan(Buckets.of(8.1));
-    assertThat(Buckets.doublingBound(Buckets.of(8))).isEqualTo(8);
-    assertThat(Buckets.doublingBound(Buckets.of(8.1))).isEqualTo(16);
+    assertThat(Buckets.bound(Buckets.doubling(Buckets.of(8)))).isEqualTo(8);
+    assertThat(Buckets.bound(Buckets.doubling(Buckets.of(8.1)))).isEqualTo(16);
     assertThat(Buckets.of(Double.MIN_VALUE)).isGreaterThan(Buckets.of(0));
   }
 }

@@ -7,6 +7,8 @@ import io.heliograph.testkit.Seeds;
 import io.heliograph.traceql.evaluation.TestBudgets;
 import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.table.Codes;
+import io.heliograph.traceql.table.Column;
+import io.heliograph.traceql.table.Selection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,7 +34,8 @@ class FieldTallyTest {
     RowSet selected = rows.where(row -> row % 3 == 0);
     for (int from = 0; from < values.size(); from += TABLE) {
       List<Integer> ofTable = values.subList(from, from + TABLE);
-      Codes codes = Codes.of(row -> new FieldValue.Int(ofTable.get(row) % VALUES), TABLE);
+      Column column = row -> new FieldValue.Int(ofTable.get(row) % VALUES);
+      Codes codes = column.codes(Selection.of(RowSet.all(TABLE)));
       tally.add(codes, rows, selected, new int[TABLE]);
     }
     return tally;

@@ -1,0 +1,74 @@
+package io.heliograph.query.traceql;
+
+import io.heliograph.storage.aggregate.Accumulator;
+import io.heliograph.storage.aggregate.Aggregation;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.index.Tally;
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.traceql.metrics.Series;
+import io.heliograph.traceql.metrics.SeriesAccumulator;
+import io.heliograph.traceql.metrics.SeriesQuery;
+import io.heliograph.traceql.metrics.SpanTotal;
+import io.heliograph.tracestore.page.ServiceTally;
+import io.heliograph.tracestore.search.SpanRows;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Adds the store's pages to the partial result of a TraceQL metrics query. Confined to one thread
+ * at a time.
+ */
+final class SpanAccumulator implements Accumulator<SpanRows, SpanAccumulator> {
+
+  private final SeriesAccumulator partial;
+
+  private SpanAccumulator(SeriesAccumulator partial) {
+    this.partial = partial;
+  }
+
+  static Aggregation<SpanRows, SpanAccumulator> aggregation(
+      SeriesQuery query, SearchBudget budget) {
+    return new Aggregation<>(() -> new SpanAccumulator(query.accumulator(budget)));
+  }
+
+  @Override
+  public boolean addMetadata(ScannedPage page) {
+    return partial.addTotals(TimeRange.of(page.summary()), () -> totals(page));
+  }
+
+  /** Empty if the page has no tally, or one that cannot tell a missing service name from a name. */
+  private static Optional<List<SpanTotal>> totals(ScannedPage page) {
+    Tally tally = page.tally();
+    Map<Bytes, Long> spans = tally.rowsByKey();
+    if (tally.rowCount() != page.summary().rowCount()
+        || spans.keySet().stream().anyMatch(ServiceTally::mayBeUnnamed)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        spans.entrySet().stream()
+            .map(entry ->
+                new SpanTotal(
+                    ServiceTally.service(entry.getKey()),
+                    ServiceTally.isError(entry.getKey()),
+                    entry.getValue()))
+            .toList());
+  }
+
+  @Override
+  public void add(SpanRows rows) {
+    partial.add(new StoredSpans(rows), rows.inRange());
+  }
+
+  @Override
+  public void merge(SpanAccumulator other) {
+    partial.merge(other.partial);
+  }
+
+  /** In the order of their labels. */
+  List<Series> series() {
+    return partial.series();
+  }
+}

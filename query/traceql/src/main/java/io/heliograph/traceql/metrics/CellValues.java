@@ -1,0 +1,289 @@
+package io.heliograph.traceql.metrics;
+
+import io.heliograph.storage.aggregate.GroupNumbers;
+import io.heliograph.storage.table.Counts;
+import io.heliograph.traceql.evaluation.ExactSum;
+import io.heliograph.traceql.syntax.MetricExpr;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The aggregate of each cell, which is one step of one series. An aggregate does not depend on the
+ * order of its values. Confined to one thread.
+ */
+sealed interface CellValues {
+
+  /** The cell of a group whose spans do not count. */
+  int NO_CELL = -1;
+
+  /** Makes room for the cells below a number. */
+  void grow(int cellCount);
+
+  /**
+   * Adds the spans of a table.
+   *
+   * @param cells of each group, or {@link #NO_CELL}
+   * @param values parallel to the rows of the groups; NaN is skipped
+   */
+  void add(GroupNumbers groups, int[] cells, double[] values);
+
+  /** Adds a cell of another instance of the same class. */
+  void merge(int cell, CellValues other, int otherCell);
+
+  static CellValues of(MetricExpr.Function function, Memory memory) {
+    return switch (function) {
+      case RATE, COUNT -> new SpanCounts(memory);
+      case MIN -> new Extremes(1, memory);
+      case MAX -> new Extremes(-1, memory);
+      case AVERAGE, SUM -> new Sums(memory);
+      case QUANTILE -> new Histograms(false, memory);
+      case HISTOGRAM -> new Histograms(true, memory);
+    };
+  }
+
+  /** Numbers of spans. */
+  final class SpanCounts implements CellValues {
+
+    private final Memory memory;
+    private long[] counts = {};
+
+    private SpanCounts(Memory memory) {
+      this.memory = memory;
+    }
+
+    @Override
+    public void grow(int cellCount) {
+      if (cellCount > counts.length) {
+        counts = Arrays.copyOf(counts, memory.grow(counts.length, cellCount, Long.BYTES));
+      }
+    }
+
+    @Override
+    public void add(GroupNumbers groups, int[] cells, double[] values) {
+      int[] sizes = groups.sizes();
+      for (int group = 0; group < cells.length; group++) {
+        if (cells[group] != NO_CELL) {
+          add(cells[group], sizes[group]);
+        }
+      }
+    }
+
+    void add(int cell, long spans) {
+      counts[cell] += spans;
+    }
+
+    @Override
+    public void merge(int cell, CellValues other, int otherCell) {
+      add(cell, ((SpanCounts) other).count(otherCell));
+    }
+
+    long count(int cell) {
+      return counts[cell];
+    }
+  }
+
+  /** Minimums or maximums. */
+  final class Extremes implements CellValues {
+
+    /** 1 for minimums; -1 for maximums, which are kept as the minimums of the negated values. */
+    private final double sign;
+
+    private final Memory memory;
+    private double[] least = {};
+
+    private Extremes(double sign, Memory memory) {
+      this.sign = sign;
+      this.memory = memory;
+    }
+
+    @Override
+    public void grow(int cellCount) {
+      int before = least.length;
+      if (cellCount > before) {
+        least = Arrays.copyOf(least, memory.grow(before, cellCount, Double.BYTES));
+        Arrays.fill(least, before, least.length, Double.NaN);
+      }
+    }
+
+    @Override
+    public void add(GroupNumbers groups, int[] cells, double[] values) {
+      int[] groupOfSpan = groups.groups();
+      for (int span = 0; span < groupOfSpan.length; span++) {
+        int cell = cells[groupOfSpan[span]];
+        if (cell != NO_CELL) {
+          lower(cell, sign * values[span]);
+        }
+      }
+    }
+
+    private void lower(int cell, double value) {
+      double known = least[cell];
+      if (!(value > known) && !Double.isNaN(value)) {
+        least[cell] = Double.isNaN(known) ? value : Math.min(known, value);
+      }
+    }
+
+    @Override
+    public void merge(int cell, CellValues other, int otherCell) {
+      lower(cell, ((Extremes) other).least[otherCell]);
+    }
+
+    /** NaN if the cell has no value. */
+    double extreme(int cell) {
+      return sign * least[cell];
+    }
+  }
+
+  /** Exact sums. Integers, such as durations, are added as longs while their sum fits. */
+  final class Sums implements CellValues {
+
+    /** Two numbers in {@code [-LIMIT, LIMIT)} are added without overflow. */
+    private static final long LIMIT = 1L << 61;
+
+    private final Memory memory;
+    private long[] counts = {};
+    private long[] integers = {};
+    private @Nullable ExactSum[] others = {};
+
+    private Sums(Memory memory) {
+      this.memory = memory;
+    }
+
+    @Override
+    public void grow(int cellCount) {
+      if (cellCount > counts.length) {
+        int length = memory.grow(counts.length, cellCount, 3 * Long.BYTES);
+        counts = Arrays.copyOf(counts, length);
+        integers = Arrays.copyOf(integers, length);
+        others = Arrays.copyOf(others, length);
+      }
+    }
+
+    @Override
+    public void add(GroupNumbers groups, int[] cells, double[] values) {
+      int[] groupOfSpan = groups.groups();
+      for (int span = 0; span < groupOfSpan.length; span++) {
+        int cell = cells[groupOfSpan[span]];
+        if (cell != NO_CELL) {
+          add(cell, values[span]);
+        }
+      }
+    }
+
+    private void add(int cell, double value) {
+      long integer = (long) value;
+      if ((double) integer == value && isWithinLimit(integer)) {
+        addInteger(cell, integer);
+        counts[cell]++;
+      } else if (!Double.isNaN(value)) {
+        others(cell).add(value);
+        counts[cell]++;
+      }
+    }
+
+    private static boolean isWithinLimit(long integer) {
+      return integer >= -LIMIT && integer < LIMIT;
+    }
+
+    private void addInteger(int cell, long integer) {
+      long sum = integers[cell] + integer;
+      if (isWithinLimit(sum)) {
+        integers[cell] = sum;
+      } else {
+        others(cell).addInteger(sum);
+        integers[cell] = 0;
+      }
+    }
+
+    private ExactSum others(int cell) {
+      ExactSum sum = others[cell];
+      if (sum == null) {
+        memory.take(ExactSum.SIZE_BYTES);
+        sum = new ExactSum();
+        others[cell] = sum;
+      }
+      return sum;
+    }
+
+    @Override
+    public void merge(int cell, CellValues other, int otherCell) {
+      Sums theirs = (Sums) other;
+      counts[cell] += theirs.counts[otherCell];
+      addInteger(cell, theirs.integers[otherCell]);
+      ExactSum rest = theirs.others[otherCell];
+      if (rest != null) {
+        others(cell).add(rest);
+      }
+    }
+
+    long count(int cell) {
+      return counts[cell];
+    }
+
+    /** NaN if the cell has no value. */
+    double sum(int cell) {
+      ExactSum rest = others[cell];
+      if (rest == null) {
+        return counts[cell] == 0 ? Double.NaN : (double) integers[cell];
+      }
+      rest.addInteger(integers[cell]);
+      integers[cell] = 0;
+      return rest.value();
+    }
+  }
+
+  /** Numbers of values in each of the {@link Buckets}, or in each of their doublings. */
+  final class Histograms implements CellValues {
+
+    private final boolean isByDoubling;
+    private final Memory memory;
+    private @Nullable Counts[] histograms = {};
+
+    private Histograms(boolean isByDoubling, Memory memory) {
+      this.isByDoubling = isByDoubling;
+      this.memory = memory;
+    }
+
+    @Override
+    public void grow(int cellCount) {
+      if (cellCount > histograms.length) {
+        histograms =
+            Arrays.copyOf(histograms, memory.grow(histograms.length, cellCount, Long.BYTES));
+      }
+    }
+
+    @Override
+    public void add(GroupNumbers groups, int[] cells, double[] values) {
+      int[] groupOfSpan = groups.groups();
+      for (int span = 0; span < groupOfSpan.length; span++) {
+        int cell = cells[groupOfSpan[span]];
+        if (cell != NO_CELL && !Double.isNaN(values[span])) {
+          int bucket = Buckets.of(values[span]);
+          created(cell).add(isByDoubling ? Buckets.doubling(bucket) : bucket, 1);
+        }
+      }
+    }
+
+    private Counts created(int cell) {
+      Counts counts = histograms[cell];
+      if (counts == null) {
+        counts = new Counts(memory::take);
+        histograms[cell] = counts;
+      }
+      return counts;
+    }
+
+    @Override
+    public void merge(int cell, CellValues other, int otherCell) {
+      Counts theirs = ((Histograms) other).histograms[otherCell];
+      if (theirs != null) {
+        created(cell).add(theirs);
+      }
+    }
+
+    /** Null if the cell has no value. */
+    @Nullable Counts histogram(int cell) {
+      return histograms[cell];
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package io.heliograph.traceql.metrics;
+
+import io.heliograph.storage.aggregate.GroupNumbers;
+import io.heliograph.traceql.evaluation.Label;
+import io.heliograph.traceql.syntax.FieldValue;
+import io.heliograph.traceql.table.Codes;
+import io.heliograph.traceql.table.ValueDictionary;
+import java.util.List;
+
+/**
+ * Numbers the label sets of a function's series from 0. A label set is a chain of pairs: the number
+ * of the labels before, and the number of the next value. Without labels there is one series.
+ * Confined to one thread.
+ */
+final class SeriesKeys {
+
+  /** One field of {@code by}. */
+  private record Key(String name, ValueDictionary values, PairNumbers prefixes) {}
+
+  private final List<Key> keys;
+
+  SeriesKeys(List<String> names, Memory memory) {
+    this.keys =
+        names.stream()
+            .map(name -> new Key(name, new ValueDictionary(memory::take), new PairNumbers(memory)))
+            .toList();
+  }
+
+  int count() {
+    return keys.isEmpty() ? 1 : keys.getLast().prefixes.count();
+  }
+
+  /**
+   * The series of each group of a table. A value is looked up once per table.
+   *
+   * @param codes of each field; the groups were split by them
+   */
+  int[] numbers(GroupNumbers groups, List<Codes> codes) {
+    int[] series = new int[groups.count()];
+    for (int field = 0; field < keys.size(); field++) {
+      extend(series, keys.get(field), groups, codes.get(field));
+    }
+    return series;
+  }
+
+  private static void extend(int[] prefixes, Key key, GroupNumbers groups, Codes codes) {
+    // By code: the number of its value plus one.
+    int[] known = new int[codes.count()];
+    for (int group = 0; group < prefixes.length; group++) {
+      int code = codes.byPlace()[groups.firstRow(group)];
+      if (known[code] == 0) {
+        known[code] = codes.values().addTo(key.values, code) + 1;
+      }
+      prefixes[group] = key.prefixes.number(prefixes[group], known[code] - 1);
+    }
+  }
+
+  /** The series with these values of the fields. */
+  int number(List<FieldValue> values) {
+    int prefix = 0;
+    for (int field = 0; field < keys.size(); field++) {
+      Key key = keys.get(field);
+      prefix = key.prefixes.number(prefix, key.values.add(values.get(field)));
+    }
+    return prefix;
+  }
+
+  /** Adds the series of another instance; returns their numbers here, by their numbers there. */
+  int[] addAll(SeriesKeys other) {
+    int[] own = {0};
+    for (int field = 0; field < keys.size(); field++) {
+      Key key = keys.get(field);
+      Key theirs = other.keys.get(field);
+      int[] before = own;
+      own =
+          key.prefixes.addAll(
+              theirs.prefixes, prefix -> before[prefix], key.values.addAll(theirs.values));
+    }
+    return own;
+  }
+
+  List<Label> labels(int series) {
+    Label[] labels = new Label[keys.size()];
+    int prefix = series;
+    for (int field = labels.length - 1; field >= 0; field--) {
+      Key key = keys.get(field);
+      labels[field] = new Label(key.name, key.values.value(key.prefixes.second(prefix)));
+      prefix = key.prefixes.first(prefix);
+    }
+    return List.of(labels);
+  }
+}

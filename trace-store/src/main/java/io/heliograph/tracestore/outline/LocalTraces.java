@@ -1,0 +1,97 @@
+package io.heliograph.tracestore.outline;
+
+import io.heliograph.storage.index.PageAddress;
+import io.heliograph.storage.index.UncommittedPage;
+import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.search.PageChoice;
+import io.heliograph.storage.search.PageKey;
+import io.heliograph.storage.search.ScanOrder;
+import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.storage.view.LiveSource;
+import io.heliograph.tracestore.read.TraceReads;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+
+/**
+ * The traces that are known to have all their spans in one page, so that a scan of whole traces
+ * need not look them up in the index. Thread-safe.
+ */
+public final class LocalTraces {
+
+  public static final LocalTraces UNKNOWN = new LocalTraces(Map.of());
+
+  /** Outlining so many rows costs less than looking up the traces of one row. */
+  private static final int ROWS_PER_SCANNED_ROW_MAX = 16;
+
+  /** Of the budget. Outlines that are finished within it are cached for the next query. */
+  private static final double SHARE = 0.4;
+
+  private final Map<PageKey, PageOutline> outlines;
+
+  private LocalTraces(Map<PageKey, PageOutline> outlines) {
+    this.outlines = outlines;
+  }
+
+  /** False if pages would have to be downloaded to find out. */
+  public static boolean canBeKnown(TraceReads reads) {
+    return !EvictionProbe.findsAny(reads);
+  }
+
+  /**
+   * Uses the outlines of all pages if a scan covers enough of them. Requires {@link #canBeKnown}.
+   *
+   * @param scanned the pages of the scan
+   */
+  public static LocalTraces of(
+      TraceReads reads, List<ScannedPage> scanned, Supplier<TenantOutlines> cache) {
+    long rows = scanned.stream().mapToLong(page -> page.summary().rowCount()).sum();
+    if (rows * ROWS_PER_SCANNED_ROW_MAX <= reads.snapshot().holdings().rows()) {
+      return UNKNOWN;
+    }
+    return reads
+        .attempt(SHARE, () -> new LocalTraces(cache.get().of(reads, TimeRange.ALL)))
+        .orElse(UNKNOWN);
+  }
+
+  /** Tests the traces of a page by their numbers. */
+  public IntPredicate in(ScannedPage page) {
+    PageOutline outline = outlines.get(page.key());
+    return trace -> outline != null && !outline.isSplit(trace);
+  }
+
+  /** Chooses no page, and notes whether it was offered an evicted partition. */
+  private static final class EvictionProbe implements PageChoice {
+
+    private boolean isFound;
+
+    static boolean findsAny(TraceReads reads) {
+      EvictionProbe probe = new EvictionProbe();
+      reads.snapshot().scan(probe, TimeRange.ALL, ScanOrder.OLDEST_FIRST, reads.budget()).rest();
+      return probe.isFound;
+    }
+
+    @Override
+    public boolean canChoose(PartitionReader evicted) {
+      isFound = true;
+      return false;
+    }
+
+    @Override
+    public List<PageAddress> pages(PartitionReader partition) {
+      return List.of();
+    }
+
+    @Override
+    public boolean choose(PartitionReader partition, UncommittedPage page) {
+      return false;
+    }
+
+    @Override
+    public boolean choose(LiveSource rows) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.heliograph.tracestore.page;
+
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.tracestore.page.SpanPage.RowRange;
+import java.security.SecureRandom;
+
+/**
+ * Finds the traces of a page in which several spans have the same ID. Only those can have duplicate
+ * spans, or parents other than the stored ones. Confined to the thread of the page reader.
+ */
+final class SharedSpanIds {
+
+  /** Odd, and random so that a client cannot choose IDs that collide. */
+  private static final long MULTIPLIER = new SecureRandom().nextLong() | 1;
+
+  /** So many that collisions, and the mispredicted branches that they cause, are rare. */
+  private static final int SLOTS_PER_SPAN = 16;
+
+  private static final int SPARSE_SLOTS_MAX = 1 << 16;
+
+  private final long[] ids;
+
+  /** Rows plus one, by the hash of their IDs. Rows of earlier traces count as free slots. */
+  private final int[] slots;
+
+  private final int shift;
+
+  private SharedSpanIds(long[] ids, int traceSpansMax) {
+    this.ids = ids;
+    long wanted =
+        Math.max(
+            2L * traceSpansMax, Math.min((long) SLOTS_PER_SPAN * traceSpansMax, SPARSE_SLOTS_MAX));
+    this.shift = Long.numberOfLeadingZeros(wanted - 1);
+    this.slots = new int[1 << (Long.SIZE - shift)];
+  }
+
+  /** The traces with a shared span ID, by their numbers in the page. */
+  static RowSet traces(SpanPage page) {
+    TraceRows traces = page.traces();
+    int spansMax = 1;
+    for (int trace = 0; trace < traces.count(); trace++) {
+      spansMax = Math.max(spansMax, traces.rows(trace).size());
+    }
+    long[] ids = new long[page.rowCount()];
+    page.readSpanIds(new RowRange(0, ids.length), ids, 0);
+    SharedSpanIds table = new SharedSpanIds(ids, spansMax);
+    return RowSet.all(traces.count()).where(trace -> table.hasSharedId(traces.rows(trace)));
+  }
+
+  /** Traces must be passed in the order of their rows. */
+  private boolean hasSharedId(RowRange trace) {
+    for (int row = trace.from(); row < trace.to(); row++) {
+      int slot = (int) ((ids[row] * MULTIPLIER) >>> shift);
+      for (; slots[slot] > trace.from(); slot = (slot + 1) & (slots.length - 1)) {
+        if (ids[slots[slot] - 1] == ids[row]) {
+          return true;
+        }
+      }
+      slots[slot] = row + 1;
+    }
+    return false;
+  }
+}
