@@ -16,6 +16,13 @@ public record SpanScan(TimeRange range, Filter filter, Extent extent) {
     /** Each by itself, as it lies in its page. A request that was sent twice counts twice. */
     SPANS,
     /** With all other spans of their traces. */
-    TRACES
+    TRACES,
+
+    /**
+     * As {@link #TRACES}, for a caller that counts only root spans that match the filter. A trace
+     * whose spans form one tree may be shown as its root alone, and left out if that does not
+     * match.
+     */
+    ROOTS
   }
 }

@@ -14,10 +14,7 @@ import io.heliograph.tracestore.outline.TenantOutlines;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.TraceReads;
-import io.heliograph.tracestore.span.TraceId;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -29,8 +26,7 @@ public final class SpanScanner implements PageInput<SpanRows> {
   private final MatchedRows rows;
   private final LocalTraces local;
 
-  /** Traces in several pages that one of the threads has taken. */
-  private final Set<TraceId> taken = ConcurrentHashMap.newKeySet();
+  private final SplitTraces seen;
 
   /**
    * @throws IllegalArgumentException if the filter is malformed
@@ -44,6 +40,7 @@ public final class SpanScanner implements PageInput<SpanRows> {
     this.scan = scan;
     this.rows = rows;
     this.local = local;
+    this.seen = new SplitTraces(scan.extent());
   }
 
   /**
@@ -62,7 +59,7 @@ public final class SpanScanner implements PageInput<SpanRows> {
     reads.run(() -> {
       PageScan pages = rows.scan(ScanOrder.OLDEST_FIRST);
       LocalTraces local = LocalTraces.UNKNOWN;
-      if (scan.extent() == SpanScan.Extent.TRACES && LocalTraces.canBeKnown(reads)) {
+      if (scan.extent() != SpanScan.Extent.SPANS && LocalTraces.canBeKnown(reads)) {
         List<ScannedPage> listed = pages.rest();
         local = LocalTraces.of(reads, listed, outlines);
         pages = pages.again(listed);
@@ -89,7 +86,7 @@ public final class SpanScanner implements PageInput<SpanRows> {
   public void read(ScannedPage scanned, Consumer<SpanRows> sink) {
     switch (scan.extent()) {
       case SPANS -> showSpans(scanned, sink);
-      case TRACES -> rows.evaluate(scanned).ifPresent(matched -> showTraces(matched, sink));
+      case TRACES, ROOTS -> rows.evaluate(scanned).ifPresent(matched -> showTraces(matched, sink));
     }
   }
 
@@ -108,6 +105,6 @@ public final class SpanScanner implements PageInput<SpanRows> {
   }
 
   private void showTraces(MatchedRows.MatchedPage matched, Consumer<SpanRows> sink) {
-    new WholeTraces(reads, rows).show(matched, local.in(matched.scanned()), taken, sink);
+    new WholeTraces(reads, rows).show(matched, local.in(matched.scanned()), seen, sink);
   }
 }

@@ -75,8 +75,7 @@ final class TraceSummaries {
   }
 
   private void showWhole(List<TraceHit> hits, Consumer<SpanRows> sink) {
-    wholeTraces.show(
-        hits.stream().map(TraceHit::traceId).toList(), reads::open, traceId -> true, sink);
+    wholeTraces.show(hits.stream().map(TraceHit::traceId).toList(), reads::open, sink);
   }
 
   /**

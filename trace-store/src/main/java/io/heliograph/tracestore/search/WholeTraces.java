@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,20 +44,12 @@ final class WholeTraces {
   private static final int GROWTH = 2;
 
   /** Spans of a trace that are neighbours in a page. */
-  private record Fragment(SpanPage page, RowSet visible, int trace) {
+  record Fragment(SpanPage page, RowSet visible, int trace) {
 
     RowRange rows() {
       return page.traces().rows(trace);
     }
   }
-
-  /**
-   * The traces that are shown in their own page.
-   *
-   * @param chosen their rows
-   * @param starts in which all spans of the page start
-   */
-  private record InPlace(RowSet visible, RowSet chosen, TimeRange starts) {}
 
   private final TraceReads reads;
   private final MatchedRows rows;
@@ -70,7 +63,6 @@ final class WholeTraces {
   WholeTraces(TraceReads reads, MatchedRows rows) {
     this.reads = reads;
     this.rows = rows;
-
     this.memory = new Reservation(reads.budget());
   }
 
@@ -79,92 +71,87 @@ final class WholeTraces {
    * out, and the read told so.
    *
    * @param open gives a page, decoded anew or not
-   * @param isWanted asked for each trace that is in several pages
    * @param sink is done with the spans when it returns
    */
   void show(
-      Collection<TraceId> traceIds,
-      Function<ScannedPage, SpanPage> open,
-      Predicate<TraceId> isWanted,
-      Consumer<SpanRows> sink) {
-    show(traceIds, open, isWanted, new LinkedHashMap<>(), sink);
-  }
+      Collection<TraceId> traceIds, Function<ScannedPage, SpanPage> open, Consumer<SpanRows> sink) {
 
-  /**
-   * The same for the traces that have a match in a page.
-   *
-   * @param isLocal true for traces that are known to have no spans in other pages, by their numbers
-   * @param taken the traces in several pages that were shown already; thread-safe, added to
-   */
-  void show(
-      MatchedRows.MatchedPage matched,
-      IntPredicate isLocal,
-      Set<TraceId> taken,
-      Consumer<SpanRows> sink) {
-    SpanPage page = matched.page();
-    RowSet local = RowSet.none(page.rowCount());
-    List<TraceId> others = new ArrayList<>();
-    matched.forEachTrace(trace -> {
-      if (isLocal.test(trace)) {
-        addDistinct(new Fragment(page, matched.visible(), trace), local);
-      } else if (!taken.contains(matched.traceId(trace))) {
-        others.add(matched.traceId(trace));
-      }
-    });
-    Map<SpanPage, InPlace> inPlace = new LinkedHashMap<>();
-    inPlace.put(
-        page, new InPlace(matched.visible(), local, TimeRange.of(matched.scanned().summary())));
-    show(
-        others,
-        other -> other.equals(matched.scanned()) ? page : new SpanPage(other.open()),
-        taken::add,
-        inPlace,
-        sink);
-  }
-
-  private void show(
-      Collection<TraceId> traceIds,
-      Function<ScannedPage, SpanPage> open,
-      Predicate<TraceId> isWanted,
-      Map<SpanPage, InPlace> inPlace,
-      Consumer<SpanRows> sink) {
-    Map<TraceId, List<Fragment>> split = new LinkedHashMap<>();
-    find(Set.copyOf(traceIds), open)
-        .forEach((traceId, fragments) -> {
-          if (fragments.size() > 1) {
-            split.put(traceId, fragments);
-          } else {
-            Fragment only = fragments.getFirst();
+    Map<SpanPage, RowSet> inPlace = new LinkedHashMap<>();
+    Map<TraceId, List<Fragment>> split = find(Set.copyOf(traceIds), open);
+    removeUnsplit(
+        split,
+        only ->
             addDistinct(
-                only,
-                inPlace
-                    .computeIfAbsent(
-                        only.page(),
-                        page ->
-                            new InPlace(
-                                only.visible(), RowSet.none(page.rowCount()), TimeRange.ALL))
-                    .chosen());
-          }
-        });
-    split.keySet().removeIf(isWanted.negate());
-    inPlace.forEach((page, spans) -> {
-      spans.chosen().and(spans.visible());
-      if (!spans.chosen().isEmpty()) {
-        sink.accept(rows(page, spans.chosen(), spans.starts()));
-      }
-    });
+                only, inPlace.computeIfAbsent(only.page(), page -> RowSet.none(page.rowCount()))));
+    inPlace.forEach((page, visible) -> sink.accept(rows(page, visible, TimeRange.ALL)));
     showSplit(split, sink);
   }
 
   /**
-   * Adds the rows of a trace that has one fragment, without duplicates; hidden rows may be among
-   * them.
+   * The same for the traces that have a match in a page of a scan.
+   *
+   * @param isLocal true for traces that are known to have no spans in other pages, by their numbers
    */
+  void show(
+      MatchedRows.MatchedPage matched,
+      IntPredicate isLocal,
+      SplitTraces seen,
+      Consumer<SpanRows> sink) {
+    SpanPage page = matched.page();
+    RowSet inPlace = RowSet.none(page.rowCount());
+    List<Fragment> uncertain = new ArrayList<>();
+    Set<TraceId> unknown = new HashSet<>();
+    matched.forEachTrace(trace -> {
+      Fragment own = new Fragment(page, matched.visible(), trace);
+      if (isLocal.test(trace)) {
+        addDistinct(own, inPlace);
+      } else {
+        uncertain.add(own);
+        unknown.add(matched.traceId(trace));
+      }
+    });
+    unknown.removeIf(seen::contains);
+    Map<TraceId, List<Fragment>> split =
+        find(
+            unknown,
+            other ->
+                other.key().equals(matched.scanned().key()) ? page : new SpanPage(other.open()));
+    removeUnsplit(
+        split,
+        only -> {
+          // It is in another page only if a corrupt index has hidden this one.
+          if (only.page().equals(page)) {
+            addDistinct(only, inPlace);
+          }
+        });
+    split.entrySet().removeIf(trace -> !seen.add(trace.getKey(), trace.getValue()));
+    uncertain.stream().mapToInt(seen::rootRow).filter(row -> row >= 0).forEach(inPlace::add);
+    if (!inPlace.isEmpty()) {
+      sink.accept(rows(page, inPlace, TimeRange.of(matched.scanned().summary())));
+    }
+    showSplit(split, sink);
+  }
+
+  /** Moves the traces that have one fragment from the map to a visitor. */
+  private static void removeUnsplit(
+      Map<TraceId, List<Fragment>> traces, Consumer<Fragment> visitor) {
+    traces.values().stream()
+        .filter(fragments -> fragments.size() == 1)
+        .forEach(fragments -> visitor.accept(fragments.getFirst()));
+    traces.values().removeIf(fragments -> fragments.size() == 1);
+  }
+
+  /** Adds the visible rows of a trace that has one fragment, without duplicates. */
   private static void addDistinct(Fragment only, RowSet target) {
     if (only.page().hasSharedSpanId(only.trace())) {
       target.or(distinct(only.page().traces().id(only.trace()), List.of(only)).getFirst());
     } else {
-      target.add(only.rows().from(), only.rows().to());
+      RowRange range = only.rows();
+      for (int row = range.from(); row < range.to(); row++) {
+        if (only.visible().contains(row)) {
+          target.add(row);
+        }
+      }
     }
   }
 

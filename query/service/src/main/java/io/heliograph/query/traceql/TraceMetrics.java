@@ -40,9 +40,7 @@ public final class TraceMetrics {
             metrics, steps, ApiErrors.limit("exemplars", request.getExemplars(), 0, EXEMPLARS_MAX));
     // The end of the last step belongs to it.
     TimeRange range = new TimeRange(steps.startUnixNanos(), steps.endUnixNanos() + 1);
-    SpanScan scan =
-        new SpanScan(
-            range, query.candidates(), query.needsWholeTraces() ? Extent.TRACES : Extent.SPANS);
+    SpanScan scan = new SpanScan(range, query.candidates(), extent(query));
     var aggregation = SpanAccumulator.aggregation(query, call.budget());
     ReadOutcome outcome = store.aggregate(call.tenant(), scan, call.budget(), aggregation);
     QueryTraceMetricsResponse.Builder response =
@@ -52,6 +50,13 @@ public final class TraceMetrics {
       response.addSeries(message(series, steps));
     }
     return response.build();
+  }
+
+  private static Extent extent(SeriesQuery query) {
+    if (query.countsOnlyRoots()) {
+      return Extent.ROOTS;
+    }
+    return query.needsWholeTraces() ? Extent.TRACES : Extent.SPANS;
   }
 
   private static Steps steps(QueryTraceMetricsRequest request) {

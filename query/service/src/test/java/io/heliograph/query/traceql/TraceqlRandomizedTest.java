@@ -1,5 +1,6 @@
 package io.heliograph.query.traceql;
 
+import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.FoundSpan;
@@ -33,11 +34,14 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +84,52 @@ class TraceqlRandomizedTest {
     }
   }
 
+  @Test
+  void metricsOfRoots_ofTracesInSeveralPages_areThoseOfTheReference() {
+    try (QueryFixture fixture = new QueryFixture(directory)) {
+      for (int round = 0; round < 6; round++) {
+        List<ReferenceSpan> spans =
+            IntStream.range(0, 10)
+                .mapToObj(i -> mostlyTree())
+                .flatMap(List::stream)
+                .collect(toCollection(ArrayList::new));
+        send(fixture, spans);
+      }
+      TraceServiceBlockingStub api = fixture.stub(TraceServiceBlockingStub.class);
+      for (String condition : List.of("true", "kind != server", ".x != nil", "childCount > 0")) {
+        for (String function :
+            List.of(
+                "rate() by (name)",
+                "sum_over_time(duration) by (.y)",
+                "max_over_time(traceDuration)",
+                "compare({ status = error }, 3)")) {
+          check(api, "{ nestedSetParent < 0 && %s } | %s".formatted(condition, function));
+        }
+      }
+    }
+  }
+
+  /**
+   * A trace that is one tree, except for a few further roots, missing parents, cycles and shared
+   * IDs.
+   */
+  private List<ReferenceSpan> mostlyTree() {
+    List<ReferenceSpan> spans = new ArrayList<>();
+    Set<Long> starts = new HashSet<>();
+    for (ReferenceSpan span : traces.spans()) {
+      int before = spans.size();
+      long id = random.nextInt(20) == 0 ? 1 : before + 1;
+      long parent =
+          random.nextInt(12) == 0
+              ? random.nextInt(before + 3)
+              : Math.min(before, 1 + random.nextInt(before + 1));
+      if (starts.add(span.startUnixNanos())) {
+        spans.add(later(span, id, parent));
+      }
+    }
+    return spans;
+  }
+
   /** Sends some new traces, and now and then the rest of old ones. */
   private void send(QueryFixture fixture) {
     List<ReferenceSpan> spans = new ArrayList<>();
@@ -89,9 +139,16 @@ class TraceqlRandomizedTest {
       traces
           .spans()
           .forEach(span ->
-              ofTrace.putIfAbsent(span.spanId() + "@" + span.startUnixNanos(), later(span)));
+              ofTrace.putIfAbsent(
+                  span.spanId() + "@" + span.startUnixNanos(),
+                  later(span, span.spanId(), span.parentId())));
       spans.addAll(ofTrace.values());
     }
+    send(fixture, spans);
+  }
+
+  /** Sends spans in two parts, which may land in different pages. */
+  private void send(QueryFixture fixture, List<ReferenceSpan> spans) {
     spans.forEach(span -> sent.computeIfAbsent(span.traceId(), id -> new ArrayList<>()).add(span));
     Collections.shuffle(spans, new Random(random.nextLong()));
     int cut = random.nextInt(spans.size() + 1);
@@ -105,13 +162,13 @@ class TraceqlRandomizedTest {
     }
   }
 
-  /** The same at a usual time. */
-  private static ReferenceSpan later(ReferenceSpan span) {
+  /** The same span at a realistic time, with the given IDs. */
+  private static ReferenceSpan later(ReferenceSpan span, long spanId, long parentId) {
     return new ReferenceSpan(
         0,
         span.traceId(),
-        span.spanId(),
-        span.parentId(),
+        spanId,
+        parentId,
         span.name(),
         span.kind(),
         span.status(),

@@ -1,9 +1,11 @@
 package io.heliograph.traceql.evaluation;
 
 import io.heliograph.traceql.syntax.FieldExpr;
+import io.heliograph.traceql.syntax.FieldOperator;
 import io.heliograph.traceql.syntax.SpanField;
 import io.heliograph.traceql.syntax.SpansetExpr;
 import io.heliograph.traceql.table.StoredField;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Says which expressions have to see whole traces. */
@@ -24,6 +26,35 @@ public final class TraceNeeds {
       case SpansetExpr.GroupBy group -> true;
       case SpansetExpr.Coalesce coalesce -> true;
     };
+  }
+
+  /** Whether an expression selects root spans, and does so by their own fields otherwise. */
+  public static boolean needsOnlyRoots(SpansetExpr expression) {
+    return expression instanceof SpansetExpr.Filter filter
+        && conjuncts(filter.condition()).stream().anyMatch(TraceNeeds::isRootTest)
+        && conjuncts(filter.condition()).stream()
+            .allMatch(part -> isRootTest(part) || !needs(part));
+  }
+
+  private static List<FieldExpr> conjuncts(FieldExpr condition) {
+    List<FieldExpr> parts = new ArrayList<>();
+    FieldExpr rest = condition;
+    while (rest instanceof FieldExpr.Binary binary && binary.operator() == FieldOperator.AND) {
+      parts.add(binary.right());
+      rest = binary.left();
+    }
+    parts.add(rest);
+    return parts;
+  }
+
+  /** The nested set number of a parent is -1 for roots, and positive for all other spans. */
+  private static boolean isRootTest(FieldExpr condition) {
+    return condition instanceof FieldExpr.Binary binary
+        && binary.left() instanceof FieldExpr.Intrinsic field
+        && field.field() == SpanField.NESTED_SET_PARENT
+        && (binary.operator() == FieldOperator.LESS || binary.operator() == FieldOperator.EQUAL)
+        && binary.right() instanceof FieldExpr.Literal literal
+        && literal.value().toDouble() <= 0;
   }
 
   public static boolean need(List<FieldExpr> values) {

@@ -51,10 +51,10 @@ final class OverTimeSeries {
    */
   void write(int series, List<Label> labels, List<Exemplar> exemplars, Consumer<Series> sink) {
     if (!labels.isEmpty() && !cellsOfSeries.hasPairs(series)) {
-// All spans with these labels are outside of the steps.
-return;
-}
-switch (aggregates) {
+      // All spans with these labels are outside of the steps.
+      return;
+    }
+    switch (aggregates) {
       case CellValues.SpanCounts counts -> sink.accept(counts(series, labels, counts, exemplars));
       case CellValues.Extremes extremes ->
           sink.accept(inUnits(labels, values(series, Double.NaN, extremes::extreme), exemplars));

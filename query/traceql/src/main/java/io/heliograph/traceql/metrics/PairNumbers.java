@@ -80,9 +80,11 @@ final class PairNumbers {
 
     private static final int END = -1;
 
-    boolean hasPairs(int first) { return heads[first] != END; }
+    boolean hasPairs(int first) {
+      return heads[first] != END;
+    }
 
-/** Visits the pairs with a first part, in no order. */
+    /** Visits the pairs with a first part, in no order. */
     void forEach(int first, IntConsumer visitor) {
       for (int pair = heads[first]; pair != END; pair = links[pair]) {
         visitor.accept(pair);

@@ -13,7 +13,6 @@ import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.syntax.MetricExpr;
 import io.heliograph.traceql.syntax.Query;
 import io.heliograph.traceql.table.Sources;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,12 +105,27 @@ public final class SeriesQuery {
   }
 
   private static boolean needsTraces(MetricExpr function) {
-    if (!(function instanceof MetricExpr.OverTime overTime)) {
-      return true;
-    }
-    List<FieldExpr> fields = new ArrayList<>(overTime.by());
-    overTime.field().ifPresent(fields::add);
-    return TraceNeeds.needs(overTime.spans()) || TraceNeeds.need(fields);
+    return !(function instanceof MetricExpr.OverTime overTime)
+        || TraceNeeds.needs(overTime.spans())
+        || TraceNeeds.need(operands(overTime));
+  }
+
+  /**
+   * Whether only root spans count, and no other span of their traces is read. The requests of
+   * Grafana's Traces Drilldown are of this kind.
+   */
+  public boolean countsOnlyRoots() {
+    return functions.keySet().stream()
+        .allMatch(function ->
+            TraceNeeds.needsOnlyRoots(function.spans()) && !TraceNeeds.need(operands(function)));
+  }
+
+  private static List<FieldExpr> operands(MetricExpr.OfSpans function) {
+    return switch (function) {
+      case MetricExpr.OverTime overTime ->
+          Stream.concat(overTime.by().stream(), overTime.field().stream()).toList();
+      case MetricExpr.Comparison comparison -> List.of(comparison.selection().condition());
+    };
   }
 
   /**
