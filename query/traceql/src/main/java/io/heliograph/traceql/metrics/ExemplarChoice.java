@@ -1,7 +1,6 @@
 package io.heliograph.traceql.metrics;
 
 import io.heliograph.storage.aggregate.GroupNumbers;
-import io.heliograph.storage.page.LongColumn;
 import io.heliograph.traceql.table.SpanTable;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,9 +53,16 @@ final class ExemplarChoice {
    *
    * @param series of each group
    * @param steps of each group, or {@link Steps#NONE}
+   * @param starts parallel to the rows of the groups
    * @param values parallel to the rows of the groups; empty if spans are only counted
    */
-  void offer(SpanTable spans, GroupNumbers groups, int[] series, int[] steps, double[] values) {
+  void offer(
+      SpanTable spans,
+      GroupNumbers groups,
+      int[] series,
+      int[] steps,
+      long[] starts,
+      double[] values) {
     if (placeCount == 0) {
       return;
     }
@@ -67,7 +73,7 @@ final class ExemplarChoice {
       slotOfGroup[group] = counts ? slot(series[group], place(steps[group])) : NONE;
       bounds[group] = counts ? bound(slotOfGroup[group]) : NONE;
     }
-    new TableSpans(spans, groups, slotOfGroup, values).offerBest(bounds);
+    new TableSpans(spans, groups, slotOfGroup, starts, values).offerBest(bounds);
   }
 
   private int place(int step) {
@@ -140,15 +146,16 @@ final class ExemplarChoice {
   private final class TableSpans {
 
     private final SpanTable spans;
-    private final LongColumn starts;
+    private final long[] starts;
     private final int[] rows;
     private final int[] groups;
     private final int[] slotOfGroup;
     private final double[] values;
 
-    TableSpans(SpanTable spans, GroupNumbers groups, int[] slotOfGroup, double[] values) {
+    TableSpans(
+        SpanTable spans, GroupNumbers groups, int[] slotOfGroup, long[] starts, double[] values) {
       this.spans = spans;
-      this.starts = spans.starts();
+      this.starts = starts;
       this.rows = groups.rows();
       this.groups = groups.groups();
       this.slotOfGroup = slotOfGroup;
@@ -162,7 +169,7 @@ final class ExemplarChoice {
       int[] best = new int[bounds.length];
       Arrays.fill(best, NONE);
       for (int span = 0; span < rows.length; span++) {
-        long hash = hash(starts.at(rows[span]));
+        long hash = hash(starts[span]);
         int group = groups[span];
         if (hash <= bounds[group] && !Double.isNaN(value(span))) {
           if (hash == bounds[group]) {
@@ -188,7 +195,7 @@ final class ExemplarChoice {
         keepLeast(
             slotOfGroup[groups[span]],
             new Exemplar(
-                spans.traceId(spans.traceOf(row)), spans.spanId(row), value(span), starts.at(row)));
+                spans.traceId(spans.traceOf(row)), spans.spanId(row), value(span), starts[span]));
       }
     }
   }

@@ -95,11 +95,12 @@ final class OverTimeCollector implements Collector {
 
   private void addToSteps(SpanTable spans, GroupNumbers groups, List<Codes> labels) {
     StepCursor cursor = new StepCursor(function.steps(), spans);
-    cursor.split(groups, stepCodes);
+    boolean needsStarts = !cursor.isOneStep() || function.exemplarsMax() > 0;
+    long[] starts = needsStarts ? Selection.read(spans.starts(), groups.rows()) : new long[0];
+    int[] steps = cursor.split(groups, starts, stepCodes);
     int[] series = keys.numbers(groups, labels);
-    int[] steps = byGroup(groups, cursor::of);
     // Exemplars read more columns. If that fails, no span of the table has been counted yet.
-    exemplars.offer(spans, groups, series, steps, values);
+    exemplars.offer(spans, groups, series, steps, starts, values);
     addToCells(groups, series, steps);
   }
 

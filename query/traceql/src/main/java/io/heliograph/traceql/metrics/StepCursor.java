@@ -4,6 +4,7 @@ import io.heliograph.storage.aggregate.GroupNumbers;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.table.SpanTable;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the steps in which spans start. Mostly it is the same one for neighbours, or for all. */
@@ -32,19 +33,36 @@ final class StepCursor {
   /**
    * Splits groups by the steps of their spans.
    *
+   * @param times the starts of the spans, parallel to the rows of the groups; may be empty if
+   *     {@link #isOneStep}
    * @param scratch has room for all rows
+   * @return the step of each group, or {@link Steps#NONE}
    */
-  void split(GroupNumbers groups, int[] scratch) {
-    if (starts == null) {
-      return;
+  int[] split(GroupNumbers groups, long[] times, int[] scratch) {
+    if (isOneStep()) {
+      int[] byGroup = new int[groups.count()];
+      Arrays.fill(byGroup, step);
+      return byGroup;
     }
     // Code 0 is for spans outside of all steps. Few codes keep the groups in a dense table.
     int first = nearest(range.startUnixNanos());
-    for (int row : groups.rows()) {
-      int own = ofTime(starts.at(row));
-      scratch[row] = own == Steps.NONE ? 0 : own - first + 1;
+    int[] rows = groups.rows();
+    for (int span = 0; span < rows.length; span++) {
+      int own = ofTime(times[span]);
+      scratch[rows[span]] = own == Steps.NONE ? 0 : own - first + 1;
     }
     groups.split(scratch, nearest(range.lastUnixNanos()) - first + 2);
+    int[] byGroup = new int[groups.count()];
+    for (int group = 0; group < byGroup.length; group++) {
+      int code = scratch[groups.firstRow(group)];
+      byGroup[group] = code == 0 ? Steps.NONE : first + code - 1;
+    }
+    return byGroup;
+  }
+
+  /** Whether all spans of the table start in the same step. */
+  boolean isOneStep() {
+    return starts == null;
   }
 
   private int nearest(long unixNanos) {

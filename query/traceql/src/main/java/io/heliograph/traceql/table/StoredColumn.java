@@ -134,8 +134,9 @@ public final class StoredColumn implements Column {
     if (parts.size() == 1
         && parts.getFirst() instanceof Values.Longs(LongColumn column, ValueRows ofValues)
         && ofValues.equals(ValueRows.identity())) {
+      long[] numbers = Selection.read(column, rows);
       for (int i = 0; i < rows.length; i++) {
-        target[i] = (double) column.at(rows[i]);
+        target[i] = (double) numbers[i];
       }
       return;
     }
