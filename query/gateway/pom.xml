@@ -14,7 +14,6 @@
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-alerting</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-service</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-compression</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>

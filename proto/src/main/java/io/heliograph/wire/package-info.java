@@ -7,7 +7,8 @@
  * scopes and items of a request; {@link io.heliograph.wire.ResourceView}, {@link
  * io.heliograph.wire.ScopeView}, {@link io.heliograph.wire.AttributesView} and {@link
  * io.heliograph.wire.AnyValueView} show the common messages; {@link io.heliograph.wire.WireWriter}
- * writes. The signals are in {@code wire.trace}, {@code wire.log} and {@code wire.metric}; {@code
+ * writes; {@link io.heliograph.wire.Snappy} compresses messages for Prometheus and Loki. The
+ * signals are in {@code wire.trace}, {@code wire.log} and {@code wire.metric}; {@code
  * wire.validation} decides which items are valid.
  *
  * <p>The semantics are those of the generated classes: fields in any order, the last scalar wins, a

@@ -76,6 +76,57 @@ final class SnappyBlockTest {
   }
 
   @Test
+  void ownEncoding_isReadByNettyAndByTheOwnDecoder() throws IOException {
+    SplittableRandom random = Seeds.random("SnappyBlockTest.encoding");
+    for (int round = 0; round < 40; round++) {
+      byte[] plain = new byte[random.nextInt(1 << random.nextInt(18))];
+      int period = 1 + random.nextInt(1 << random.nextInt(17));
+      int symbols = 1 + random.nextInt(1 << random.nextInt(9));
+      for (int i = 0; i < plain.length; i++) {
+        boolean repeats = i >= period && random.nextInt(50) > 0;
+        plain[i] = repeats ? plain[i - period] : (byte) random.nextInt(symbols);
+      }
+
+      byte[] block = io.heliograph.wire.Snappy.encode(plain, plain.length);
+
+      ByteBuf decoded = Unpooled.buffer();
+      new Snappy().decode(Unpooled.wrappedBuffer(block), decoded);
+      assertThat(decoded).isEqualTo(Unpooled.wrappedBuffer(plain));
+      assertThat(io.heliograph.wire.Snappy.decode(block, plain.length)).isEqualTo(plain);
+    }
+  }
+
+  @Test
+  void rareElements_areDecoded() throws IOException {
+    String literalWithLongLength = "fc01000000" + "6162";
+    String copyWithLongDistance = "13" + "02000000";
+
+    decode(HexFormat.of().parseHex("07" + literalWithLongLength + copyWithLongDistance));
+
+    assertThat(new String(decoded(), UTF_8)).isEqualTo("abababa");
+  }
+
+  @Test
+  void mutatedBlock_isRejectedOrDecodedAsNettyDoes() {
+    SplittableRandom random = Seeds.random("SnappyBlockTest.mutations");
+    byte[] valid = encode("a request, a request and a longer request".repeat(5).getBytes(UTF_8));
+    int rejected = 0;
+    for (int round = 0; round < 5_000; round++) {
+      byte[] block = valid.clone();
+      block[random.nextInt(block.length)] = (byte) random.nextInt();
+      try {
+        byte[] plain = io.heliograph.wire.Snappy.decode(block, MAX_BYTES);
+        ByteBuf expected = Unpooled.buffer();
+        new Snappy().decode(Unpooled.wrappedBuffer(block), expected);
+        assertThat(Unpooled.wrappedBuffer(plain)).isEqualTo(expected);
+      } catch (IOException e) {
+        rejected++;
+      }
+    }
+    assertThat(rejected).isBetween(500, 4_500);
+  }
+
+  @Test
   void emptyBlock_isAnEmptyMessage() throws IOException {
     assertThat(decode(new byte[1])).isEqualTo(Fill.COMPLETE);
     assertThat(decoded()).isEmpty();

@@ -22,6 +22,7 @@ import io.heliograph.api.v1.TimeRange;
 import io.heliograph.gateway.bridge.ApiCalls;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.syntax.Literals;
+import io.heliograph.wire.Snappy;
 import io.heliograph.wire.WireWriter;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ final class RemoteRead {
             .contentType(MediaType.X_PROTOBUF)
             .set(HttpHeaderNames.CONTENT_ENCODING, "snappy")
             .build(),
-        HttpData.wrap(SnappyBlocks.encode(out.array(), out.size())));
+        HttpData.wrap(Snappy.encode(out.array(), out.size())));
   }
 
   /**
@@ -73,8 +74,7 @@ final class RemoteRead {
    */
   static List<ReadSamplesRequest> queries(byte[] body) {
     try {
-      UnknownFieldSet request =
-          UnknownFieldSet.parseFrom(SnappyBlocks.decode(body, REQUEST_BYTES_MAX));
+      UnknownFieldSet request = UnknownFieldSet.parseFrom(Snappy.decode(body, REQUEST_BYTES_MAX));
       checkResponseTypes(request.getField(2));
       List<ReadSamplesRequest> queries = new ArrayList<>();
       for (ByteString query : request.getField(1).getLengthDelimitedList()) {

@@ -16,6 +16,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
 import io.heliograph.testkit.Seeds;
+import io.heliograph.wire.Snappy;
 import io.heliograph.wire.WireWriter;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
@@ -150,12 +151,10 @@ class SamplePathsTest {
     HttpResponse<byte[]> response =
         send(
             at("/api/v1/read")
-                .POST(
-                    HttpRequest.BodyPublishers.ofByteArray(
-                        SnappyBlocks.encode(plain, plain.length))));
+                .POST(HttpRequest.BodyPublishers.ofByteArray(Snappy.encode(plain, plain.length))));
 
     List<ByteString> results =
-        UnknownFieldSet.parseFrom(SnappyBlocks.decode(response.body(), 1 << 20))
+        UnknownFieldSet.parseFrom(Snappy.decode(response.body(), 1 << 20))
             .getField(1)
             .getLengthDelimitedList();
     assertThat(results).hasSize(4);
@@ -196,24 +195,12 @@ class SamplePathsTest {
   }
 
   @Test
-  void block_ofManyPieces_isReadAsOne() throws IOException {
-    var random = Seeds.random("SamplePathsTest.block");
-    byte[] plain = new byte[100_000 + random.nextInt(40_000)];
-    for (int i = 0; i < plain.length; i++) {
-      plain[i] = (byte) random.nextInt(i % 50_000 < 40_000 ? 3 : 256);
-    }
-
-    assertThat(SnappyBlocks.decode(SnappyBlocks.encode(plain, plain.length), plain.length))
-        .isEqualTo(plain);
-  }
-
-  @Test
   void damagedRequest_isReadOrRefused() {
     var random = Seeds.random("SamplePathsTest.damage");
     int refused = 0;
     for (int round = 0; round < 2_000; round++) {
       byte[] plain = request("depth", "depth|ended");
-      byte[] body = SnappyBlocks.encode(plain, plain.length);
+      byte[] body = Snappy.encode(plain, plain.length);
       body[random.nextInt(body.length)] = (byte) random.nextInt();
       try {
         var _ = RemoteRead.queries(Arrays.copyOf(body, body.length - random.nextInt(2)));
