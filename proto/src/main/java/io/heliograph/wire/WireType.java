@@ -16,6 +16,11 @@ public final class WireType {
 
   private WireType() {}
 
+  /** The tag of a field. */
+  public static int tag(int fieldNumber, int wireType) {
+    return fieldNumber << BITS | wireType;
+  }
+
   /** The wire type of {@code tag}. */
   public static int of(int tag) {
     return tag & MASK;

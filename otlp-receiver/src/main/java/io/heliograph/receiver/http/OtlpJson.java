@@ -9,6 +9,8 @@ import io.heliograph.receiver.ingest.FullException;
 import io.heliograph.receiver.ingest.LeftOut;
 import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.wire.Slice;
+import io.heliograph.wire.WireType;
+import io.heliograph.wire.WireWriter;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
@@ -45,12 +47,15 @@ final class OtlpJson {
       new ConcurrentHashMap<>();
 
   private final JsonInput json;
-  private final ProtobufBytes out;
+  private final RequestBuffer target;
   private final UnknownKeys unknownKeys;
 
-  private OtlpJson(JsonInput json, ProtobufBytes out, UnknownKeys unknownKeys) {
+  /** Holds one field at a time, so that the target's limits apply to the whole request. */
+  private final WireWriter out = new WireWriter(64);
+
+  private OtlpJson(JsonInput json, RequestBuffer target, UnknownKeys unknownKeys) {
     this.json = json;
-    this.out = out;
+    this.target = target;
     this.unknownKeys = unknownKeys;
   }
 
@@ -67,7 +72,7 @@ final class OtlpJson {
         body,
         json -> {
           if (!json.isEmpty()) {
-            new OtlpJson(json, new ProtobufBytes(target), unknownKeys).message(request(signal));
+            new OtlpJson(json, target, unknownKeys).message(request(signal));
           }
         });
     return unknownKeys.leftOut();
@@ -131,26 +136,46 @@ final class OtlpJson {
   }
 
   private void value(FieldDescriptor field) throws IOException {
-    int number = field.getNumber();
+    int tag = WireType.tag(field.getNumber(), field.getLiteType().getWireType());
+    if (field.getType() == FieldDescriptor.Type.MESSAGE) {
+      nestedMessage(tag, field.getMessageType());
+    } else {
+      scalar(tag, field);
+      flush();
+    }
+  }
+
+  /** The message is written in place, and its length is inserted before it afterwards. */
+  private void nestedMessage(int tag, Descriptor type) throws IOException {
+    out.varintValue(tag);
+    flush();
+    int start = target.length();
+    message(type);
+    out.varintValue(target.length() - start);
+    FullException.check(target.insert(start, out.array(), out.size()));
+    out.reset();
+  }
+
+  private void flush() throws FullException {
+    FullException.check(target.append(out.array(), 0, out.size()));
+    out.reset();
+  }
+
+  private void scalar(int tag, FieldDescriptor field) throws IOException {
     switch (field.getType()) {
-      case MESSAGE -> {
-        int start = out.begin(number);
-        message(field.getMessageType());
-        out.end(start);
-      }
-      case STRING -> out.text(number, json.text());
-      case BYTES -> out.bytes(number, bytes(field, json.text()));
-      case BOOL -> out.varint(number, json.bool() ? 1 : 0);
-      case DOUBLE -> out.fixed64(number, Double.doubleToRawLongBits(json.decimal()));
-      case FIXED64 -> out.fixed64(number, json.unsigned64());
-      case SFIXED64 -> out.fixed64(number, json.signed64());
-      case UINT64 -> out.varint(number, json.unsigned64());
-      case INT64 -> out.varint(number, json.signed64());
-      case SINT32 -> out.varint(number, zigzag((int) int32()));
-      case INT32 -> out.varint(number, int32());
-      case UINT32 -> out.varint(number, json.integer(0, 0xFFFF_FFFFL));
-      case FIXED32 -> out.fixed32(number, (int) json.integer(0, 0xFFFF_FFFFL));
-      case ENUM -> out.varint(number, json.isText() ? named(field.getEnumType()) : int32());
+      case STRING -> out.string(tag, json.text());
+      case BYTES -> out.bytes(tag, bytes(field, json.text()));
+      case BOOL -> out.bool(tag, json.bool());
+      case DOUBLE -> out.float64(tag, json.decimal());
+      case FIXED64 -> out.fixed64(tag, json.unsigned64());
+      case SFIXED64 -> out.fixed64(tag, json.signed64());
+      case UINT64 -> out.varint(tag, json.unsigned64());
+      case INT64 -> out.varint(tag, json.signed64());
+      case SINT32 -> out.sint32(tag, (int) int32());
+      case INT32 -> out.varint(tag, int32());
+      case UINT32 -> out.varint(tag, json.integer(0, 0xFFFF_FFFFL));
+      case FIXED32 -> out.fixed32(tag, (int) json.integer(0, 0xFFFF_FFFFL));
+      case ENUM -> out.varint(tag, json.isText() ? named(field.getEnumType()) : int32());
       default -> throw new IllegalStateException("OTLP has no field of type " + field.getType());
     }
   }
@@ -165,10 +190,6 @@ final class OtlpJson {
 
   private long int32() throws IOException {
     return json.integer(Integer.MIN_VALUE, Integer.MAX_VALUE);
-  }
-
-  private static long zigzag(int value) {
-    return Integer.toUnsignedLong((value << 1) ^ (value >> 31));
   }
 
   private byte[] bytes(FieldDescriptor field, String text) throws IOException {
