@@ -4,7 +4,10 @@ import io.heliograph.receiver.connection.EventLoops;
 import io.netty.channel.EventLoopGroup;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The threads that both ports share. Thread-safe.
@@ -29,10 +32,23 @@ record ReceiverThreads(
             Thread.ofPlatform().daemon().name("receiver-timer").factory()));
   }
 
-  /** The queue is bounded by the bytes in flight: every task in it holds a reservation. */
+  /**
+   * The queue is bounded by the bytes in flight: every task in it holds a reservation.
+   *
+   * <p>The threads start now, because on Linux a thread inherits the priority of the one that
+   * starts it, and the first task may come from a low-priority event loop of the query port.
+   */
   private static ExecutorService workers(int threads) {
-    return Executors.newFixedThreadPool(
-        threads, Thread.ofPlatform().daemon().name("receiver-worker-", 0).factory());
+    ThreadPoolExecutor workers =
+        new ThreadPoolExecutor(
+            threads,
+            threads,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().daemon().name("receiver-worker-", 0).factory());
+    workers.prestartAllCoreThreads();
+    return workers;
   }
 
   /** Ends the threads; waits for what was handed to the workers. */
