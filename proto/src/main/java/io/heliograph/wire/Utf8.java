@@ -43,6 +43,9 @@ public final class Utf8 {
       long seen = longAt(array, offset) | longAt(array, offset + length - Long.BYTES);
       return (seen & NOT_ASCII) == 0;
     }
+    if (offset <= array.length - Long.BYTES) {
+      return (longAt(array, offset) & NOT_ASCII & ~(-1L << (Byte.SIZE * length))) == 0;
+    }
     int seen = 0;
     for (int i = 0; i < length; i++) {
       seen |= array[offset + i];

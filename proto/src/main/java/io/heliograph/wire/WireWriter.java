@@ -18,6 +18,13 @@ import java.util.Arrays;
  */
 public final class WireWriter {
   private static final int CAPACITY_MAX = Integer.MAX_VALUE - 8;
+
+  /** The greatest tag or length whose varint is one byte. */
+  private static final int ONE_BYTE_MAX = 0x7F;
+
+  /** Such a tag and such a length. */
+  private static final int HEAD_BYTES = 2;
+
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final VarHandle INT =
@@ -78,11 +85,13 @@ public final class WireWriter {
   public WireWriter end() {
     int start = open[--depth];
     int length = size - start;
-    int extra = varintSize(length) - 1;
-    if (extra > 0) {
-      ensure(extra);
-      System.arraycopy(array, start, array, start + extra, length);
+    if (length <= ONE_BYTE_MAX) {
+      array[start - 1] = (byte) length;
+      return this;
     }
+    int extra = varintSize(length) - 1;
+    ensure(extra);
+    System.arraycopy(array, start, array, start + extra, length);
     size = start - 1;
     varintValue(length);
     size += length;
@@ -156,9 +165,43 @@ public final class WireWriter {
   /** Writes bytes, a string that is UTF-8 already, or a whole message. */
   public WireWriter bytes(int tag, byte[] value, int offset, int length) {
     assert WireType.of(tag) == WireType.LENGTH_DELIMITED;
+    if ((tag | length) >>> 7 == 0) {
+      ensure(HEAD_BYTES + length);
+      size = putShort(size, tag, value, offset, length);
+      return this;
+    }
     varintValue(tag);
     varintValue(length);
     return raw(value, offset, length);
+  }
+
+  /** Writes a KeyValue whose value is a string; both are UTF-8 already. */
+  public WireWriter stringAttribute(int tag, Slice key, Slice value) {
+    long length = 3L * HEAD_BYTES + key.length() + value.length();
+    if (tag > ONE_BYTE_MAX || length > ONE_BYTE_MAX) {
+      begin(tag).bytes(OtlpTag.KeyValue.KEY, key).begin(OtlpTag.KeyValue.VALUE);
+      return bytes(OtlpTag.AnyValue.STRING_VALUE, value).end().end();
+    }
+    ensure(HEAD_BYTES + (int) length);
+    int at = putHead(size, tag, (int) length);
+    at = putShort(at, OtlpTag.KeyValue.KEY, key.array(), key.offset(), key.length());
+    at = putHead(at, OtlpTag.KeyValue.VALUE, HEAD_BYTES + value.length());
+    size =
+        putShort(at, OtlpTag.AnyValue.STRING_VALUE, value.array(), value.offset(), value.length());
+    return this;
+  }
+
+  /** Writes a field whose tag and length take one byte each, and returns its end. */
+  private int putShort(int at, int tag, byte[] value, int offset, int length) {
+    int content = putHead(at, tag, length);
+    ShortCopy.append(value, offset, array, content, length);
+    return content + length;
+  }
+
+  private int putHead(int at, int tag, int length) {
+    array[at] = (byte) tag;
+    array[at + 1] = (byte) length;
+    return at + HEAD_BYTES;
   }
 
   public WireWriter bytes(int tag, byte[] value) {

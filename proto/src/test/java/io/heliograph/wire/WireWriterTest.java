@@ -64,6 +64,36 @@ final class WireWriterTest {
     }
   }
 
+  // Lengths around the limits of the short forms, at and before the end of their arrays.
+  @Test
+  void stringAttributes_ofAnyLengths_areWrittenAsTheGeneratedCodeDoes() {
+    Random random = new Random(1);
+    for (int round = 0; round < 500; round++) {
+      WireWriter out = new WireWriter(random.nextInt(64));
+      Span.Builder expected = Span.newBuilder();
+      for (int i = 0; i < 4; i++) {
+        Slice key = randomText(random);
+        Slice value = randomText(random);
+        out.stringAttribute(OtlpTag.Span.ATTRIBUTES, key, value);
+        expected
+            .addAttributesBuilder()
+            .setKey(key.utf8())
+            .setValue(AnyValue.newBuilder().setStringValue(value.utf8()));
+      }
+      assertThat(out.toByteArray()).isEqualTo(expected.build().toByteArray());
+    }
+  }
+
+  private static Slice randomText(Random random) {
+    int length = 1 + random.nextInt(random.nextBoolean() ? 20 : 140);
+    int offset = random.nextInt(4);
+    byte[] array = new byte[offset + length + random.nextInt(20)];
+    for (int i = 0; i < array.length; i++) {
+      array[i] = (byte) random.nextInt('a', 'z');
+    }
+    return new Slice().wrap(array, offset, length);
+  }
+
   @Test
   void unlessDefault_writesNothingForDefaults() {
     writer

@@ -55,7 +55,7 @@ final class RemoteWriteExport {
           case V2 -> new SymbolTexts(body.array());
         };
     try {
-      new RemoteWriteTranslation(version, texts, target, tally).translate(body);
+      new RemoteWriteTranslation(version, body, texts, target, tally).translate();
       return tally.leftOut();
     } catch (MalformedOtlpException e) {
       throw new MalformedMessageException(version.messageName(), body.length(), e);

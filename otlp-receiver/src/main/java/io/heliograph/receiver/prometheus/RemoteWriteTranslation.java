@@ -20,6 +20,7 @@ import io.heliograph.wire.WireCursor;
 final class RemoteWriteTranslation {
 
   private final RemoteWriteVersion version;
+  private final Slice body;
   private final SeriesTexts texts;
   private final RequestPieces pieces;
   private final WriteTally tally;
@@ -33,25 +34,31 @@ final class RemoteWriteTranslation {
   private final Slice exemplar = new Slice();
 
   /**
+   * @param body the message
    * @param texts of the request
    * @param target takes the OTLP request
    */
   RemoteWriteTranslation(
-      RemoteWriteVersion version, SeriesTexts texts, RequestBuffer target, WriteTally tally) {
+      RemoteWriteVersion version,
+      Slice body,
+      SeriesTexts texts,
+      RequestBuffer target,
+      WriteTally tally) {
     this.version = version;
+    this.body = body;
     this.texts = texts;
-    this.pieces = new RequestPieces(target);
+    this.pieces = new RequestPieces(target, body.length());
     this.writer = new SeriesWriter(pieces.out());
     this.tally = tally;
   }
 
   /**
-   * Translates the message in {@code body}.
+   * Translates the message.
    *
    * @throws FullException when the target does not take it
    * @throws io.heliograph.wire.MalformedOtlpException if it is not well-formed
    */
-  void translate(Slice body) throws FullException {
+  void translate() throws FullException {
     WireCursor request = new WireCursor().reset(body);
     while (request.nextField()) {
       if (request.tag() != version.seriesTag()) {

@@ -1,15 +1,19 @@
 package io.heliograph.receiver.prometheus;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.heliograph.receiver.translation.DefectException;
 import io.heliograph.receiver.translation.Label;
 import io.heliograph.receiver.translation.LabelSet;
+import io.heliograph.wire.Longs;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.metric.PrometheusMetadata;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +41,14 @@ final class SeriesWriter {
     "_bucket".getBytes(UTF_8), "_count".getBytes(UTF_8), "_sum".getBytes(UTF_8)
   };
 
+  // Nothing writes to these slices.
+  private static final Slice ABSENT = new Slice();
+  private static final Slice SERIES_KEY = utf8(PrometheusMetadata.SERIES);
+  private static final Slice SAMPLES = utf8(PrometheusMetadata.SAMPLES);
+  private static final Slice EXEMPLARS = utf8(PrometheusMetadata.EXEMPLARS);
+  private static final Slice TYPE_KEY = utf8(PrometheusMetadata.TYPE);
+  private static final Map<PrometheusType, Slice> TYPE_NAMES = typeNames();
+
   private static final int CUMULATIVE = 2;
   private static final int NO_RECORDED_VALUE = 1;
 
@@ -46,6 +58,9 @@ final class SeriesWriter {
   private final Slice name = new Slice();
   private MetricMetadata metadata = MetricMetadata.UNKNOWN;
   private LabelSet labels = new LabelSet();
+
+  /** The indexes of the labels that are neither in the resource nor the metric's name. */
+  private final Longs attributes = new Longs();
 
   private boolean isResourceOpen;
 
@@ -58,12 +73,25 @@ final class SeriesWriter {
 
   /** Begins a series: the points that follow are its. */
   void begin(LabelSet series, MetricMetadata described) throws DefectException {
-    Slice newName = series.value(METRIC_NAME);
+    Slice newName = ABSENT;
+    Slice newJob = ABSENT;
+    Slice newInstance = ABSENT;
+    attributes.clear();
+    for (int i = 0; i < series.size(); i++) {
+      Label label = series.at(i);
+      if (label.isNamed(METRIC_NAME)) {
+        newName = label.value();
+      } else if (label.isNamed(JOB)) {
+        newJob = label.value();
+      } else if (label.isNamed(INSTANCE)) {
+        newInstance = label.value();
+      } else {
+        attributes.add(i);
+      }
+    }
     if (newName.isEmpty()) {
       throw new DefectException(SeriesDefect.NO_METRIC_NAME);
     }
-    Slice newJob = series.value(JOB);
-    Slice newInstance = series.value(INSTANCE);
     if (!job.contentEquals(newJob) || !instance.contentEquals(newInstance)) {
       finish();
     }
@@ -163,17 +191,9 @@ final class SeriesWriter {
   }
 
   private void writeAttributes(PointKind kind) {
-    for (int i = 0; i < labels.size(); i++) {
-      Label label = labels.at(i);
-      if (!isElsewhere(label)) {
-        label.write(out, kind.attributesTag());
-      }
+    for (int i = 0; i < attributes.size(); i++) {
+      labels.at((int) attributes.at(i)).write(out, kind.attributesTag());
     }
-  }
-
-  /** Whether a label is in the resource, or the metric's name. */
-  private static boolean isElsewhere(Label label) {
-    return label.isNamed(METRIC_NAME) || label.isNamed(JOB) || label.isNamed(INSTANCE);
   }
 
   private void open(PointKind kind) {
@@ -216,10 +236,10 @@ final class SeriesWriter {
         .bytes(OtlpTag.Metric.NAME, name)
         .stringUnlessDefault(OtlpTag.Metric.DESCRIPTION, metadata.help())
         .stringUnlessDefault(OtlpTag.Metric.UNIT, metadata.unit());
-    String content =
-        kind == PointKind.EXEMPLARS ? PrometheusMetadata.EXEMPLARS : PrometheusMetadata.SAMPLES;
-    writeText(OtlpTag.Metric.METADATA, PrometheusMetadata.SERIES, utf8(content));
-    writeText(OtlpTag.Metric.METADATA, PrometheusMetadata.TYPE, utf8(metadata.type().text()));
+    out.stringAttribute(
+        OtlpTag.Metric.METADATA, SERIES_KEY, kind == PointKind.EXEMPLARS ? EXEMPLARS : SAMPLES);
+    out.stringAttribute(
+        OtlpTag.Metric.METADATA, TYPE_KEY, requireNonNull(TYPE_NAMES.get(metadata.type())));
     out.begin(kind.dataTag());
     if (kind.hasTemporality()) {
       out.varint(OtlpTag.MetricData.AGGREGATION_TEMPORALITY, CUMULATIVE);
@@ -230,12 +250,20 @@ final class SeriesWriter {
     openKind = kind;
   }
 
+  private static Map<PrometheusType, Slice> typeNames() {
+    Map<PrometheusType, Slice> names = new EnumMap<>(PrometheusType.class);
+    for (PrometheusType type : PrometheusType.values()) {
+      names.put(type, utf8(type.text()));
+    }
+    return names;
+  }
+
   private static Slice utf8(String text) {
     return new Slice().wrapUtf8(text);
   }
 
   private void writeText(int tag, String key, Slice value) {
-    new Label(utf8(key), value).write(out, tag);
+    out.stringAttribute(tag, utf8(key), value);
   }
 
   private void endMetric() {

@@ -2,7 +2,6 @@ package io.heliograph.receiver.translation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireWriter;
 
@@ -18,9 +17,7 @@ public record Label(Slice name, Slice value) {
 
   /** Writes the label as an attribute, in the field {@code tag}. */
   public void write(WireWriter out, int tag) {
-    out.begin(tag).bytes(OtlpTag.KeyValue.KEY, name);
-    out.begin(OtlpTag.KeyValue.VALUE).bytes(OtlpTag.AnyValue.STRING_VALUE, value).end();
-    out.end();
+    out.stringAttribute(tag, name, value);
   }
 
   /** A text as it stands in messages: on one line, and only its beginning if it is long. */

@@ -4,7 +4,6 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.Utf8;
 import io.heliograph.wire.validation.ItemValidator;
 import java.util.Arrays;
-import java.util.Comparator;
 
 /**
  * The labels of a series, or whatever else has names and values, where the request has them.
@@ -16,16 +15,6 @@ public final class LabelSet {
 
   /** Symbols are short to refer to: without a limit a small request could fill the memory. */
   private static final long BYTES_MAX = 1 << 20;
-
-  private static final Comparator<Label> BY_NAME =
-      (a, b) ->
-          Arrays.compareUnsigned(
-              a.name().array(),
-              a.name().offset(),
-              a.name().end(),
-              b.name().array(),
-              b.name().offset(),
-              b.name().end());
 
   private static final Slice NONE = new Slice();
 
@@ -56,20 +45,24 @@ public final class LabelSet {
   /** Checks the labels, orders them by name, and drops those with an empty value. */
   public void complete() throws DefectException {
     long bytes = 0;
+    boolean hasEmpty = false;
     for (int i = 0; i < size; i++) {
       check(labels[i]);
       bytes += labels[i].name().length() + labels[i].value().length();
+      hasEmpty |= labels[i].value().isEmpty();
     }
     if (bytes > BYTES_MAX) {
       throw new DefectException(LabelDefect.TOO_MANY_LABELS);
     }
     if (!isOrdered()) {
-      Arrays.sort(labels, 0, size, BY_NAME);
+      Arrays.sort(labels, 0, size, LabelSet::compareNames);
       if (!isOrdered()) {
         throw new DefectException(LabelDefect.REPEATED_LABEL);
       }
     }
-    dropEmpty();
+    if (hasEmpty) {
+      dropEmpty();
+    }
   }
 
   /** Replaces what is no UTF-8 in names and values. */
@@ -91,10 +84,10 @@ public final class LabelSet {
     if (isOrdered()) {
       return;
     }
-    Arrays.sort(labels, 0, size, BY_NAME);
+    Arrays.sort(labels, 0, size, LabelSet::compareNames);
     int kept = 0;
     for (int i = 0; i < size; i++) {
-      if (i == size - 1 || BY_NAME.compare(labels[i], labels[i + 1]) < 0) {
+      if (i == size - 1 || compareNames(labels[i], labels[i + 1]) < 0) {
         swap(i, kept++);
       }
     }
@@ -104,11 +97,21 @@ public final class LabelSet {
   /** Whether each name is greater than the one before, as it is if senders do as they should. */
   private boolean isOrdered() {
     for (int i = 1; i < size; i++) {
-      if (BY_NAME.compare(labels[i - 1], labels[i]) >= 0) {
+      if (compareNames(labels[i - 1], labels[i]) >= 0) {
         return false;
       }
     }
     return true;
+  }
+
+  private static int compareNames(Label one, Label other) {
+    Slice a = one.name();
+    Slice b = other.name();
+    // Most names differ in the first byte.
+    int byFirst = a.isEmpty() || b.isEmpty() ? 0 : Byte.compareUnsigned(a.byteAt(0), b.byteAt(0));
+    return byFirst != 0
+        ? byFirst
+        : Arrays.compareUnsigned(a.array(), a.offset(), a.end(), b.array(), b.offset(), b.end());
   }
 
   private static void check(Label label) throws DefectException {

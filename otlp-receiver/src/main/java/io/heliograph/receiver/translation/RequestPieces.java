@@ -12,10 +12,21 @@ public final class RequestPieces {
 
   private static final int PIECE_BYTES = 256 << 10;
 
-  private final WireWriter out = new WireWriter();
+  /** Room for the item that completes a piece. */
+  private static final int SPARE_BYTES = 1 << 10;
+
+  private final WireWriter out;
   private final RequestBuffer target;
 
   public RequestPieces(RequestBuffer target) {
+    this(target, 0);
+  }
+
+  /**
+   * @param expectedBytes an estimate of the request's size, which saves growing the writer
+   */
+  public RequestPieces(RequestBuffer target, int expectedBytes) {
+    this.out = new WireWriter(Math.min(expectedBytes, PIECE_BYTES) + SPARE_BYTES);
     this.target = target;
   }
 

@@ -41,8 +41,9 @@ record Translated(Fill fill, ExportMetricsServiceRequest request, WriteTally tal
       WriteTally tally = new WriteTally();
       Fill fill = Fill.COMPLETE;
       try {
-        new RemoteWriteTranslation(version, texts, target, tally)
-            .translate(new Slice().wrap(body, 0, body.length));
+        new RemoteWriteTranslation(
+                version, new Slice().wrap(body, 0, body.length), texts, target, tally)
+            .translate();
       } catch (FullException e) {
         fill = e.fill();
       }
