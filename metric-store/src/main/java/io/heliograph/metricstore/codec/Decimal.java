@@ -18,6 +18,12 @@ final class Decimal {
   /** Integers of doubles stay below 2^51, so that rounding by adding 1.5 * 2^52 is exact. */
   static final double MAX_QUOTIENT = 0x1p51;
 
+  /** Seconds with a resolution of nanoseconds have so many digits after the point. */
+  static final int QUICK_DIGITS_MAX = 9;
+
+  /** The double nearest to 10^-14 is unusually close to it, so few values leave a residual. */
+  private static final int QUICK_EXPONENT = 14;
+
   static final double ROUNDER = 0x1.8p52;
 
   /**
@@ -45,6 +51,28 @@ final class Decimal {
   }
 
   private Decimal() {}
+
+  /**
+   * The fewest digits after the point, and at least {@code least}, with which a finite value is
+   * written exactly; more than {@link #QUICK_DIGITS_MAX} if these are not enough.
+   */
+  static int digits(double value, int least) {
+    int digits = least;
+    while (digits <= QUICK_DIGITS_MAX && !hasDigits(value, digits)) {
+      digits++;
+    }
+    return digits;
+  }
+
+  private static boolean hasDigits(double value, int digits) {
+    double scaled = value * POWER[digits];
+    return Math.abs(scaled) < MAX_QUOTIENT && Math.rint(scaled) / POWER[digits] == value;
+  }
+
+  /** A good pair for values with at most {@link #QUICK_DIGITS_MAX} digits after the point. */
+  static int pairOfDigits(int digits) {
+    return digits == 0 ? 0 : QUICK_EXPONENT * (QUICK_EXPONENT + 1) / 2 + QUICK_EXPONENT - digits;
+  }
 
   /** Multiplied before rounding. */
   static double power(int pair) {

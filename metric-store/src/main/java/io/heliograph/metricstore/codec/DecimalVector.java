@@ -15,6 +15,7 @@ final class DecimalVector {
   private static final int MAX_RESIDUAL_BITS = 44;
 
   private static final int SAMPLE = 128;
+  private static final int QUICK_SAMPLE = 6;
   private static final int SAMPLE_RUN = 8;
   private static final int CANDIDATES = 8;
   private static final int EXCEPTION_BITS = 80;
@@ -38,12 +39,34 @@ final class DecimalVector {
         : size(count, integers.plan(quotients, count, false), miniBlocks);
   }
 
-  /** The same for whole numbers, in a form that is quickly found. */
+  /** The same with a pair and an integer scheme that are quickly found. */
   int planQuickly(long[] bits, int count, IntegerVector integers, MiniBlocks miniBlocks) {
-    split(bits, count, 0);
+    split(bits, count, quickPair(bits, count));
     return exceptionCount > count / 2
         ? Integer.MAX_VALUE
         : size(count, integers.planQuickly(quotients, count), miniBlocks);
+  }
+
+  /** The pair for the digits of a few values; that of whole numbers if they have too many. */
+  private static int quickPair(long[] bits, int count) {
+    int digits = 0;
+    int step = Math.ceilDiv(count, QUICK_SAMPLE);
+    for (int i = 0; i < count; i += step) {
+      double value = Double.longBitsToDouble(bits[i]);
+      digits = Double.isFinite(value) ? Decimal.digits(value, digits) : digits;
+    }
+    return digits > Decimal.QUICK_DIGITS_MAX ? 0 : Decimal.pairOfDigits(digits);
+  }
+
+  /** Whether all values are whole numbers that the pair 0 holds, so that no other is better. */
+  static boolean areWhole(long[] bits, int count) {
+    for (int i = 0; i < count; i++) {
+      double value = Double.longBitsToDouble(bits[i]);
+      if (!(Math.abs(value) < Decimal.MAX_QUOTIENT) || Math.rint(value) != value) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private int size(int count, int integerSize, MiniBlocks miniBlocks) {

@@ -13,7 +13,7 @@ public final class VectorEncoder {
 
   /*
    * The form of a vector of doubles is chosen in this order: one value; a pair of the decimal form,
-   * tried from memory, as whole numbers, then by a search over a sample; then a dictionary, the
+   * tried as whole numbers, from memory, then by a search over a sample; then a dictionary, the
    * exclusive-or chain and raw bytes, if they are smaller. Bits are compared, never numbers: NaNs
    * with different payloads differ, and so do 0.0 and -0.0.
    */
@@ -113,6 +113,9 @@ public final class VectorEncoder {
   private int planDecimal(int count) {
     if (effort == Effort.FAST) {
       return decimals.planQuickly(vector, count, integers, miniBlocks);
+    }
+    if (DecimalVector.areWhole(vector, count)) {
+      return decimals.plan(vector, count, 0, integers, miniBlocks);
     }
     if (lastPair != NO_PAIR) {
       int size = decimals.plan(vector, count, lastPair, integers, miniBlocks);

@@ -51,8 +51,6 @@ public final class GenerationSource implements SeriesSource {
 
   @Override
   public SeriesPoints read(int series) {
-    SeriesPoints.Builder builder = new SeriesPoints.Builder(generation.shape(series), 64);
-    increments.forEach(scan -> scan.appendTo(builder, series, generation.shape(series)));
-    return builder.build();
+    return IncrementScan.read(increments, series, generation.shape(series));
   }
 }

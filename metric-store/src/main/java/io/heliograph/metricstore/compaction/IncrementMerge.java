@@ -5,7 +5,7 @@ import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.BlockWriter;
 import io.heliograph.metricstore.block.Definitions;
 import io.heliograph.metricstore.head.Generation;
-import io.heliograph.metricstore.series.PointShape;
+import io.heliograph.metricstore.head.KnownSeries;
 import io.heliograph.metricstore.series.SeriesPoints;
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -34,8 +34,12 @@ public final class IncrementMerge {
         increments.stream().map(increment -> new IncrementScan(generation, increment)).toList();
     long sequence = increments.getLast().block().summary().sequence();
     try (BlockWriter writer = BlockWriter.create(target, BlockKind.INCREMENT, sequence)) {
+      KnownSeries known = generation.knownSeries();
       for (int series : seriesOf(generation, scans)) {
-        merge(generation, scans, series, writer);
+        SeriesPoints points = IncrementScan.read(scans, series, known.shape(series));
+        if (points.size() > 0) {
+          writer.add(series, known.ordinals(series), points);
+        }
       }
       writer.finishIncrement(definitions);
     }
@@ -51,15 +55,5 @@ public final class IncrementMerge {
   /** Without the series whose definition was in a damaged increment. */
   private static int[] defined(Generation generation, BitSet series) {
     return generation.whileLocked(() -> series.stream().filter(generation::isDefined).toArray());
-  }
-
-  private static void merge(
-      Generation generation, List<IncrementScan> scans, int series, BlockWriter writer) {
-    PointShape shape = generation.whileLocked(() -> generation.shape(series));
-    SeriesPoints.Builder builder = new SeriesPoints.Builder(shape, 16);
-    scans.forEach(scan -> scan.appendTo(builder, series, shape));
-    if (builder.size() > 0) {
-      writer.add(series, generation.ordinals(series), builder.build());
-    }
   }
 }

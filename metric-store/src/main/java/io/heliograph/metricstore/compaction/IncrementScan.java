@@ -6,6 +6,7 @@ import io.heliograph.metricstore.deletion.Deletion;
 import io.heliograph.metricstore.head.Generation;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.SeriesPoints;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
@@ -27,13 +28,23 @@ final class IncrementScan {
     scan.index().addNumbers(target);
   }
 
-  /** Appends the points of a series, if there are any. */
-  void appendTo(SeriesPoints.Builder target, int series, PointShape shape) {
+  /**
+   * The points of a series in several increments, in time order.
+   *
+   * @param scans oldest first
+   */
+  static SeriesPoints read(List<IncrementScan> scans, int series, PointShape shape) {
+    List<SeriesPoints> pieces = new ArrayList<>(scans.size());
+    for (IncrementScan scan : scans) {
+      scan.addPieces(series, shape, pieces);
+    }
+    return SeriesPoints.join(shape, pieces);
+  }
+
+  private void addPieces(int series, PointShape shape, List<SeriesPoints> pieces) {
     int row = scan.index().rowOf(series);
     if (row >= 0) {
-      SeriesPoints points = scan.read(row, shape, true);
-      DeletedPoints.forEachLeft(
-          deletionsOf(series), points, left -> target.copy(left, 0, left.size()));
+      DeletedPoints.forEachLeft(deletionsOf(series), scan.read(row, shape, true), pieces::add);
     }
   }
 

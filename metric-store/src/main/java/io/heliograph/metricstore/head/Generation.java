@@ -466,16 +466,9 @@ public final class Generation implements SeriesIndex {
     return ordinals[kind.index()][series];
   }
 
-  /** The parts of a series: ordinals by kind. Takes the read lock. */
-  public int[] ordinals(int series) {
-    int[] parts = new int[PartKind.COUNT];
-    lock.readLock().lock();
-    try {
-      Arrays.setAll(parts, i -> ordinals[i][series]);
-    } finally {
-      lock.readLock().unlock();
-    }
-    return parts;
+  /** The series that are defined now. Takes the read lock. */
+  public KnownSeries knownSeries() {
+    return whileLocked(() -> new KnownSeries(shapes, ordinals));
   }
 
   /**
@@ -516,14 +509,7 @@ public final class Generation implements SeriesIndex {
   /** Shows the points of a frozen buffer by series, in the order of an increment. */
   public void forEachSeries(
       Frozen frozen, PointReader reader, ObjIntConsumer<SeriesPoints> visitor) {
-    PointShape[] shapeOf;
-    lock.readLock().lock();
-    try {
-      // The shapes of known series do not change.
-      shapeOf = shapes;
-    } finally {
-      lock.readLock().unlock();
-    }
+    KnownSeries known = knownSeries();
     PointBuffer from = frozen.buffer();
     int[] points = inOrder(from);
     Slice bytes = new Slice();
@@ -534,7 +520,7 @@ public final class Generation implements SeriesIndex {
       while (next < points.length && from.series(points[next]) == series) {
         next++;
       }
-      SeriesPoints.Builder builder = new SeriesPoints.Builder(shapeOf[series], next - first);
+      SeriesPoints.Builder builder = new SeriesPoints.Builder(known.shape(series), next - first);
       for (int i = first; i < next; i++) {
         append(from, points[i], reader, bytes, builder);
       }

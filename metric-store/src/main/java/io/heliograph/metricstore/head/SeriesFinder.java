@@ -73,9 +73,19 @@ final class SeriesFinder {
   void metric(MetricView metric) {
     type = SeriesParts.type(metric);
     addsUp = metric.temporality() == DELTA;
-    byte[] part = canonical.metric(metric);
-    parts[PartKind.METRIC.index()] = part;
-    ordinals[PartKind.METRIC.index()] = ordinal(PartKind.METRIC, part, part.length);
+    sent.reset();
+    CanonicalOtlp.putMetricWithoutMetadata(sent, metric);
+    putSent(OtlpTag.Metric.METADATA, metric.metadata());
+    if (!findSent(PartKind.METRIC)) {
+      find(PartKind.METRIC, canonical.metric(metric));
+    }
+  }
+
+  private void putSent(int tag, AttributesView attributes) {
+    SliceList messages = attributes.messages();
+    for (int i = 0; i < messages.size(); i++) {
+      sent.bytes(tag, messages.array(), messages.offset(i), messages.length(i));
+    }
   }
 
   /** Looks up the bytes in {@link #sent}. */
@@ -121,11 +131,8 @@ final class SeriesFinder {
 
   /** The series of a point of the metric shown last; NONE if it is new and there is no room. */
   int series(AttributesView attributes) {
-    SliceList messages = attributes.messages();
     sent.reset();
-    for (int i = 0; i < messages.size(); i++) {
-      sent.bytes(OtlpTag.Values.VALUES, messages.array(), messages.offset(i), messages.length(i));
-    }
+    putSent(OtlpTag.Values.VALUES, attributes);
     if (!findSent(PartKind.ATTRIBUTES)) {
       find(PartKind.ATTRIBUTES, canonical.attributes(attributes));
     }

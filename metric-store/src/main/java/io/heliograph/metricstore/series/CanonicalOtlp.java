@@ -61,14 +61,19 @@ public final class CanonicalOtlp {
   /** A Metric without points. */
   public byte[] metric(MetricView metric) {
     writer.reset();
+    putMetricWithoutMetadata(writer, metric);
+    putSorted(metric.metadata().messages(), OtlpTag.Metric.METADATA);
+    return writer.toByteArray();
+  }
+
+  /** Writes the fields of {@link #metric} that come before its metadata. */
+  public static void putMetricWithoutMetadata(WireWriter writer, MetricView metric) {
     writer.bytesUnlessDefault(OtlpTag.Metric.NAME, metric.name());
     writer.bytesUnlessDefault(OtlpTag.Metric.DESCRIPTION, metric.description());
     writer.bytesUnlessDefault(OtlpTag.Metric.UNIT, metric.unit());
     writer.begin(tagOf(metric.type()));
     putTemporality(writer, metric.temporality(), metric.isMonotonic());
     writer.end();
-    putSorted(metric.metadata().messages(), OtlpTag.Metric.METADATA);
-    return writer.toByteArray();
   }
 
   /** A KeyValueList. */

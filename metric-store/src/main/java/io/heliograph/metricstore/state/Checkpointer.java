@@ -5,6 +5,7 @@ import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.BlockWriter;
 import io.heliograph.metricstore.head.Generation;
 import io.heliograph.metricstore.head.Generation.Frozen;
+import io.heliograph.metricstore.head.KnownSeries;
 import io.heliograph.metricstore.manifest.LogState;
 import io.heliograph.metricstore.series.PointReader;
 import java.nio.file.Path;
@@ -82,13 +83,12 @@ public final class Checkpointer {
 
   private HeldBlock write(Tenant tenant, GenerationView view, Frozen frozen) {
     Generation generation = view.generation();
+    KnownSeries known = generation.knownSeries();
     long file = catalog.newFile();
     Path path = BlockCatalog.path(tenant, file);
     try (BlockWriter writer = BlockWriter.create(path, BlockKind.INCREMENT, frozen.sequence())) {
       generation.forEachSeries(
-          frozen,
-          reader,
-          (points, series) -> writer.add(series, generation.ordinals(series), points));
+          frozen, reader, (points, series) -> writer.add(series, known.ordinals(series), points));
       writer.finishIncrement(frozen.definitions());
     }
     return HeldBlock.of(tenant.name(), file, BlockReader.open(path), view.frames())

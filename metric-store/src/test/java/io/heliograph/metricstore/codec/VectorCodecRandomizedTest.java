@@ -74,6 +74,25 @@ class VectorCodecRandomizedTest {
     }
   }
 
+  @Test
+  void decimalCounters_withFastEffort_takeLittleMoreThanTheirSteps() {
+    SplittableRandom random = Seeds.random("decimalCounters_withFastEffort");
+    VectorEncoder fast = new VectorEncoder(Effort.FAST);
+    for (int digits = 0; digits <= Decimal.QUICK_DIGITS_MAX; digits++) {
+      long[] values = new long[VectorEncoder.LENGTH];
+      long total = random.nextInt(1_000_000);
+      for (int i = 0; i < values.length; i++) {
+        total += random.nextInt(128);
+        values[i] = i == 0 ? STALE_NAN : bits(total / Math.pow(10, digits));
+      }
+      out.clear();
+
+      fast.encodeDoubles(values, 0, values.length, out);
+
+      assertThat(out.length()).as("%d digits", digits).isLessThan(values.length * 3 / 2);
+    }
+  }
+
   private void requireLongs(VectorEncoder encoder, long[] values, boolean asTimes) {
     out.clear();
     if (asTimes) {
