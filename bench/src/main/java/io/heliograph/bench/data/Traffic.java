@@ -14,13 +14,31 @@ public final class Traffic {
   /** The age of the first points; a few hundred passes later they reach the present. */
   private static final Duration FIRST_AGE = Duration.ofDays(9);
 
+  /** Moves the spans of a data set that has just been made to between 30 and 60 minutes ahead. */
+  private static final Duration SPAN_LEAD = DataSet.SPAN.multipliedBy(2);
+
   private final RequestFile file;
+  private final Duration spanShift;
 
   /** Passes of which a request was taken. */
   private final AtomicInteger begun = new AtomicInteger();
 
   public Traffic(RequestFile file) {
+    this(file, Duration.ZERO);
+  }
+
+  private Traffic(RequestFile file, Duration spanShift) {
     this.file = file;
+    this.spanShift = spanShift;
+  }
+
+  /**
+   * Traffic in which no span is late. With the file's own times, most spans of each pass after the
+   * first are too old for span metrics, and the server skips that work. Spans that end in the
+   * future are counted at the time of their arrival, as live spans are.
+   */
+  public static Traffic withoutLateSpans(RequestFile file) {
+    return new Traffic(file, SPAN_LEAD);
   }
 
   public Signal signal() {
@@ -60,9 +78,11 @@ public final class Traffic {
     }
 
     private long shiftNanos(int pass) {
-      return file.signal() == Signal.METRICS
-          ? DataSet.SPAN.multipliedBy(pass + 1L).minus(FIRST_AGE).toNanos()
-          : 0;
+      return switch (file.signal()) {
+        case METRICS -> DataSet.SPAN.multipliedBy(pass + 1L).minus(FIRST_AGE).toNanos();
+        case TRACES -> spanShift.toNanos();
+        case LOGS -> 0;
+      };
     }
 
     @Override

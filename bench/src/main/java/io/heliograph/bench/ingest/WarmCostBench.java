@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /**
  * The CPU of an item in a server that has run for a while, and in its peers: each gets the same
@@ -27,6 +28,17 @@ public final class WarmCostBench {
 
   /** Checkpoints and merges come in some of them. */
   private static final int COUNTED_ROUNDS = 4;
+
+  /**
+   * A partition is at most a quarter of its store's size limit: here 1 GiB of requests instead of 8
+   * or 10. So several are sealed in the counted time, and each item pays its share of that. With
+   * the default size, the count would have either no sealing or that of many earlier items.
+   */
+  private static final List<String> SETTINGS =
+      Stream.concat(
+              ServerUnderTest.PATIENT.stream(),
+              Stream.of("--set=traces.max-size=4GiB", "--set=logs.max-size=4GiB"))
+          .toList();
 
   private static final double NANOS_PER_MILLI = 1e6;
 
@@ -50,7 +62,7 @@ public final class WarmCostBench {
   public List<Section> run(DataSet data, List<Signal> signals)
       throws IOException, InterruptedException {
     List<Section> sections = new ArrayList<>();
-    ServerUnderTest running = ServerUnderTest.start(command, work.resolve("heliograph"));
+    ServerUnderTest running = ServerUnderTest.start(command, work.resolve("heliograph"), SETTINGS);
     try (ComparedServer server = new ComparedServer(running, options.target(running))) {
       for (Signal signal : signals) {
         sections.add(measure(server, data.open(signal)));
@@ -63,7 +75,7 @@ public final class WarmCostBench {
       throws IOException, InterruptedException {
     String signal = DataSet.nameOf(file.signal());
     System.err.println("ingest: " + signal + " into heliograph");
-    Traffic traffic = new Traffic(file);
+    Traffic traffic = Traffic.withoutLateSpans(file);
     int warmUps = WarmUp.run(server.server().process(), round, () -> send(server, traffic, round));
     server.server().flush();
     server.beginCount();
@@ -76,7 +88,8 @@ public final class WarmCostBench {
     PeerBench peers = new PeerBench(work, options);
     for (Peer peer : Peer.of(file.signal())) {
       OptionalDouble micros =
-          peers.warmItemMicros(peer, new Traffic(file), round.multipliedBy(COUNTED_ROUNDS), notes);
+          peers.warmItemMicros(
+              peer, Traffic.withoutLateSpans(file), round.multipliedBy(COUNTED_ROUNDS), notes);
       micros.ifPresent(value -> figures.addAll(figuresOf(peer, value, count)));
     }
     notes.add(

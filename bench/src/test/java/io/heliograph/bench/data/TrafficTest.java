@@ -7,6 +7,7 @@ import io.heliograph.ingestlog.Signal;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,12 +45,25 @@ class TrafficTest {
     assertThat(timeUnixNano(traffic.next().request(0))).isGreaterThan(twice);
   }
 
+  @Test
+  void spans_withoutLateOnes_beginAfterTheEndOfTheDataSet() throws IOException {
+    RequestFile file = data.open(Signal.TRACES);
+    Traffic traffic = Traffic.withoutLateSpans(file);
+    long end = span(file.request(file.size() - 1)).getEndTimeUnixNano();
+    for (int pass = 0; pass < 2; pass++) {
+      assertThat(span(traffic.next().request(0)).getStartTimeUnixNano()).isGreaterThan(end);
+    }
+  }
+
   private static Object traceId(byte[] request) throws InvalidProtocolBufferException {
+    return span(request).getTraceId();
+  }
+
+  private static Span span(byte[] request) throws InvalidProtocolBufferException {
     return ExportTraceServiceRequest.parseFrom(request)
         .getResourceSpans(0)
         .getScopeSpans(0)
-        .getSpans(0)
-        .getTraceId();
+        .getSpans(0);
   }
 
   private static long timeUnixNano(byte[] request) throws InvalidProtocolBufferException {
