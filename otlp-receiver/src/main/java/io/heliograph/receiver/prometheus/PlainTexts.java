@@ -6,7 +6,6 @@ import io.heliograph.receiver.translation.DefectException;
 import io.heliograph.receiver.translation.Label;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.wire.Slice;
-import io.heliograph.wire.UsualKeyValue;
 import io.heliograph.wire.WireCursor;
 
 /**
@@ -56,31 +55,21 @@ final class PlainTexts implements SeriesTexts {
   }
 
   @Override
+  public boolean readUsual(Slice series, UsualSeries into) {
+    return into.read(series);
+  }
+
+  @Override
   public void readLabels(Slice owner, LabelSet into) throws DefectException {
     cursor.reset(owner);
     while (cursor.nextField()) {
       if (cursor.tag() == Labels.LABELS_1) {
-        do {
-          readLabel(into.add());
-        } while (cursor.nextOfSameTag());
+        readLabel(into.add());
       }
     }
   }
 
-  /** A Label has the tags of a KeyValue, with a string in the place of the AnyValue. */
   private void readLabel(Label label) {
-    byte[] array = cursor.array();
-    int nameLength = UsualKeyValue.keyLength(array, cursor.offset(), cursor.length());
-    if (nameLength == UsualKeyValue.OTHER) {
-      readAnyLabel(label);
-      return;
-    }
-    int value = UsualKeyValue.valueOffset(cursor.offset(), nameLength);
-    label.name().wrap(array, UsualKeyValue.keyOffset(cursor.offset()), nameLength);
-    label.value().wrap(array, value, cursor.end() - value);
-  }
-
-  private void readAnyLabel(Label label) {
     label.name().clear();
     label.value().clear();
     labelCursor.reset(cursor.array(), cursor.offset(), cursor.length());

@@ -28,6 +28,7 @@ final class RemoteWriteTranslation {
   private final WireCursor itemCursor = new WireCursor();
   private final WireCursor valueCursor = new WireCursor();
   private final LabelSet labels = new LabelSet();
+  private final UsualSeries usual = new UsualSeries();
   private final LabelSet exemplarLabels = new LabelSet();
   private final NativeHistogram histogram = new NativeHistogram();
   private final Slice series = new Slice();
@@ -75,26 +76,47 @@ final class RemoteWriteTranslation {
   }
 
   private void translateSeries(Slice message) throws FullException {
+    boolean isUsual = texts.readUsual(message, usual);
+    labels.clear();
     try {
-      labels.clear();
-      texts.readLabels(message, labels);
-      labels.complete();
-      writer.begin(labels, texts.metadata(message, labels.value(SeriesWriter.METRIC_NAME)));
+      if (isUsual) {
+        writer.begin(usual, texts.metadata(message, usual.name()));
+      } else {
+        readLabels(message);
+        writer.begin(labels, texts.metadata(message, labels.value(SeriesWriter.METRIC_NAME)));
+      }
     } catch (DefectException e) {
       tally.leaveOut(countItems(message), e.defect(), labels);
       return;
     }
-    itemCursor.reset(message);
+    itemCursor.reset(isUsual ? usual.samples() : message);
     while (itemCursor.nextField()) {
       try {
         translateItem();
       } catch (DefectException e) {
-        tally.leaveOut(1, e.defect(), labels);
+        tally.leaveOut(1, e.defect(), labelsToReport(message));
       }
       if (pieces.isDue()) {
         drain();
       }
     }
+  }
+
+  private void readLabels(Slice message) throws DefectException {
+    texts.readLabels(message, labels);
+    labels.complete();
+  }
+
+  /** The labels of a series that has begun. Those of a usual one are read only for this. */
+  private LabelSet labelsToReport(Slice message) {
+    if (labels.size() == 0) {
+      try {
+        readLabels(message);
+      } catch (DefectException e) {
+        throw new IllegalStateException("a usual series has invalid labels", e);
+      }
+    }
+    return labels;
   }
 
   private boolean isItem(int tag) {

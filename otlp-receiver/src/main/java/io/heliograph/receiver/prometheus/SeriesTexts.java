@@ -15,6 +15,11 @@ interface SeriesTexts {
   /** Takes note of a field of the request that is no series. All come before the first series. */
   void readShared(WireCursor field);
 
+  /** Reads a series in one pass; false if {@link #readLabels} has to. */
+  default boolean readUsual(Slice series, UsualSeries into) {
+    return false;
+  }
+
   /** Adds the labels of a series or an exemplar: both have them in the same field. */
   void readLabels(Slice owner, LabelSet into) throws DefectException;
 

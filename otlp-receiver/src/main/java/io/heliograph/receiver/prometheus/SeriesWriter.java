@@ -33,8 +33,8 @@ final class SeriesWriter {
   static final long STALE_MARKER_BITS = 0x7ff0000000000002L;
 
   static final byte[] METRIC_NAME = "__name__".getBytes(UTF_8);
-  private static final byte[] JOB = "job".getBytes(UTF_8);
-  private static final byte[] INSTANCE = "instance".getBytes(UTF_8);
+  static final byte[] JOB = "job".getBytes(UTF_8);
+  static final byte[] INSTANCE = "instance".getBytes(UTF_8);
 
   /** The suffixes of the counters of classic histograms and summaries. */
   private static final byte[][] COUNTING_SUFFIXES = {
@@ -61,6 +61,9 @@ final class SeriesWriter {
 
   /** The indexes of the labels that are neither in the resource nor the metric's name. */
   private final Longs attributes = new Longs();
+
+  /** If not null, the series, in the place of its labels. */
+  private @Nullable UsualSeries usual;
 
   private boolean isResourceOpen;
 
@@ -92,6 +95,18 @@ final class SeriesWriter {
     if (newName.isEmpty()) {
       throw new DefectException(SeriesDefect.NO_METRIC_NAME);
     }
+    begin(newName, newJob, newInstance, described);
+    labels = series;
+    usual = null;
+  }
+
+  /** Begins a series of which only samples follow. */
+  void begin(UsualSeries series, MetricMetadata described) {
+    begin(series.name(), series.job(), series.instance(), described);
+    usual = series;
+  }
+
+  private void begin(Slice newName, Slice newJob, Slice newInstance, MetricMetadata described) {
     if (!job.contentEquals(newJob) || !instance.contentEquals(newInstance)) {
       finish();
     }
@@ -102,7 +117,6 @@ final class SeriesWriter {
     instance.wrap(newInstance);
     name.wrap(newName);
     metadata = described;
-    labels = series;
   }
 
   /**
@@ -191,6 +205,10 @@ final class SeriesWriter {
   }
 
   private void writeAttributes(PointKind kind) {
+    if (usual != null) {
+      usual.writeAttributes(out);
+      return;
+    }
     for (int i = 0; i < attributes.size(); i++) {
       labels.at((int) attributes.at(i)).write(out, kind.attributesTag());
     }

@@ -35,7 +35,7 @@ record Translated(Fill fill, ExportMetricsServiceRequest request, WriteTally tal
     return version2(RemoteWrite.version2(List.of(series)));
   }
 
-  private static Translated of(RemoteWriteVersion version, SeriesTexts texts, byte[] body) {
+  static Translated of(RemoteWriteVersion version, SeriesTexts texts, byte[] body) {
     InFlightBytes unbounded = new InFlightBytes(Long.MAX_VALUE);
     try (RequestBuffer target = new RequestBuffer(unbounded, MAX_BYTES)) {
       WriteTally tally = new WriteTally();
