@@ -6,7 +6,7 @@ import static com.google.common.base.Preconditions.checkArgument;
  * Bounds the work of an aggregation whose counts may be estimates. Immutable.
  *
  * @param records about as many matching records below warning level are read; a query whose
- *     candidate pages have at most twice as many rows is exact
+ *     candidate pages have at most four times as many rows is exact
  */
 public record Sampling(long records) {
 
@@ -14,13 +14,13 @@ public record Sampling(long records) {
   public static final Sampling NONE = new Sampling(Long.MAX_VALUE);
 
   /** Keeps facets and patterns interactive. */
-  public static final Sampling DEFAULT = new Sampling(250_000);
+  public static final Sampling DEFAULT = new Sampling(125_000);
 
   public Sampling {
     checkArgument(records > 0, "sampled records: %s (expected: > 0)", records);
   }
 
   boolean isExactFor(long candidateRows) {
-    return candidateRows / 2 <= records;
+    return candidateRows / 4 <= records;
   }
 }
