@@ -30,6 +30,7 @@ import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeCounts;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.shard.PageStoreEnvironment;
 import io.heliograph.storage.filter.Field;
@@ -89,6 +90,11 @@ public final class LogIndex implements AutoCloseable {
   /** The log consumer for records and deletions; it is closed with the index. */
   public PageStoreConsumer<RecordRows> consumer() {
     return consumer;
+  }
+
+  /** The event times at which records were added or removed. */
+  public ChangeTracker changes() {
+    return consumer.store().changes();
   }
 
   /**

@@ -82,7 +82,7 @@ final class RecordIntake implements PageStoreConsumer.Intake<RecordRows> {
       if (page.isFull(config.pageRows(), config.pages().liveBytes())) {
         shard.cut();
       }
-      page.add(logRecord);
+      shard.noteTime(page.add(logRecord));
     }
   }
 }

@@ -20,6 +20,7 @@ import io.heliograph.metricstore.write.SeriesShares;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.filter.Filter;
@@ -158,6 +159,11 @@ public final class MetricStore implements AutoCloseable {
   /** The log consumer for points; it is closed with the store. */
   public LogConsumer consumer() {
     return ingest;
+  }
+
+  /** The times at which points were added or removed. */
+  public ChangeTracker changes() {
+    return catalog.changes();
   }
 
   /** The sealed blocks, as an object store takes them. */

@@ -160,6 +160,7 @@ final class PointIngest implements LogConsumer {
   public void behind(int partition, long endOffset, String why) {
     synchronized (applyLock) {
       log.await(partition, endOffset, why);
+      catalog.changes().reset();
     }
   }
 
@@ -167,6 +168,7 @@ final class PointIngest implements LogConsumer {
   public void follow(UUID incarnation, int partition, long startOffset) {
     synchronized (applyLock) {
       log.follow(incarnation, partition, startOffset);
+      catalog.changes().reset();
     }
   }
 
@@ -174,6 +176,7 @@ final class PointIngest implements LogConsumer {
   public void missing(LogEntry.Gap gap) {
     synchronized (applyLock) {
       log.missing(gap);
+      catalog.changes().reset();
     }
   }
 
@@ -337,6 +340,7 @@ final class PointIngest implements LogConsumer {
       }
     } finally {
       heads.grow(generation.bufferBytes() - before);
+      catalog.changes().added(tenant.name(), applier.written());
     }
   }
 
@@ -473,6 +477,7 @@ final class PointIngest implements LogConsumer {
       requireSound();
       heads.rollBack();
       log.rollBack(catalog.log(), ConsumerAgent.behindWarning(name()));
+      catalog.changes().reset();
     }
   }
 

@@ -94,6 +94,9 @@ final class SpanIntake implements PageStoreConsumer.Intake<LiveSpans> {
       shard.cutSome(sink -> spans.cutHalf(quietSince(now), sink));
     }
     spans.add(dealt, now);
+    for (int span = 0; span < dealt.count(); span++) {
+      shard.noteTime(dealt.startUnixNanos(span));
+    }
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.heliograph.ingestlog.store.PublishedFrames;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.shard.PageStoreEnvironment;
@@ -101,6 +102,11 @@ public final class TraceStore implements AutoCloseable {
   /** The log consumer for spans and deletions; it is closed with the store. */
   public PageStoreConsumer<LiveSpans> consumer() {
     return consumer;
+  }
+
+  /** The event times at which spans were added or removed. */
+  public ChangeTracker changes() {
+    return consumer.store().changes();
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.record;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.heliograph.storage.engine.shard.ShardRows;
 import io.heliograph.storage.index.PageRange;
 import io.heliograph.storage.index.PageSummary;
@@ -100,8 +101,9 @@ public final class RecordRows implements ShardRows {
     scopeRow = UNKNOWN;
   }
 
-  /** Adds the next record of the frame. */
-  public void add(LogRecordView logRecord) {
+  /** Adds the next record of the frame, and returns the time by which queries find it. */
+  @CanIgnoreReturnValue
+  public long add(LogRecordView logRecord) {
     long orderTime = records.add(logRecord, parts.receivedUnixNanos());
     addOrigin();
     minTimeUnixNanos = Math.min(minTimeUnixNanos, orderTime);
@@ -109,6 +111,7 @@ public final class RecordRows implements ShardRows {
     sizeBytes += logRecord.message().length();
     parts.record();
     page.endRow();
+    return orderTime;
   }
 
   private void addOrigin() {

@@ -6,6 +6,7 @@ import io.heliograph.ingestlog.store.FrameReader;
 import io.heliograph.metricstore.series.PointReader;
 import io.heliograph.metricstore.series.PointShape.Presence;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.change.WrittenTimes;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.ResourceView;
 import io.heliograph.wire.ScopeView;
@@ -47,6 +48,7 @@ public final class FrameApplier {
   private final FrameReader frames;
   private final AtomicLongMap<String> refused;
   private final Visitor visitor = new Visitor();
+  private final WrittenTimes written = new WrittenTimes();
 
   /**
    * @param refused counts points that are not taken, by reason
@@ -76,6 +78,11 @@ public final class FrameApplier {
     } finally {
       generation.writeLock().unlock();
     }
+  }
+
+  /** The times of the points that were added, until the caller drains them. */
+  public WrittenTimes written() {
+    return written;
   }
 
   /** Sees what the validator lets through. */
@@ -245,6 +252,7 @@ public final class FrameApplier {
         overflowed++;
       }
       generation.observe(series, time, time);
+      written.add(time);
       taken++;
       return series;
     }

@@ -11,6 +11,7 @@ import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.metricstore.manifest.TenantDay;
 import io.heliograph.storage.TenantDirectory;
+import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.DurableFiles;
 import io.heliograph.storage.file.FileLinks;
@@ -52,6 +53,7 @@ public final class BlockCatalog implements AutoCloseable {
   private final ConcurrentMap<String, Tenant> tenants = new ConcurrentHashMap<>();
   private final RemoteObjects objects;
   private final SeriesCapacity capacity;
+  private final ChangeTracker changes = new ChangeTracker();
 
   /** Taken before {@link #commitLock}. */
   private final Lock mergeLock = new ReentrantLock();
@@ -191,6 +193,16 @@ public final class BlockCatalog implements AutoCloseable {
     }
   }
 
+  /** The times at which points were added or removed. */
+  public ChangeTracker changes() {
+    return changes;
+  }
+
+  /** Reports that reads no longer find the points of a block. */
+  void removed(BlockEntry block) {
+    changes.removed(block.tenant(), block.leastTimeUnixNanos(), block.greatestTimeUnixNanos());
+  }
+
   public Collection<Tenant> tenants() {
     return tenants.values();
   }
@@ -292,6 +304,10 @@ public final class BlockCatalog implements AutoCloseable {
       stub.write(path);
       HeldBlock evicted = new HeldBlock(block.entry(), BlockReader.of(stub, path, objects));
       tenant.update(view -> view.withEvicted(block, evicted));
+      if (block.isEvicted()) {
+        // Another server has rewritten the object, possibly without some points.
+        removed(block.entry());
+      }
       block.reader().release();
       return true;
     }
@@ -366,6 +382,7 @@ public final class BlockCatalog implements AutoCloseable {
    */
   public void delete(Tenant tenant, Deletion deletion, LogState newLog) {
     commit(Map.of(tenant, view -> view.withDeletion(deletion)), newLog);
+    changes.removed(tenant.name(), deletion.startUnixNanos(), deletion.endUnixNanos());
   }
 
   /**
@@ -386,6 +403,7 @@ public final class BlockCatalog implements AutoCloseable {
       if (block.isPresent()) {
         LOG.warn("block set aside: {}", damage.path(), damage);
         commit(tenant, view -> view.withDamaged(block.get()));
+        removed(block.get().entry());
         block.get().reader().release();
       }
       return block.isPresent();

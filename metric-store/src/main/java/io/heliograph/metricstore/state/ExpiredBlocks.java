@@ -73,6 +73,7 @@ final class ExpiredBlocks {
             .toList();
     if (!old.isEmpty() || !damaged.isEmpty()) {
       catalog.commit(tenant, view -> view.withReplaced(old, List.of()).withoutDamaged(damaged));
+      old.forEach(block -> catalog.removed(block.entry()));
       old.forEach(HeldBlock::discard);
       old.forEach(block -> logDrop(block.entry(), "retention"));
       damaged.forEach(entry -> logDrop(entry, "retention"));
@@ -119,6 +120,7 @@ final class ExpiredBlocks {
     }
     catalog.settle(window, edits);
     for (HeldBlock block : dropped.keySet()) {
+      catalog.removed(block.entry());
       block.discard();
       logDrop(block.entry(), overTenantLimit.contains(block) ? "tenant-max-size" : "max-size");
     }

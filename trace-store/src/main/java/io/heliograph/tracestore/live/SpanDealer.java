@@ -31,6 +31,10 @@ public final class SpanDealer implements TraceVisitor {
       return rows.size();
     }
 
+    public long startUnixNanos(int span) {
+      return rows.get(span).startUnixNanos();
+    }
+
     List<LiveTable.Row> rows() {
       return rows;
     }

@@ -217,6 +217,11 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     }
   }
 
+  /** The memory that is reserved now. */
+  public long reservedBytes() {
+    return reservedBytes.get();
+  }
+
   /** Gives back memory that was reserved. */
   public void release(long bytes) {
     long before =

@@ -6,6 +6,7 @@ import io.heliograph.storage.engine.deletion.Deletions;
 import io.heliograph.storage.engine.shard.Shard;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.Stubs;
+import io.heliograph.storage.search.TimeRange;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Queue;
@@ -90,7 +91,7 @@ final class Evictions {
       return false;
     }
     eviction.stub().offer();
-    checkState(eviction.shard().replace(partition), "partition is not its shard's");
+    checkState(eviction.shard().replace(partition, TimeRange.ALL), "partition is not its shard's");
     if (!isLocal) {
       deletions.retry();
     }

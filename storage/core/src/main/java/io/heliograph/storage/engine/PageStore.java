@@ -7,6 +7,8 @@ import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.LogTime;
 import io.heliograph.storage.TenantName;
+import io.heliograph.storage.change.ChangeTracker;
+import io.heliograph.storage.change.WrittenTimes;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.engine.deletion.Deletion;
 import io.heliograph.storage.engine.deletion.Deletions;
@@ -42,9 +44,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
@@ -125,7 +129,12 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
       LogNotes notes) {
     StoreSetup setup =
         new StoreSetup(
-            directory, signal, config, environment, new RemotePartitions(environment.remote()));
+            directory,
+            signal,
+            config,
+            environment,
+            new RemotePartitions(environment.remote()),
+            new ChangeTracker());
     PageStore<R> store = new PageStore<>(setup, rows, notes);
     store.adopt(StoreDirectory.open(directory, setup.remote()));
     return store;
@@ -147,6 +156,14 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
    */
   public void rollBack() {
     checkState(!views.isClosed(), "store is closed");
+    try {
+      returnToCheckpoint();
+    } finally {
+      changes().reset();
+    }
+  }
+
+  private void returnToCheckpoint() {
     lanes.stop();
     deletions.close();
     views.show(LogEnds.NONE);
@@ -292,10 +309,18 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
    */
   public void publish(Consumer<LogEnds> then) {
     LogEnds ends = position.applied();
+    Queue<Map.Entry<String, WrittenTimes>> written = new ConcurrentLinkedQueue<>();
     lanes.eachThen(
-        lane -> lane.shards().forEach(Shard::publishIfStale),
+        lane -> {
+          for (Shard<R> shard : lane.shards()) {
+            shard.publishIfStale();
+            shard.takeWritten().ifPresent(times -> written.add(Map.entry(shard.tenant(), times)));
+          }
+        },
         () -> {
           views.show(ends);
+          // Not earlier: a search skips the rows of frames that some lane has not published.
+          written.forEach(times -> changes().added(times.getKey(), times.getValue()));
           then.accept(ends);
         });
   }
@@ -485,6 +510,12 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
    */
   public void behind(int logPartition, long end, String why) {
     views.behind(logPartition, end, why);
+    changes().reset();
+  }
+
+  /** The event times at which rows were added or removed. Any thread. */
+  public ChangeTracker changes() {
+    return setup.changes();
   }
 
   /** The tenants that have data. Any thread. */

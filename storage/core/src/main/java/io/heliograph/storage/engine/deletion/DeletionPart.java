@@ -9,6 +9,7 @@ import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.maintenance.EditedPages;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.partition.maintenance.PartitionRewriter;
+import io.heliograph.storage.search.TimeRange;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -65,6 +66,11 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
   /** Gives up what was not taken over. */
   void close();
 
+  /** The event times of the rows that an edit can remove. */
+  static TimeRange times(PageEdit edit) {
+    return TimeRange.closed(edit.minTimeUnixNanos(), edit.maxTimeUnixNanos());
+  }
+
   /** A sealed partition, which is written anew. */
   final class Sealed implements DeletionPart {
 
@@ -95,7 +101,7 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
 
     @Override
     public Progress takeOver(Shard<?> shard) {
-      if (deletedRows > 0 && !shard.replace(partition)) {
+      if (deletedRows > 0 && !shard.replace(partition, times(edit))) {
         // Retention has dropped it meanwhile.
         PartitionRewriter.discard(partition);
         deletedRows = 0;
@@ -148,7 +154,7 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
       EditedPages written = edited;
       deletedRows = 0;
       if (written != null) {
-        if (!shard.replacePages(reader.id(), written)) {
+        if (!shard.replacePages(reader.id(), written, times(edit))) {
           return Progress.ENDED;
         }
         deletedRows = written.deletedRows();

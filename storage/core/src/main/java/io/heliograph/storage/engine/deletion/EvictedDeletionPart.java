@@ -100,7 +100,7 @@ final class EvictedDeletionPart implements DeletionPart {
   public Progress takeOver(Shard<?> shard) {
     SealedPartition stub = hit;
     if (stub != null) {
-      if (deletedRows > 0 && !shard.replace(stub)) {
+      if (deletedRows > 0 && !shard.replace(stub, DeletionPart.times(edit))) {
         // Retention has dropped it meanwhile.
         PartitionRewriter.discard(stub);
         deletedRows = 0;

@@ -2,6 +2,7 @@ package io.heliograph.storage.engine.shard;
 
 import io.heliograph.storage.Intervals;
 import io.heliograph.storage.TenantDirectory;
+import io.heliograph.storage.change.WrittenTimes;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.index.PageAddress;
@@ -15,7 +16,9 @@ import io.heliograph.storage.partition.PartitionFiles;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.format.PartitionId;
+import io.heliograph.storage.partition.format.PartitionState;
 import io.heliograph.storage.partition.maintenance.EditedPages;
+import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.view.LiveSource;
 import io.heliograph.storage.view.SealedReaders;
 import io.heliograph.storage.view.ShardView;
@@ -85,6 +88,7 @@ public final class Shard<R extends ShardRows> {
   private final R rows;
   private final Owner owner;
   private final PartitionBounds bounds;
+  private WrittenTimes written = new WrittenTimes();
   private final List<SealedPartition> sealed = new ArrayList<>();
   private final List<Sealing> sealing = new ArrayList<>();
   private final List<UncommittedPage> uncommitted = new ArrayList<>();
@@ -157,6 +161,21 @@ public final class Shard<R extends ShardRows> {
   /** Where the store puts rows. */
   public R rows() {
     return rows;
+  }
+
+  /** Notes the event time of a row that was just added to {@link #rows}. */
+  public void noteTime(long unixNanos) {
+    written.add(unixNanos);
+  }
+
+  /** The times that were noted since the last call; empty if there are none. */
+  public Optional<WrittenTimes> takeWritten() {
+    if (written.isEmpty()) {
+      return Optional.empty();
+    }
+    WrittenTimes taken = written;
+    written = new WrittenTimes();
+    return Optional.of(taken);
   }
 
   /**
@@ -391,14 +410,18 @@ public final class Shard<R extends ShardRows> {
   /**
    * Puts edited pages in the place of the live partition's own; false if it has ended meanwhile.
    * Not in the middle of a frame.
+   *
+   * @param times of the rows that the edit removes
    */
-  public boolean replacePages(PartitionId id, EditedPages edited) {
+  public boolean replacePages(PartitionId id, EditedPages edited, TimeRange times) {
     LivePartition partition = live;
     if (partition == null || !partition.id().equals(id)) {
       return false;
     }
+    PartitionState before = partition.reader().state();
     edited.replaceIn(partition);
     commit(false);
+    removed(before, times);
     return true;
   }
 
@@ -436,6 +459,7 @@ public final class Shard<R extends ShardRows> {
     sealed.remove(partition);
     sealedChanged();
     publish();
+    removed(partition.manifest().state(), TimeRange.ALL);
     partition.drop(maintenance());
   }
 
@@ -482,6 +506,8 @@ public final class Shard<R extends ShardRows> {
   void endPartitionWithout(List<PageAddress> pages) {
     liveOrNew().remove(pages);
     endPartition(applied);
+    pages.forEach(
+        page -> removed(page.summary().minTimeUnixNanos(), page.summary().maxTimeUnixNanos()));
   }
 
   /** Deletes one of the {@link #unsealed} partitions. Needs no free space. */
@@ -498,6 +524,7 @@ public final class Shard<R extends ShardRows> {
         raiseFloor(partition.state().endOffset());
         sealing.remove(task);
         publish();
+        removed(partition.state(), TimeRange.ALL);
         task.close();
       }
       PartitionFiles.drop(partition.directory());
@@ -516,6 +543,8 @@ public final class Shard<R extends ShardRows> {
     live = null;
     uncommitted.clear();
     publish(List.of());
+    // The partition's state lacks the times of rows that were not committed.
+    removed(Long.MIN_VALUE, Long.MAX_VALUE);
     rows.clear();
     environment.memory().release(setup.memoryTag(), reservedBytes);
     reservedBytes = 0;
@@ -531,13 +560,19 @@ public final class Shard<R extends ShardRows> {
   /**
    * Puts the partition that was written to replace a sealed one in its place; false if the old one
    * was dropped meanwhile.
+   *
+   * @param times of the rows that the new partition may lack
    */
-  public boolean replace(SealedPartition partition) {
+  public boolean replace(SealedPartition partition, TimeRange times) {
     int place = sealed.indexOf(partition);
     if (place >= 0) {
+      PartitionState before = partition.manifest().state();
       sealed.set(place, partition.replaceByRewritten(maintenance(), setup.remote()));
       sealedChanged();
       publish();
+      if (sealed.get(place).manifest().state().rows() != before.rows()) {
+        removed(before, times);
+      }
     }
     return place >= 0;
   }
@@ -567,6 +602,17 @@ public final class Shard<R extends ShardRows> {
     view = new ShardView(logPartition, applied, sealedReaders, readers, pages, liveRows);
     old.release();
     isViewStale = false;
+  }
+
+  /** Reports, after the new view is published, that rows of a partition are gone. */
+  private void removed(PartitionState partition, TimeRange within) {
+    removed(
+        Math.max(partition.minTimeUnixNanos(), within.startUnixNanos()),
+        Math.min(partition.maxTimeUnixNanos(), within.lastUnixNanos()));
+  }
+
+  private void removed(long firstUnixNanos, long lastUnixNanos) {
+    setup.changes().removed(tenant, firstUnixNanos, lastUnixNanos);
   }
 
   /** The present view, retained for the caller; null if the shard is closed. Any thread. */

@@ -1,5 +1,6 @@
 package io.heliograph.storage.engine.shard;
 
+import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.partition.RemotePartitions;
 import java.nio.file.Path;
 
@@ -14,7 +15,8 @@ public record StoreSetup(
     String signal,
     PageStoreConfig config,
     PageStoreEnvironment environment,
-    RemotePartitions remote) {
+    RemotePartitions remote,
+    ChangeTracker changes) {
 
   /** The purpose under which live rows are reserved. */
   String memoryTag() {
