@@ -13,10 +13,12 @@ import java.time.Duration;
  * @param patience how long queries wait before they begin
  * @param slowThreshold the duration from which a query is recorded as slow
  * @param rates of tenants
+ * @param cacheBytes the memory of the result cache; 0 disables it
  */
 public record QueryConfig(
     SearchBudget.Limits limits,
     long maxMemoryBytes,
     CallRunner.Patience patience,
     Duration slowThreshold,
-    QueryRates.Limits rates) {}
+    QueryRates.Limits rates,
+    long cacheBytes) {}

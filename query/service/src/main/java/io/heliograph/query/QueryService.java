@@ -31,6 +31,8 @@ import io.heliograph.query.admin.SlowQueries;
 import io.heliograph.query.alert.AlertApi;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.alert.AlertTrials;
+import io.heliograph.query.cache.ResultCache;
+import io.heliograph.query.cache.ResultCacheStatistics;
 import io.heliograph.query.call.BehindMark;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.CallRunner;
@@ -94,17 +96,20 @@ public final class QueryService implements AutoCloseable {
   private final Server inProcess;
   private final ManagedChannel channel;
   private final CallRunner calls;
+  private final ResultCache cache;
   private final HealthStatusManager health = new HealthStatusManager();
 
   private QueryService(
       List<ServerServiceDefinition> services,
       Server inProcess,
       ManagedChannel channel,
-      CallRunner calls) {
+      CallRunner calls,
+      ResultCache cache) {
     this.services = services;
     this.inProcess = inProcess;
     this.channel = channel;
     this.calls = calls;
+    this.cache = cache;
   }
 
   /** The stores that are asked. Closed by their opener, after this. */
@@ -152,11 +157,12 @@ public final class QueryService implements AutoCloseable {
             stores.traces(), stores.logs(), stores.metrics(), server.accounts(), rates);
     CallRunner calls =
         new CallRunner(server.watermark(), config.patience(), budgets, threads, slow, rates);
+    ResultCache cache = new ResultCache(config.cacheBytes());
     List<BindableService> apis =
         List.of(
-            new TraceApi(stores.traces(), calls),
-            new LogApi(stores.logs(), calls, aside, clock),
-            new MetricApi(stores.metrics(), calls, clock),
+            new TraceApi(stores.traces(), calls, cache),
+            new LogApi(stores.logs(), calls, aside, clock, cache),
+            new MetricApi(stores.metrics(), calls, clock, cache),
             new CorrelationApi(
                 stores.traces(),
                 stores.logs(),
@@ -199,7 +205,7 @@ public final class QueryService implements AutoCloseable {
     try {
       Server inProcess = builder.build().start();
       ManagedChannel channel = InProcessChannelBuilder.forName(name).directExecutor().build();
-      return new QueryService(services, inProcess, channel, calls);
+      return new QueryService(services, inProcess, channel, calls, cache);
     } catch (IOException e) {
       throw new IllegalStateException("a fresh in-process name is taken: " + name, e);
     }
@@ -232,6 +238,10 @@ public final class QueryService implements AutoCloseable {
   /** How busy it is. */
   public QueryLoad load() {
     return calls.load();
+  }
+
+  public ResultCacheStatistics cacheStatistics() {
+    return cache.statistics();
   }
 
   /**

@@ -18,6 +18,7 @@ import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogIndexConfig;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.MetricStoreConfig;
+import io.heliograph.query.cache.ResultCacheStatistics;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.QueryLoad;
 import io.heliograph.query.call.QueryRates;
@@ -36,6 +37,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -101,8 +103,19 @@ public class QueryFixture implements AutoCloseable {
    * What may differ between servers.
    *
    * @param patience of strong reads
+   * @param metrics if present, the metric store also does its background work on the caller's
+   *     thread
    */
-  record Setup(TraceStoreConfig traces, LogIndexConfig logs, Duration patience) {
+  record Setup(
+      TraceStoreConfig traces,
+      LogIndexConfig logs,
+      Duration patience,
+      Optional<MetricStoreConfig> metrics) {
+
+    Setup(TraceStoreConfig traces, LogIndexConfig logs, Duration patience) {
+      this(traces, logs, patience, Optional.empty());
+    }
+
     static final Setup DEFAULT =
         new Setup(TraceStoreConfig.DEFAULT, LogIndexConfig.DEFAULT, Duration.ofMillis(20));
   }
@@ -117,7 +130,12 @@ public class QueryFixture implements AutoCloseable {
             clock, clock::nanoTime, memory, Runnable::run, PAGES_AT_ONCE);
     traces = TraceStore.open(setup.traces(), made(directory, "traces"), pages);
     logs = LogIndex.open(setup.logs(), made(directory, "logs"), pages);
-    metrics = MetricStore.open(MetricStoreConfig.DEFAULT, made(directory, "metrics"), clock);
+    Path points = made(directory, "metrics");
+    metrics =
+        setup
+            .metrics()
+            .map(config -> MetricStore.open(config, points, clock, Runnable::run))
+            .orElseGet(() -> MetricStore.open(MetricStoreConfig.DEFAULT, points, clock));
     documents = DocumentStore.open(directory.resolve("documents"), clock::nanoTime);
     queries =
         QueryService.open(
@@ -126,7 +144,8 @@ public class QueryFixture implements AutoCloseable {
                 MEMORY_BYTES,
                 new CallRunner.Patience(setup.patience(), TIMEOUT),
                 TIMEOUT,
-                QueryRates.Limits.NONE),
+                QueryRates.Limits.NONE,
+                MEMORY_BYTES),
             new QueryService.Stores(traces, logs, metrics, documents),
             server.view(
                 this::change,
@@ -162,6 +181,10 @@ public class QueryFixture implements AutoCloseable {
   /** How many queries run and wait. */
   public QueryLoad load() {
     return queries.load();
+  }
+
+  public ResultCacheStatistics cacheStatistics() {
+    return queries.cacheStatistics();
   }
 
   /** Hands an export request to its store. */
@@ -203,6 +226,11 @@ public class QueryFixture implements AutoCloseable {
     frames++;
     List.of(traces.consumer(), logs.consumer(), metrics.consumer(), documents.consumer())
         .forEach(store -> store.missing(gap));
+  }
+
+  /** Queues a frame that the next {@link #tick} hands to all stores of signals. */
+  void enqueue(IngestFrame frame) {
+    deletions.add(frame);
   }
 
   /** Has the log go on at a greater offset. */

@@ -207,6 +207,7 @@ public final class HeliographServer implements AutoCloseable {
     QueryService queries =
         open.add(QueryService.open(StoreConfigs.query(settings), stores, view, System::nanoTime));
     QueryMetrics.register(backend.meter(), queries::load);
+    QueryMetrics.registerCache(backend.meter(), queries::cacheStatistics);
     SeriesMetrics.register(backend.meter(), storage.metrics());
     Gateway gateway = new Gateway(queries.channel(), backend.clock());
     List<BindableService> otherServices = new ArrayList<>(gateway.grpcServices());

@@ -1,5 +1,6 @@
 package io.heliograph.server;
 
+import io.heliograph.query.cache.ResultCacheStatistics;
 import io.heliograph.query.call.QueryLoad;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
@@ -10,6 +11,7 @@ import java.util.function.Supplier;
 final class QueryMetrics {
 
   private static final AttributeKey<String> STATE = AttributeKey.stringKey("state");
+  private static final AttributeKey<String> RESULT = AttributeKey.stringKey("result");
 
   private QueryMetrics() {}
 
@@ -29,5 +31,29 @@ final class QueryMetrics {
         .setDescription("Queries that found too many others")
         .setUnit("{query}")
         .buildWithCallback(measurement -> measurement.record(load.get().refused()));
+  }
+
+  static void registerCache(Meter meter, Supplier<ResultCacheStatistics> cache) {
+    meter
+        .counterBuilder("heliograph.query.cache.lookups")
+        .setDescription("Lookups in the result cache, by how many steps had to be evaluated")
+        .setUnit("{lookup}")
+        .buildWithCallback(measurement -> {
+          ResultCacheStatistics now = cache.get();
+          measurement.record(now.hits(), Attributes.of(RESULT, "hit"));
+          measurement.record(now.partialHits(), Attributes.of(RESULT, "partial_hit"));
+          measurement.record(now.misses(), Attributes.of(RESULT, "miss"));
+        });
+    meter
+        .counterBuilder("heliograph.query.cache.evictions")
+        .setDescription("Entries evicted from the result cache")
+        .setUnit("{entry}")
+        .buildWithCallback(measurement -> measurement.record(cache.get().evictions()));
+    meter
+        .gaugeBuilder("heliograph.query.cache.size")
+        .ofLongs()
+        .setDescription("Estimated memory of the result cache")
+        .setUnit("By")
+        .buildWithCallback(measurement -> measurement.record(cache.get().sizeBytes()));
   }
 }

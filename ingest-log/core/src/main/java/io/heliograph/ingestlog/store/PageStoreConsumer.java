@@ -262,11 +262,13 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
   public void follow(UUID incarnation, int partition, long startOffset) {
     store.beginAt(partition, startOffset);
     notes.log().follow(incarnation);
+    store.changes().reset();
   }
 
   @Override
   public void missing(LogEntry.Gap gap) {
     notes.log().missing(gap);
+    store.changes().reset();
   }
 
   @Override

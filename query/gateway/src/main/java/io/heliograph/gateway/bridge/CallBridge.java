@@ -150,6 +150,7 @@ public final class CallBridge {
         metadata.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value);
       }
     }
+    CacheBypass.forward(context, metadata);
     return metadata;
   }
 

@@ -80,7 +80,7 @@ public final class Parameters {
    */
   public void refuseOthers() {
     for (String name : given.names()) {
-      if (!known.contains(name)) {
+      if (!known.contains(name) && !name.equals(CacheBypass.PARAMETER)) {
         throw ApiErrors.invalid(
             name,
             "unknown parameter (expected: "

@@ -11,6 +11,7 @@ import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.Channel;
 import io.heliograph.gateway.bridge.ApiCalls;
+import io.heliograph.gateway.bridge.CacheBypass;
 import io.heliograph.gateway.bridge.GrpcErrors;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -104,6 +105,7 @@ public final class LokiPaths {
   }
 
   private HttpResponse answer(Path path, ServiceRequestContext context, QueryParams posted) {
+    CacheBypass.readForm(context, posted);
     LokiParameters parameters = parameters(context, posted);
     return ApiCalls.answer(
         channel, context, calls -> path.answer(calls, parameters), GrpcErrors::text);

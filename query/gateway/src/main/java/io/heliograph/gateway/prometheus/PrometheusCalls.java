@@ -20,6 +20,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.gateway.bridge.CacheBypass;
 import io.heliograph.gateway.bridge.CallBridge;
 import io.heliograph.gateway.bridge.Envelope;
 import io.heliograph.gateway.bridge.GrpcErrors;
@@ -70,6 +71,7 @@ final class PrometheusCalls {
 
   private static HttpResponse answer(
       Path path, ServiceRequestContext context, QueryParams parameters) {
+    CacheBypass.readForm(context, parameters);
     try {
       return path.answer(context, new PrometheusParameters(parameters));
     } catch (StatusRuntimeException e) {

@@ -19,6 +19,7 @@ import io.heliograph.api.v1.MetricServiceGrpc;
 import io.heliograph.api.v1.QueryExemplarsRequest;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.gateway.bridge.CacheBypass;
 import io.heliograph.gateway.bridge.Envelope;
 import io.heliograph.promql.syntax.Expr;
 import io.heliograph.promql.syntax.LinePrinter;
@@ -69,6 +70,10 @@ final class QueryPaths {
       PrometheusParameters parameters,
       QueryRequest.Builder request,
       boolean isRange) {
+    if (!parameters.text("stats").isEmpty()) {
+      // Statistics are meant to describe an evaluation of all steps.
+      CacheBypass.require(context);
+    }
     request
         .setQuery(parameters.text("query"))
         .setLookbackNanos(Math.max(0, parameters.duration("lookback_delta").orElse(0L)));

@@ -8,9 +8,11 @@ import io.grpc.Context;
  *
  * @param method as gRPC names it, such as {@code heliograph.v1.TraceService/GetTrace}
  * @param strong whether its metadata asks to wait for everything acknowledged
+ * @param mayUseCache false if its metadata asks to bypass the result cache
  * @param request the message, once it has come
  */
-record CallContext(String tenant, boolean strong, String method, Received request) {
+record CallContext(
+    String tenant, boolean strong, boolean mayUseCache, String method, Received request) {
 
   static final Context.Key<CallContext> KEY = Context.key("heliograph-call");
 

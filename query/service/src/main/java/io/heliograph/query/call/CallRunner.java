@@ -257,7 +257,8 @@ public final class CallRunner implements AutoCloseable {
       Duration waited) {
     try (SearchBudget budget = ofTenant.begin(answers::isCancelled)) {
       Optional<StatusRuntimeException> failure =
-          failure(() -> body.answer(new Call(context.tenant(), budget), answers));
+          failure(() ->
+              body.answer(new Call(context.tenant(), budget, context.mayUseCache()), answers));
       listener.ended(
           new EndedCall(
               context.tenant(),

@@ -12,8 +12,9 @@ import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.storage.TenantName;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
-/** Reads a call's tenant, consistency and principal from its metadata. Immutable. */
+/** Reads a call's tenant, consistency, cache control and principal from its metadata. Immutable. */
 public final class ReadInterceptor implements ServerInterceptor {
 
   private static final String DEFAULT_TENANT = "default";
@@ -24,6 +25,11 @@ public final class ReadInterceptor implements ServerInterceptor {
   private static final int PRINCIPAL_LENGTH_MAX = 200;
   private static final Metadata.Key<String> CONSISTENCY =
       Metadata.Key.of("x-heliograph-consistency", Metadata.ASCII_STRING_MARSHALLER);
+
+  private static final Metadata.Key<String> CACHE_CONTROL =
+      Metadata.Key.of("cache-control", Metadata.ASCII_STRING_MARSHALLER);
+  private static final Pattern BYPASS =
+      Pattern.compile("(^|,)\\s*no-(cache|store)\\s*(,|$)", Pattern.CASE_INSENSITIVE);
 
   @Override
   public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
@@ -48,6 +54,7 @@ public final class ReadInterceptor implements ServerInterceptor {
         new CallContext(
             tenant,
             consistency.equals("strong"),
+            !bypassesCache(headers),
             call.getMethodDescriptor().getFullMethodName(),
             new CallContext.Received());
     return noting(
@@ -57,6 +64,11 @@ public final class ReadInterceptor implements ServerInterceptor {
             call,
             headers,
             next));
+  }
+
+  private static boolean bypassesCache(Metadata headers) {
+    Iterable<String> values = headers.getAll(CACHE_CONTROL);
+    return values != null && BYPASS.matcher(String.join(",", values)).find();
   }
 
   private static <ReqT> ServerCall.Listener<ReqT> noting(

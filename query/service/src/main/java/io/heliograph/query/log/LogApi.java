@@ -30,6 +30,9 @@ import io.heliograph.logindex.answer.LogKeys;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.searchbox.SearchBox;
+import io.heliograph.query.cache.CachedLogHistogram;
+import io.heliograph.query.cache.CachedLogql;
+import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.call.AnswerStream;
 import io.heliograph.query.call.Answers;
 import io.heliograph.query.call.ApiErrors;
@@ -65,19 +68,24 @@ public final class LogApi implements BindableService {
   private final StoreWaits waits;
   private final Tails tails;
   private final LogqlQueries logql;
+  private final CachedLogql cachedLogql;
+  private final CachedLogHistogram histograms;
 
-  public LogApi(LogIndex index, CallRunner calls, Budgets budgets, InstantSource clock) {
+  public LogApi(
+      LogIndex index, CallRunner calls, Budgets budgets, InstantSource clock, ResultCache cache) {
     this.index = index;
     this.calls = calls;
     this.waits = new StoreWaits(index.searchable());
     this.logql = new LogqlQueries(index, clock);
+    this.cachedLogql = new CachedLogql(cache, index, logql);
+    this.histograms = new CachedLogHistogram(cache, index);
     this.tails = new Tails(index, logql, budgets);
   }
 
   @Override
   public ServerServiceDefinition bindService() {
     return new Rpcs(calls, LogServiceGrpc.getServiceDescriptor())
-        .stream(LogServiceGrpc.getQueryLogsMethod(), logql::answer)
+        .stream(LogServiceGrpc.getQueryLogsMethod(), cachedLogql::answer)
             .unary(LogServiceGrpc.getListLogStreamsMethod(), logql::streams)
             .stream(
                 LogServiceGrpc.getSearchLogsMethod(),
@@ -191,12 +199,11 @@ public final class LogApi implements BindableService {
   private GetLogHistogramResponse histogram(Call call, GetLogHistogramRequest request) {
     int buckets = ApiErrors.limit("buckets", request.getBuckets(), DEFAULT_BUCKETS, MAX_BUCKETS);
     LogHistogram histogram =
-        index.histogram(
-            call.tenant(),
+        histograms.histogram(
+            call,
             Answers.range(request.getRange(), "range"),
             filter(call.tenant(), request.getFilter(), request.getQuery()),
-            buckets,
-            call.budget());
+            buckets);
     GetLogHistogramResponse.Builder response =
         GetLogHistogramResponse.newBuilder()
             .setTotal(histogram.total())

@@ -72,22 +72,29 @@ public final class LogqlQueries {
   /** Answers a query for lines or for series. */
   public void answer(Call call, QueryLogsRequest request, AnswerStream<QueryLogsResponse> answers)
       throws InterruptedException {
-    StoredLines source = new StoredLines(index, call);
-    Execution execution = new Execution(call.budget(), clock);
     switch (parse(FIELD, request.getQuery())) {
       case LogQuery lines -> {
-        List<LogEntry> found = search(request, lines).run(source, execution);
+        StoredLines source = new StoredLines(index, call);
+        List<LogEntry> found =
+            search(request, lines).run(source, new Execution(call.budget(), clock));
         send(found, source, call, answers);
       }
-      case MetricExpr metric -> {
-        QueryResponse response = metrics(request, metric, source, execution);
-        answers.send(
-            QueryLogsResponse.newBuilder()
-                .setMetrics(response)
-                .setStatistics(Answers.statistics(source.warnings(), call.budget().statistics()))
-                .build());
-      }
+      case MetricExpr metric -> answers.send(answer(call, request, metric));
     }
+  }
+
+  /**
+   * Answers a metric query.
+   *
+   * @param metric parsed from the request
+   */
+  public QueryLogsResponse answer(Call call, QueryLogsRequest request, MetricExpr metric) {
+    StoredLines source = new StoredLines(index, call);
+    QueryResponse response = metrics(request, metric, source, new Execution(call.budget(), clock));
+    return QueryLogsResponse.newBuilder()
+        .setMetrics(response)
+        .setStatistics(Answers.statistics(source.warnings(), call.budget().statistics()))
+        .build();
   }
 
   /**
@@ -190,7 +197,8 @@ public final class LogqlQueries {
         .build();
   }
 
-  private static Steps steps(QueryLogsRequest request) {
+  /** The checked steps of a metric query. */
+  public static Steps steps(QueryLogsRequest request) {
     long start = request.getRange().getStartUnixNano() / NANOS_PER_MILLI;
     long end = request.getRange().getEndUnixNano() / NANOS_PER_MILLI;
     long interval = request.getStepNanos() / NANOS_PER_MILLI;

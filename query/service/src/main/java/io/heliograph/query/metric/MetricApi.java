@@ -22,6 +22,8 @@ import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.SeriesAnswer;
 import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.metricstore.series.OtlpBytes;
+import io.heliograph.query.cache.CachedPromql;
+import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.call.AnswerStream;
 import io.heliograph.query.call.Answers;
 import io.heliograph.query.call.ApiErrors;
@@ -56,17 +58,17 @@ public final class MetricApi implements BindableService {
 
   private final MetricStore store;
   private final CallRunner calls;
-  private final PromqlQueries promql;
+  private final CachedPromql promql;
   private final SeriesLists lists;
   private final ExemplarQueries exemplars;
 
   /**
    * @param clock tells queries without a time what now is
    */
-  public MetricApi(MetricStore store, CallRunner calls, InstantSource clock) {
+  public MetricApi(MetricStore store, CallRunner calls, InstantSource clock, ResultCache cache) {
     this.store = store;
     this.calls = calls;
-    this.promql = new PromqlQueries(store, clock);
+    this.promql = new CachedPromql(cache, store, new PromqlQueries(store, clock));
     this.lists = new SeriesLists(store);
     this.exemplars = new ExemplarQueries(store);
   }

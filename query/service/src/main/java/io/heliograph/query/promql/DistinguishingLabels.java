@@ -117,6 +117,16 @@ final class DistinguishingLabels {
     return of(scan, rivals(SeriesGroups.byLabels(members).values()), range);
   }
 
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof DistinguishingLabels that && names.equals(that.names);
+  }
+
+  @Override
+  public int hashCode() {
+    return names.hashCode();
+  }
+
   boolean isEmpty() {
     return names.isEmpty();
   }

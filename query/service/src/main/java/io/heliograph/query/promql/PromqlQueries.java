@@ -8,6 +8,7 @@ import io.heliograph.promql.evaluation.Answer;
 import io.heliograph.promql.evaluation.EvaluationBudget;
 import io.heliograph.promql.evaluation.Query;
 import io.heliograph.promql.evaluation.Steps;
+import io.heliograph.promql.series.SeriesSource;
 import io.heliograph.promql.syntax.Expr;
 import io.heliograph.promql.syntax.ValueType;
 import io.heliograph.query.call.ApiErrors;
@@ -33,16 +34,31 @@ public final class PromqlQueries {
   }
 
   public QueryResponse query(Call call, QueryRequest request) {
+    Query query = prepare(call, request);
+    return evaluate(call, query, query.steps(), RangeDecisions.ofReadRange());
+  }
+
+  /**
+   * Checks and parses a request. The query has no series until it is given to {@link #evaluate}.
+   */
+  public Query prepare(Call call, QueryRequest request) {
     Steps steps = steps(request);
-    StoreSeries series = new StoreSeries(store, call.tenant(), call.budget());
+    SeriesSource none = (matchers, from, to, sink) -> {};
+    return new Query(
+        request.getQuery(), expression(request), steps, none, settings(request), budget(call));
+  }
+
+  /** Evaluates a prepared query at its steps, or at some of them. */
+  public QueryResponse evaluate(Call call, Query prepared, Steps steps, RangeDecisions decisions) {
+    StoreSeries series = new StoreSeries(store, call.tenant(), call.budget(), decisions);
     Query query =
         new Query(
-            request.getQuery(),
-            expression(request),
+            prepared.text(),
+            prepared.expression(),
             steps,
             series,
-            settings(request),
-            budget(call));
+            prepared.settings(),
+            prepared.budget());
     long startNanos = call.budget().statistics().nanos();
     Answer answer = QueryEvaluation.evaluate(query);
     long nanos = call.budget().statistics().nanos() - startNanos;

@@ -11,6 +11,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -63,19 +64,26 @@ final class SelectorView implements SeriesView<SelectorView.Named> {
     this.added = new MemberMatcher(selector);
   }
 
-  /** The groups that the query reads. Its metrics count as read even if no series matches. */
-  SeriesGroups groups() {
+  /**
+   * The groups that the query reads. Its metrics count as read even if no series matches.
+   *
+   * @param given the labels of a longer range that this one is a part of
+   */
+  SeriesGroups groups(Optional<DistinguishingLabels> given) {
     InRange<Named> view = scan.view(this);
     Named named = view.value();
     if (selector.namesMetrics()) {
       named.metrics.forEach(scan::noteRead);
     }
     Grouped last = named.last;
-    if (last != null && last.positions.equals(view.inRange())) {
+    if (last != null
+        && given.orElse(DistinguishingLabels.NONE).isEmpty()
+        && last.positions.equals(view.inRange())) {
       return last.groups;
     }
     SeriesGroups groups =
-        SeriesGroups.of(scan, view.inRange().stream().mapToObj(named.members::get).toList(), range);
+        SeriesGroups.of(
+            scan, view.inRange().stream().mapToObj(named.members::get).toList(), range, given);
     if (!groups.dependOnSamples()) {
       named.last = new Grouped(view.inRange(), groups);
     }

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -32,11 +33,20 @@ record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnS
     return range.labels().stream().filter(name -> !ALWAYS_SHOWN.contains(name)).sorted().toList();
   }
 
-  /** The groups that a query reads. */
-  static SeriesGroups of(SeriesScan scan, List<Member> members, SampleRange range) {
+  /**
+   * The groups that a query reads.
+   *
+   * @param given the labels of a longer range that this one is a part of
+   */
+  static SeriesGroups of(
+      SeriesScan scan,
+      List<Member> members,
+      SampleRange range,
+      Optional<DistinguishingLabels> given) {
     Map<Labels, List<Member>> groups = byLabels(members);
     Map<Owner, List<List<Member>>> rivals = DistinguishingLabels.rivals(groups.values());
-    DistinguishingLabels distinguishing = DistinguishingLabels.of(scan, rivals, range);
+    DistinguishingLabels distinguishing =
+        given.orElseGet(() -> DistinguishingLabels.of(scan, rivals, range));
     if (!distinguishing.isEmpty()) {
       groups = apart(groups, distinguishing);
     }
@@ -47,7 +57,9 @@ record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnS
       add(labels, ofGroup, all);
     });
     return new SeriesGroups(
-        all, all.stream().allMatch(SeriesGroup::isOfNumbers), !rivals.isEmpty());
+        all,
+        all.stream().allMatch(SeriesGroup::isOfNumbers),
+        !rivals.isEmpty() || !distinguishing.isEmpty());
   }
 
   /** Series by the labels that they show by themselves. */

@@ -41,12 +41,18 @@ public final class StoreSeries implements SeriesSource {
   private final MetricStore store;
   private final String tenant;
   private final SearchBudget budget;
+  private final RangeDecisions decisions;
   private final Set<String> warnings = new ConcurrentSkipListSet<>();
 
   /**
    * @param budget of everything that is read
    */
   public StoreSeries(MetricStore store, String tenant, SearchBudget budget) {
+    this(store, tenant, budget, RangeDecisions.ofReadRange());
+  }
+
+  StoreSeries(MetricStore store, String tenant, SearchBudget budget, RangeDecisions decisions) {
+    this.decisions = decisions;
     this.store = store;
     this.tenant = tenant;
     this.budget = budget;
@@ -78,7 +84,8 @@ public final class StoreSeries implements SeriesSource {
     }
     StoreSelector selector = new StoreSelector(matchers);
     try (SeriesScan scan = scan(store, tenant, range.from(), range.to(), budget)) {
-      SeriesGroups groups = new SelectorView(scan, selector, range, budget).groups();
+      SeriesGroups groups =
+          new SelectorView(scan, selector, range, budget).groups(decisions.labels(matchers));
       Queue<GroupReader> idle = new ConcurrentLinkedQueue<>();
       Function<List<SeriesGroup>, SeriesBatch<StoredSeries>> reading =
           some -> {
@@ -88,7 +95,12 @@ public final class StoreSeries implements SeriesSource {
                     ? new GroupReader(scan.reader(), selector.onParts(), range.summaries())
                     : known;
             SeriesBatch<StoredSeries> batch = batches.get();
-            reader.read(some, batch::add);
+            reader.read(
+                some,
+                series -> {
+                  decisions.observe(series);
+                  batch.add(series);
+                });
             idle.add(reader);
             return batch;
           };

@@ -16,6 +16,8 @@ import io.heliograph.api.v1.RankSpansResponse;
 import io.heliograph.api.v1.SearchTracesRequest;
 import io.heliograph.api.v1.SearchTracesResponse;
 import io.heliograph.api.v1.TraceServiceGrpc;
+import io.heliograph.query.cache.CachedTraceql;
+import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.call.AnswerStream;
 import io.heliograph.query.call.Answers;
 import io.heliograph.query.call.ApiErrors;
@@ -29,7 +31,6 @@ import io.heliograph.query.trace.analysis.TraceAnalysis;
 import io.heliograph.query.trace.analysis.TraceComparison;
 import io.heliograph.query.trace.red.RedApi;
 import io.heliograph.query.traceql.SpansetSearch;
-import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.TraceStore;
@@ -58,11 +59,12 @@ public final class TraceApi implements BindableService {
   private final TraceStore store;
   private final CallRunner calls;
   private final TraceAnalysis analysis;
+  private final CachedTraceql metrics;
 
-  public TraceApi(TraceStore store, CallRunner calls) {
+  public TraceApi(TraceStore store, CallRunner calls, ResultCache cache) {
     this.store = store;
     this.calls = calls;
-
+    this.metrics = new CachedTraceql(cache, store);
     this.analysis = new TraceAnalysis(store);
   }
 
@@ -89,7 +91,7 @@ public final class TraceApi implements BindableService {
             .unary(TraceServiceGrpc.getListAttributeValuesMethod(), lists::attributeValues)
             .unary(TraceServiceGrpc.getGetOperationMetricsMethod(), red::operations)
             .unary(TraceServiceGrpc.getGetServiceGraphMethod(), red::graph)
-            .unary(TraceServiceGrpc.getQueryTraceMetricsMethod(), new TraceMetrics(store)::answer)
+            .unary(TraceServiceGrpc.getQueryTraceMetricsMethod(), metrics::answer)
             .build();
   }
 

@@ -32,7 +32,7 @@ public final class Queries {
   }
 
   /** A query for series. */
-  static Query.Metrics metrics(String text) {
+  public static Query.Metrics metrics(String text) {
     return switch (parse(text, FIELD)) {
       case Query.Metrics metrics -> metrics;
       case Query.Spans ignored ->

@@ -19,6 +19,7 @@ import io.heliograph.tracestore.search.SpanScan;
 import io.heliograph.tracestore.search.SpanScan.Extent;
 import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
+import java.util.List;
 
 /** Answers TraceQL queries for series. Thread-safe. */
 public final class TraceMetrics {
@@ -31,23 +32,44 @@ public final class TraceMetrics {
     this.store = store;
   }
 
+  /**
+   * The series of a query. Immutable.
+   *
+   * @param warnings empty if the result is complete
+   */
+  public record Found(Steps steps, List<Series> series, List<String> warnings) {}
+
   /** Evaluates a query. */
   public QueryTraceMetricsResponse answer(Call call, QueryTraceMetricsRequest request) {
     Steps steps = steps(request);
     Query.Metrics metrics = Queries.metrics(request.getQuery());
-    SeriesQuery query =
-        SeriesQuery.compile(
-            metrics, steps, ApiErrors.limit("exemplars", request.getExemplars(), 0, EXEMPLARS_MAX));
     // The end of the last step belongs to it.
     TimeRange range = new TimeRange(steps.startUnixNanos(), steps.endUnixNanos() + 1);
+    return response(call, evaluate(call, metrics, steps, range, exemplars(request)));
+  }
+
+  /**
+   * Evaluates a parsed query.
+   *
+   * @param range only spans that start in it count
+   */
+  public Found evaluate(
+      Call call, Query.Metrics metrics, Steps steps, TimeRange range, int exemplars) {
+    SeriesQuery query = SeriesQuery.compile(metrics, steps, exemplars);
     SpanScan scan = new SpanScan(range, query.candidates(), extent(query));
     var aggregation = SpanAccumulator.aggregation(query, call.budget());
     ReadOutcome outcome = store.aggregate(call.tenant(), scan, call.budget(), aggregation);
+    return new Found(steps, aggregation.merged().series(), outcome.warnings());
+  }
+
+  /** The response, with the cost of the call so far. */
+  public static QueryTraceMetricsResponse response(Call call, Found found) {
     QueryTraceMetricsResponse.Builder response =
-        QueryTraceMetricsResponse.newBuilder().setStatistics(Answers.statistics(outcome));
-    for (Series series : aggregation.merged().series()) {
+        QueryTraceMetricsResponse.newBuilder()
+            .setStatistics(Answers.statistics(found.warnings(), call.budget().statistics()));
+    for (Series series : found.series()) {
       call.budget().reserve(Answers.VALUE_BYTES * series.values().length);
-      response.addSeries(message(series, steps));
+      response.addSeries(message(series, found.steps()));
     }
     return response.build();
   }
@@ -59,7 +81,13 @@ public final class TraceMetrics {
     return query.needsWholeTraces() ? Extent.TRACES : Extent.SPANS;
   }
 
-  private static Steps steps(QueryTraceMetricsRequest request) {
+  /** The checked number of exemplars per series. */
+  public static int exemplars(QueryTraceMetricsRequest request) {
+    return ApiErrors.limit("exemplars", request.getExemplars(), 0, EXEMPLARS_MAX);
+  }
+
+  /** The checked steps. */
+  public static Steps steps(QueryTraceMetricsRequest request) {
     long start = request.getRange().getStartUnixNano();
     long end = request.getRange().getEndUnixNano();
     if (start <= 0 || end <= start) {

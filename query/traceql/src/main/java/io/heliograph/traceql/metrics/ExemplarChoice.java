@@ -43,7 +43,7 @@ final class ExemplarChoice {
     this.slots = new PairNumbers(memory);
   }
 
-  private static long hash(long startUnixNanos) {
+  static long hash(long startUnixNanos) {
     return (startUnixNanos * MIX) >>> 1;
   }
 
@@ -77,6 +77,10 @@ final class ExemplarChoice {
   }
 
   private int place(int step) {
+    return place(step, placeCount, stepCount);
+  }
+
+  static int place(int step, int placeCount, int stepCount) {
     return (int) ((long) step * placeCount / stepCount);
   }
 

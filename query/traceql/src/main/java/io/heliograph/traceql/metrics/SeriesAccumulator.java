@@ -1,5 +1,7 @@
 package io.heliograph.traceql.metrics;
 
+import static java.util.Objects.requireNonNull;
+
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
@@ -80,6 +82,8 @@ public final class SeriesAccumulator {
 
   /** The series of the spans so far, in the order of their labels. */
   public List<Series> series() {
-    return new SeriesRefinement(collectors, new Memory(budget)).sorted(expression);
+    return new SeriesRefinement(
+            function -> requireNonNull(collectors.get(function)).series(), new Memory(budget))
+        .sorted(expression);
   }
 }

@@ -70,7 +70,7 @@ public final class SeriesQuery {
   }
 
   /** The functions of spans that an expression is made of. */
-  private static List<MetricExpr.OfSpans> functions(MetricExpr expression) {
+  static List<MetricExpr.OfSpans> functions(MetricExpr expression) {
     return switch (expression) {
       case MetricExpr.OfSpans function -> List.of(function);
       case MetricExpr.Constant number -> List.of();

@@ -1,7 +1,5 @@
 package io.heliograph.traceql.metrics;
 
-import static java.util.Objects.requireNonNull;
-
 import io.heliograph.traceql.condition.Comparisons;
 import io.heliograph.traceql.evaluation.Label;
 import io.heliograph.traceql.syntax.Arithmetic;
@@ -22,9 +20,9 @@ import java.util.stream.Stream;
  * Applies a query's arithmetic, thresholds and rankings to series. Series pass through one by one,
  * in no order; only those that have to be kept take memory.
  *
- * @param collectors of each function of spans
+ * @param collected returns the series of a function of spans
  */
-record SeriesRefinement(Map<MetricExpr, Collector> collectors, Memory memory) {
+record SeriesRefinement(Function<MetricExpr, Stream<Series>> collected, Memory memory) {
 
   /** The series of an expression, in the order of their labels. */
   List<Series> sorted(MetricExpr expression) {
@@ -33,7 +31,7 @@ record SeriesRefinement(Map<MetricExpr, Collector> collectors, Memory memory) {
 
   private Stream<Series> of(MetricExpr expression) {
     return switch (expression) {
-      case MetricExpr.OfSpans function -> requireNonNull(collectors.get(function)).series();
+      case MetricExpr.OfSpans function -> collected.apply(function);
       case MetricExpr.Constant number -> Stream.empty();
       case MetricExpr.Calculation calculation -> calculation(calculation).filter(Series::hasValues);
       case MetricExpr.Threshold threshold -> threshold(threshold).filter(Series::hasValues);

@@ -239,6 +239,11 @@ public enum ConfigKey {
       Kind.SIZE,
       "auto",
       "for decompressed columns of spans and log records; auto: an eighth of the heap; 0: none"),
+  QUERY_RESULT_CACHE_SIZE(
+      "query.result-cache-size",
+      Kind.SIZE,
+      "auto",
+      "of the result cache; 0 disables it; auto: a sixteenth of the heap"),
   QUERY_MAX_WAIT(
       "query.max-wait",
       Kind.DURATION,

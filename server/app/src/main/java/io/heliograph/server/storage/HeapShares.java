@@ -31,6 +31,13 @@ public record HeapShares(long heapBytes) {
         : settings.sizeBytes(ConfigKey.QUERY_COLUMN_CACHE_SIZE);
   }
 
+  /** The memory of the result cache. */
+  long resultCacheBytes(Settings settings) {
+    return settings.isAuto(ConfigKey.QUERY_RESULT_CACHE_SIZE)
+        ? heapBytes / 16
+        : settings.sizeBytes(ConfigKey.QUERY_RESULT_CACHE_SIZE);
+  }
+
   /** The server-wide series limit that this server announces. */
   public SeriesCapacity series(Settings settings) {
     SeriesCapacity capacity = SeriesCapacity.of(heapBytes);

@@ -137,7 +137,8 @@ public final class StoreConfigs {
         settings.duration(ConfigKey.QUERY_SLOW_TIME),
         new QueryRates.Limits(
             settings.tenantCounts(ConfigKey.LIMITS_QUERIES),
-            settings.duration(ConfigKey.LIMITS_BURST)));
+            settings.duration(ConfigKey.LIMITS_BURST)),
+        HEAP.resultCacheBytes(settings));
   }
 
   /** A value that each key allows can still be wrong beside another's. */

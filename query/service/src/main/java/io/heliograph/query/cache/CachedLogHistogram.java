@@ -1,0 +1,130 @@
+package io.heliograph.query.cache;
+
+import com.google.common.collect.Range;
+import io.heliograph.logindex.LogIndex;
+import io.heliograph.logindex.answer.AnswerStatistics;
+import io.heliograph.logindex.answer.LogHistogram;
+import io.heliograph.logindex.answer.LogHistogram.Bucket;
+import io.heliograph.query.call.Call;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.search.TimeRange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Counts log records by time through the result cache. Thread-safe. */
+public final class CachedLogHistogram {
+
+  private static final int BUCKET_BYTES = 250;
+
+  /** Per character of a filter's text. */
+  private static final int FILTER_BYTES = 4;
+
+  private final ResultCache cache;
+  private final LogIndex index;
+
+  public CachedLogHistogram(ResultCache cache, LogIndex index) {
+    this.cache = cache;
+    this.index = index;
+  }
+
+  /** The same as {@link LogIndex#histogram}. */
+  public LogHistogram histogram(Call call, TimeRange range, Filter filter, int buckets) {
+    // An open end is closed by the data, so the request does not say where the buckets are.
+    if (cache.isBypassed(call)
+        || range.startUnixNanos() <= 0
+        || range.endUnixNanos() == Long.MAX_VALUE
+        || range.endUnixNanos() - range.startUnixNanos() < buckets) {
+      return index.histogram(call.tenant(), range, filter, buckets, call.budget());
+    }
+    Counts counts = cache.get(call, index.changes(), new Counting(call, range, filter, buckets));
+    long total =
+        counts.buckets.stream().flatMap(bucket -> bucket.counts().stream()).reduce(0L, Long::sum);
+    return new LogHistogram(
+        counts.buckets,
+        total,
+        new AnswerStatistics(counts.isComplete, counts.warnings, call.budget().statistics()));
+  }
+
+  private record Counts(List<Bucket> buckets, boolean isComplete, List<String> warnings) {}
+
+  /**
+   * The key has the filter and not the query text, whose meaning depends on the known attributes.
+   */
+  private record Key(Filter filter, long lengthNanos, int buckets) {}
+
+  /** A step is the start of a bucket. */
+  private final class Counting implements SteppedQuery<Counts> {
+
+    private final Call call;
+    private final TimeRange range;
+    private final Key key;
+
+    Counting(Call call, TimeRange range, Filter filter, int buckets) {
+      this.call = call;
+      this.range = range;
+      this.key = new Key(filter, range.endUnixNanos() - range.startUnixNanos(), buckets);
+    }
+
+    @Override
+    public Object key() {
+      return key;
+    }
+
+    @Override
+    public StepTimes grid() {
+      return new StepTimes(range.startUnixNanos(), key.lengthNanos / key.buckets, key.buckets);
+    }
+
+    @Override
+    public List<Range<Long>> reads() {
+      return List.of(Range.closed(range.startUnixNanos(), range.lastUnixNanos()));
+    }
+
+    /** Otherwise the last bucket is narrower than the others. */
+    @Override
+    public boolean isSplittable() {
+      return key.lengthNanos % key.buckets == 0;
+    }
+
+    @Override
+    public Counts evaluate() {
+      return count(range, key.buckets);
+    }
+
+    @Override
+    public Counts evaluate(StepTimes steps) {
+      return count(new TimeRange(steps.firstUnixNanos(), steps.time(steps.count())), steps.count());
+    }
+
+    private Counts count(TimeRange part, int buckets) {
+      LogHistogram found = index.histogram(call.tenant(), part, key.filter, buckets, call.budget());
+      return new Counts(
+          found.buckets(), found.statistics().complete(), found.statistics().warnings());
+    }
+
+    @Override
+    public Optional<Counts> join(List<Piece<Counts>> pieces) {
+      List<Bucket> joined = new ArrayList<>();
+      for (Piece<Counts> piece : pieces) {
+        Range<Long> starts =
+            Range.closed(piece.steps().firstUnixNanos(), piece.steps().lastUnixNanos());
+        piece.result().buckets.stream()
+            .filter(bucket -> starts.contains(bucket.startUnixNanos()))
+            .forEach(joined::add);
+      }
+      return Optional.of(new Counts(List.copyOf(joined), true, List.of()));
+    }
+
+    @Override
+    public boolean isComplete(Counts counts) {
+      return counts.isComplete && counts.warnings.isEmpty();
+    }
+
+    @Override
+    public long sizeBytes(Counts counts) {
+      return (long) FILTER_BYTES * key.filter.toString().length()
+          + (long) BUCKET_BYTES * counts.buckets.size();
+    }
+  }
+}

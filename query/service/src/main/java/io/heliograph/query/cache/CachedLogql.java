@@ -1,0 +1,93 @@
+package io.heliograph.query.cache;
+
+import io.heliograph.api.v1.EvaluationStatistics;
+import io.heliograph.api.v1.QueryLogsRequest;
+import io.heliograph.api.v1.QueryLogsResponse;
+import io.heliograph.logindex.LogIndex;
+import io.heliograph.logql.syntax.MetricExpr;
+import io.heliograph.logql.syntax.Stage;
+import io.heliograph.query.cache.LogqlSteps.Result;
+import io.heliograph.query.call.AnswerStream;
+import io.heliograph.query.call.Answers;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.logql.LogqlQueries;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Answers LogQL metric queries through the result cache. Thread-safe. */
+public final class CachedLogql {
+
+  /** The template function that reads the clock. A false match only costs the caching. */
+  private static final Pattern NOW = Pattern.compile("\\bnow\\b");
+
+  private final ResultCache cache;
+  private final LogIndex index;
+  private final LogqlQueries queries;
+
+  public CachedLogql(ResultCache cache, LogIndex index, LogqlQueries queries) {
+    this.cache = cache;
+    this.index = index;
+    this.queries = queries;
+  }
+
+  /** The same as {@link LogqlQueries#answer}; statistics count only what this call evaluated. */
+  public void answer(Call call, QueryLogsRequest request, AnswerStream<QueryLogsResponse> answers)
+      throws InterruptedException {
+    if (!cache.isBypassed(call)
+        && LogqlQueries.parse("query", request.getQuery()) instanceof MetricExpr metric
+        && !readsClock(metric)) {
+      answers.send(metrics(call, request, metric));
+    } else {
+      queries.answer(call, request, answers);
+    }
+  }
+
+  private QueryLogsResponse metrics(Call call, QueryLogsRequest request, MetricExpr metric) {
+    String text = request.getQuery();
+    StepTimes grid = StepTimes.of(LogqlQueries.steps(request));
+    List<EvaluationStatistics> statistics = new ArrayList<>();
+    LogqlInstant.Evaluator evaluator =
+        (part, steps, isCached) ->
+            get(call, part, LogqlQueries.metric(part), steps, isCached, statistics);
+    Result result =
+        LogqlInstant.of(metric, grid)
+            .flatMap(instant ->
+                ResultCache.withFallback(
+                    call, () -> instant.evaluate(call, text, evaluator), Optional::empty))
+            .orElseGet(() -> get(call, text, metric, grid, true, statistics));
+    return QueryLogsResponse.newBuilder()
+        .setMetrics(result.response().toBuilder().setStatistics(QueryResponses.total(statistics)))
+        .setStatistics(Answers.statistics(result.warnings(), call.budget().statistics()))
+        .build();
+  }
+
+  private Result get(
+      Call call,
+      String text,
+      MetricExpr metric,
+      StepTimes grid,
+      boolean isCached,
+      List<EvaluationStatistics> statistics) {
+    LogqlSteps query = new LogqlSteps(queries, call, text, metric, grid);
+    Result result = isCached ? cache.get(call, index.changes(), query) : query.evaluate();
+    statistics.addAll(query.statistics());
+    return result;
+  }
+
+  private static boolean readsClock(MetricExpr metric) {
+    return metric.aggregations().values().stream()
+        .flatMap(aggregation -> aggregation.query().stages().stream())
+        .anyMatch(CachedLogql::readsClock);
+  }
+
+  private static boolean readsClock(Stage stage) {
+    return switch (stage) {
+      case Stage.LineFormat format -> NOW.matcher(format.template()).find();
+      case Stage.LabelFormat labels ->
+          labels.formats().stream().anyMatch(format -> NOW.matcher(format.source()).find());
+      default -> false;
+    };
+  }
+}

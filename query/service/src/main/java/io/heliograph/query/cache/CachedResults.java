@@ -1,0 +1,113 @@
+package io.heliograph.query.cache;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.RemovalNotification;
+import com.google.common.primitives.Ints;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Keeps results within a memory limit, and evicts the least recently used. Thread-safe. */
+final class CachedResults {
+
+  /** Users may look at one query over different time ranges. */
+  private static final int RANGES_PER_QUERY = 4;
+
+  /** One result may take this fraction of the limit, so that it cannot evict all others. */
+  private static final int ENTRY_SHARE = 2 * RANGES_PER_QUERY;
+
+  private static final int ENTRY_BYTES = 512;
+  private static final Duration UNUSED_MAX = Duration.ofHours(1);
+
+  /**
+   * A complete result.
+   *
+   * @param version of the tenant's data, taken before it was read
+   */
+  record Entry(StepTimes grid, long version, Object result, long sizeBytes) {}
+
+  /** Results with the same key have the same times where they overlap. */
+  private record Key(String tenant, Class<?> kind, Object query, long interval, long phase) {
+
+    static Key of(String tenant, SteppedQuery<?> query) {
+      StepTimes grid = query.grid();
+      // Instant queries have their own rules, so they share nothing with ranges.
+      return grid.count() == 1
+          ? new Key(tenant, query.getClass(), query.key(), 0, 0)
+          : new Key(tenant, query.getClass(), query.key(), grid.intervalNanos(), grid.phaseNanos());
+    }
+  }
+
+  private final long maxBytes;
+  private final Cache<Key, List<Entry>> entries;
+  private final LongAdder sizeBytes = new LongAdder();
+  private final LongAdder evictions = new LongAdder();
+
+  CachedResults(long maxBytes) {
+    this.maxBytes = maxBytes;
+    this.entries =
+        CacheBuilder.newBuilder()
+            // Guava divides the limit among its segments.
+            .concurrencyLevel(1)
+            .maximumWeight(maxBytes)
+            .weigher((Key key, List<Entry> ranges) -> weight(ranges))
+            .expireAfterAccess(UNUSED_MAX)
+            .removalListener(this::removed)
+            .build();
+  }
+
+  private static int weight(List<Entry> ranges) {
+    return Ints.saturatedCast(
+        ranges.stream().mapToLong(entry -> ENTRY_BYTES + entry.sizeBytes).sum());
+  }
+
+  private void removed(RemovalNotification<Key, List<Entry>> removal) {
+    List<Entry> ranges = removal.getValue();
+    sizeBytes.add(ranges == null ? 0 : -weight(ranges));
+    evictions.add(removal.wasEvicted() ? 1 : 0);
+  }
+
+  /** The result that has the most steps of a query; of several, the one with the fewest others. */
+  Optional<Entry> find(String tenant, SteppedQuery<?> query) {
+    StepTimes grid = query.grid();
+    return ranges(Key.of(tenant, query)).stream()
+        .filter(entry -> grid.overlap(entry.grid) > 0)
+        .max(
+            Comparator.comparing((Entry entry) -> entry.grid.equals(grid))
+                .thenComparingInt(entry -> grid.overlap(entry.grid))
+                .thenComparingLong(Entry::version));
+  }
+
+  private List<Entry> ranges(Key key) {
+    List<Entry> ranges = entries.getIfPresent(key);
+    return ranges == null ? List.of() : ranges;
+  }
+
+  /** Adds a result in place of those that it mostly repeats. A concurrent addition may be lost. */
+  void put(String tenant, SteppedQuery<?> query, Entry added) {
+    if (added.sizeBytes > Math.min(maxBytes, Integer.MAX_VALUE) / ENTRY_SHARE) {
+      return;
+    }
+    Key key = Key.of(tenant, query);
+    List<Entry> ranges = new ArrayList<>(List.of(added));
+    ranges(key).stream()
+        .filter(entry -> 2 * added.grid.overlap(entry.grid) <= entry.grid.count())
+        .limit(RANGES_PER_QUERY - 1)
+        .forEach(ranges::add);
+    sizeBytes.add(weight(ranges));
+    entries.put(key, List.copyOf(ranges));
+  }
+
+  long sizeBytes() {
+    entries.cleanUp();
+    return sizeBytes.sum();
+  }
+
+  long evictions() {
+    return evictions.sum();
+  }
+}

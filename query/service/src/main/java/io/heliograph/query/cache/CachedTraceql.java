@@ -1,0 +1,74 @@
+package io.heliograph.query.cache;
+
+import io.heliograph.api.v1.QueryTraceMetricsRequest;
+import io.heliograph.api.v1.QueryTraceMetricsResponse;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.traceql.Queries;
+import io.heliograph.query.traceql.TraceMetrics;
+import io.heliograph.query.traceql.TraceMetrics.Found;
+import io.heliograph.traceql.metrics.Series;
+import io.heliograph.traceql.metrics.SeriesSplice;
+import io.heliograph.traceql.metrics.Steps;
+import io.heliograph.traceql.syntax.MetricExpr;
+import io.heliograph.traceql.syntax.Query;
+import io.heliograph.tracestore.TraceStore;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Answers TraceQL metrics queries through the result cache. It caches the series of each function
+ * of spans, and applies arithmetic, thresholds and rankings to them on each call. Thread-safe.
+ */
+public final class CachedTraceql {
+
+  private final ResultCache cache;
+  private final TraceStore store;
+
+  public CachedTraceql(ResultCache cache, TraceStore store) {
+    this.cache = cache;
+    this.store = store;
+  }
+
+  /** The same as {@link TraceMetrics#answer}; statistics count only what this call evaluated. */
+  public QueryTraceMetricsResponse answer(Call call, QueryTraceMetricsRequest request) {
+    TraceMetrics metrics = new TraceMetrics(store);
+    return cache.isBypassed(call)
+        ? metrics.answer(call, request)
+        : ResultCache.withFallback(
+            call,
+            () -> TraceMetrics.response(call, find(call, request)),
+            () -> metrics.answer(call, request));
+  }
+
+  private Found find(Call call, QueryTraceMetricsRequest request) {
+    Steps steps = TraceMetrics.steps(request);
+    Query.Metrics query = Queries.metrics(request.getQuery());
+    int exemplars = TraceMetrics.exemplars(request);
+    Set<String> warnings = new LinkedHashSet<>();
+    List<Series> series =
+        SeriesSplice.refine(
+            query.expression(),
+            function -> {
+              Query.Metrics alone = new Query.Metrics(function, query.hints());
+              Found found = series(call, alone, steps, exemplars);
+              warnings.addAll(found.warnings());
+              return found.series();
+            },
+            call.budget());
+    return new Found(steps, series, List.copyOf(warnings));
+  }
+
+  private Found series(Call call, Query.Metrics query, Steps steps, int exemplars) {
+    if (exemplars == 0 || !(query.expression() instanceof MetricExpr.OverTime function)) {
+      return cache.get(
+          call, store.changes(), new TraceqlSteps(store, call, query, steps, exemplars));
+    }
+    TraceqlSteps perStep =
+        new TraceqlSteps(store, call, query, steps, TraceqlSteps.EXEMPLAR_PER_STEP);
+    Found found = cache.get(call, store.changes(), perStep);
+    List<Series> chosen =
+        new SeriesSplice(function, steps).withExemplars(found.series(), exemplars);
+    return new Found(steps, chosen, found.warnings());
+  }
+}

@@ -1,0 +1,144 @@
+package io.heliograph.query.cache;
+
+import com.google.common.collect.RangeSet;
+import io.heliograph.query.cache.CachedResults.Entry;
+import io.heliograph.query.cache.ReusePlan.Run;
+import io.heliograph.query.cache.SteppedQuery.Piece;
+import io.heliograph.query.call.Call;
+import io.heliograph.storage.change.ChangeTracker;
+import io.heliograph.storage.change.DataChanges;
+import io.heliograph.storage.file.CapacityExceededException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+
+/**
+ * Answers queries from earlier results as far as their data is unchanged. Writers never touch it:
+ * each lookup validates the entry against the store's {@link ChangeTracker}. Thread-safe.
+ */
+public final class ResultCache {
+
+  private final boolean isEnabled;
+  private final CachedResults results;
+  private final LongAdder hits = new LongAdder();
+  private final LongAdder partialHits = new LongAdder();
+  private final LongAdder misses = new LongAdder();
+
+  /**
+   * @param maxBytes of all entries; 0 disables the cache
+   */
+  public ResultCache(long maxBytes) {
+    this.isEnabled = maxBytes > 0;
+    this.results = new CachedResults(maxBytes);
+  }
+
+  public ResultCacheStatistics statistics() {
+    long sizeBytes = results.sizeBytes();
+    return new ResultCacheStatistics(
+        hits.sum(), partialHits.sum(), misses.sum(), results.evictions(), sizeBytes);
+  }
+
+  /** Whether a call must neither read nor fill the cache. */
+  boolean isBypassed(Call call) {
+    return !isEnabled || !call.mayUseCache();
+  }
+
+  /**
+   * The result of a query.
+   *
+   * @param tracker of the store that the query reads
+   */
+  <R> R get(Call call, ChangeTracker tracker, SteppedQuery<R> query) {
+    Optional<R> reused =
+        results.find(call.tenant(), query).flatMap(entry -> reuse(call, tracker, query, entry));
+    if (reused.isPresent()) {
+      return reused.get();
+    }
+    misses.increment();
+    long version = tracker.version(call.tenant());
+    R result = query.evaluate();
+    if (query.isComplete(result)) {
+      put(call, query, version, result);
+    }
+    return result;
+  }
+
+  private <R> Optional<R> reuse(
+      Call call, ChangeTracker tracker, SteppedQuery<R> query, Entry entry) {
+    boolean isSameRange = entry.grid().equals(query.grid());
+    boolean isSplittable = query.grid().count() > 1 && query.isSplittable();
+    if (!isSameRange && !isSplittable) {
+      return Optional.empty();
+    }
+    @SuppressWarnings("unchecked") // The key has the query's class.
+    R earlier = (R) entry.result();
+    DataChanges changes = tracker.since(call.tenant(), entry.version());
+    RangeSet<Long> changed = query.affectedTimes(changes, entry.grid());
+    Optional<R> result = Optional.empty();
+    if (isSameRange && query.reads().stream().noneMatch(changed::intersects)) {
+      hits.increment();
+      result = Optional.of(earlier);
+    } else if (isSplittable) {
+      result = extend(call, query, new Piece<>(entry.grid(), earlier), changed);
+    }
+    result.ifPresent(valid -> put(call, query, changes.version(), valid));
+    return result;
+  }
+
+  private <R> Optional<R> extend(
+      Call call, SteppedQuery<R> query, Piece<R> earlier, RangeSet<Long> changed) {
+    List<Run> runs = ReusePlan.of(query, earlier.steps(), changed);
+    if (runs.stream().noneMatch(Run::isCached)) {
+      return Optional.empty();
+    }
+    long reservedBytes = call.budget().reservedBytes();
+    Optional<R> joined =
+        query.prepareToExtend(earlier.result(), changed)
+            ? join(query, earlier.result(), runs)
+            : Optional.empty();
+    if (joined.isPresent()) {
+      (runs.size() == 1 ? hits : partialHits).increment();
+    } else {
+      releaseAbove(call, reservedBytes);
+    }
+    return joined;
+  }
+
+  private static <R> Optional<R> join(SteppedQuery<R> query, R earlier, List<Run> runs) {
+    List<Piece<R>> pieces = new ArrayList<>();
+    for (Run run : runs) {
+      R result = run.isCached() ? earlier : query.evaluate(run.steps());
+      if (!query.isComplete(result)) {
+        return Optional.empty();
+      }
+      pieces.add(new Piece<>(run.steps(), result));
+    }
+    return query.join(pieces);
+  }
+
+  private <R> void put(Call call, SteppedQuery<R> query, long version, R result) {
+    results.put(
+        call.tenant(), query, new Entry(query.grid(), version, result, query.sizeBytes(result)));
+  }
+
+  /**
+   * Runs an evaluation whose cacheable form needs more memory than the plain one, and falls back to
+   * the plain one if there is not enough.
+   */
+  static <T> T withFallback(Call call, Supplier<T> cacheable, Supplier<T> plain) {
+    long reservedBytes = call.budget().reservedBytes();
+    try {
+      return cacheable.get();
+    } catch (CapacityExceededException e) {
+      releaseAbove(call, reservedBytes);
+      return plain.get();
+    }
+  }
+
+  /** Releases the memory that a call has reserved since it had {@code reservedBytes}. */
+  static void releaseAbove(Call call, long reservedBytes) {
+    call.budget().release(Math.max(0, call.budget().reservedBytes() - reservedBytes));
+  }
+}

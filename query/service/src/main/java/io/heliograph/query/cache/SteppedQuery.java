@@ -1,0 +1,82 @@
+package io.heliograph.query.cache;
+
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import io.heliograph.storage.change.DataChanges;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One request, as the cache needs to know it. Confined to the thread of the call.
+ *
+ * @param <R> an immutable result
+ */
+interface SteppedQuery<R> {
+
+  /**
+   * A part of a result.
+   *
+   * @param steps to take from it; it may have more
+   */
+  record Piece<R>(StepTimes steps, R result) {}
+
+  /** Equal for requests that differ only in their time range. Includes the query text. */
+  Object key();
+
+  /** The steps that the request asks for. */
+  StepTimes grid();
+
+  /**
+   * The event times, in Unix nanoseconds, that the whole request reads. Each step reads the same
+   * ranges relative to its own time, if the query {@link #isSplittable}.
+   */
+  List<Range<Long>> reads();
+
+  /**
+   * Whether the value at a step is the same in every range that has the step. Otherwise a result is
+   * reused only for the same range.
+   */
+  boolean isSplittable();
+
+  /** Whether the first step of a range differs from the same step inside another range. */
+  default boolean isFirstStepSpecial() {
+    return false;
+  }
+
+  /**
+   * The event times at which the query's input may differ from that of a cached result.
+   *
+   * @param cached its steps
+   */
+  default RangeSet<Long> affectedTimes(DataChanges changes, StepTimes cached) {
+    return changes.times();
+  }
+
+  /** Evaluates all steps. */
+  R evaluate();
+
+  /**
+   * Called before {@link #evaluate(StepTimes)}; returns whether steps of an earlier result can be
+   * joined with new ones.
+   */
+  default boolean prepareToExtend(R earlier, RangeSet<Long> changedTimes) {
+    return true;
+  }
+
+  /** Evaluates some of the steps, at least two. */
+  R evaluate(StepTimes steps);
+
+  /**
+   * Joins complete results.
+   *
+   * @param pieces in time order; together they have each step of the request once
+   * @return empty if only an evaluation of all steps gives the right result
+   */
+  Optional<R> join(List<Piece<R>> pieces);
+
+  /** Whether a result has no warnings. Others are not cached. */
+  boolean isComplete(R result);
+
+  /** The heap that a result retains, roughly. */
+  long sizeBytes(R result);
+}

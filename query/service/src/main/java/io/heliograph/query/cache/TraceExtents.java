@@ -1,0 +1,63 @@
+package io.heliograph.query.cache;
+
+import com.google.common.collect.ImmutableRangeSet;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
+import io.heliograph.query.call.Call;
+import io.heliograph.storage.change.WrittenTimes;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.TraceStore;
+import io.heliograph.tracestore.search.SpanRows;
+import io.heliograph.tracestore.search.SpanScan;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Widens time ranges to the whole traces that have spans in them. */
+final class TraceExtents {
+
+  static final RangeSet<Long> ALL = ImmutableRangeSet.of(Range.all());
+
+  private TraceExtents() {}
+
+  /**
+   * Covers some times, and the start of every span of the traces with a matching span at those
+   * times. It is {@link #ALL} if not all spans could be read.
+   */
+  static RangeSet<Long> of(TraceStore store, Call call, RangeSet<Long> times, Filter filter) {
+    RangeSet<Long> extents = TreeRangeSet.create(times);
+    for (TimeRange starts : coalesced(times)) {
+      SpanScan scan = new SpanScan(starts, filter, SpanScan.Extent.TRACES);
+      if (!store
+          .scan(call.tenant(), scan, call.budget(), rows -> add(rows, extents))
+          .isComplete()) {
+        return ALL;
+      }
+    }
+    return extents;
+  }
+
+  /** A few ranges that cover the times, so that neighbouring ones share a scan. */
+  private static List<TimeRange> coalesced(RangeSet<Long> times) {
+    WrittenTimes covered = new WrittenTimes();
+    times.asRanges().forEach(range -> covered.add(range.lowerEndpoint(), range.upperEndpoint()));
+    List<TimeRange> ranges = new ArrayList<>();
+    covered.drain((first, last) -> ranges.add(TimeRange.closed(first, last)));
+    return ranges;
+  }
+
+  private static void add(SpanRows rows, RangeSet<Long> extents) {
+    RowSet spans = rows.visible();
+    LongColumn starts = rows.page().starts();
+    WrittenTimes seen = new WrittenTimes();
+    for (int row = spans.next(0); row >= 0; row = spans.next(row + 1)) {
+      seen.add(starts.at(row));
+    }
+    synchronized (extents) {
+      seen.drain((first, last) -> extents.add(Range.closed(first, last)));
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package io.heliograph.query.cache;
+
+import com.google.common.collect.ImmutableRangeSet;
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
+import io.heliograph.query.call.Answers;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.traceql.TraceMetrics;
+import io.heliograph.query.traceql.TraceMetrics.Found;
+import io.heliograph.storage.change.DataChanges;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.traceql.evaluation.Label;
+import io.heliograph.traceql.metrics.Series;
+import io.heliograph.traceql.metrics.SeriesQuery;
+import io.heliograph.traceql.metrics.SeriesSplice;
+import io.heliograph.traceql.metrics.Steps;
+import io.heliograph.traceql.syntax.FieldValue;
+import io.heliograph.traceql.syntax.MetricExpr;
+import io.heliograph.traceql.syntax.Printer;
+import io.heliograph.traceql.syntax.Query;
+import io.heliograph.tracestore.TraceStore;
+import java.util.List;
+import java.util.Optional;
+
+/** A TraceQL metrics query; a step is the end of its interval. Confined to the call's thread. */
+final class TraceqlSteps implements SteppedQuery<Found> {
+
+  private static final int SERIES_BYTES = 200;
+  private static final int LABEL_BYTES = 100;
+  private static final int EXEMPLAR_BYTES = 110;
+
+  /** Changes that cover more than this fraction of the range are not traced to their traces. */
+  private static final int CHANGED_SHARE = 4;
+
+  /** Asks for an exemplar in every step, from which any range can then choose. */
+  static final int EXEMPLAR_PER_STEP = Steps.COUNT_MAX;
+
+  private record Key(String query, int exemplars, long stepNanos) {}
+
+  private final TraceStore store;
+  private final Call call;
+  private final Query.Metrics query;
+  private final Steps steps;
+  private final Key key;
+  private final SeriesQuery compiled;
+
+  TraceqlSteps(TraceStore store, Call call, Query.Metrics query, Steps steps, int exemplars) {
+    this.store = store;
+    this.call = call;
+    this.query = query;
+    this.steps = steps;
+    this.compiled = SeriesQuery.compile(query, steps, 0);
+    this.key = new Key(Printer.print(query), exemplars, steps.stepNanos());
+  }
+
+  @Override
+  public Object key() {
+    return key;
+  }
+
+  @Override
+  public StepTimes grid() {
+    return new StepTimes(steps.unixNanos(0), steps.stepNanos(), steps.count());
+  }
+
+  @Override
+  public List<Range<Long>> reads() {
+    return List.of(times(steps));
+  }
+
+  /** Operators see a zero in a step only if the series has a span somewhere in the range. */
+  @Override
+  public boolean isSplittable() {
+    return query.expression() instanceof MetricExpr.OverTime
+        && (key.exemplars == 0 || key.exemplars == EXEMPLAR_PER_STEP);
+  }
+
+  /** The first step also has the spans that start exactly at its beginning. */
+  @Override
+  public boolean isFirstStepSpecial() {
+    return true;
+  }
+
+  /**
+   * A new span can decide whether any other span of its trace matches, however far apart in time
+   * the two are. So can a span that enters or leaves the range, if traces are found by it.
+   */
+  @Override
+  public RangeSet<Long> affectedTimes(DataChanges changes, StepTimes cached) {
+    if (!compiled.needsWholeTraces()) {
+      return changes.times();
+    }
+    RangeSet<Long> changed = TreeRangeSet.create(changes.times());
+    if (findsTracesByOtherSpans()) {
+      RangeSet<Long> before = ImmutableRangeSet.of(times(stepsOf(cached)));
+      RangeSet<Long> now = ImmutableRangeSet.of(times(steps));
+      changed.addAll(before.complement().subRangeSet(times(steps)));
+      changed.addAll(now.complement().subRangeSet(times(stepsOf(cached))));
+    }
+    double rangeNanos = (double) steps.stepNanos() * steps.count();
+    // Removed spans no longer lead to their traces.
+    return changes.hasRemovals() || lengthNanos(changed) > rangeNanos / CHANGED_SHARE
+        ? TraceExtents.ALL
+        : TraceExtents.of(store, call, changed, Filter.ALL);
+  }
+
+  private static double lengthNanos(RangeSet<Long> times) {
+    return times.asRanges().stream()
+        .mapToDouble(range -> (double) range.upperEndpoint() - (double) range.lowerEndpoint())
+        .sum();
+  }
+
+  /** Whether a span counts only if a certain other span of its trace is in the range, too. */
+  private boolean findsTracesByOtherSpans() {
+    return compiled.needsWholeTraces() && !compiled.candidates().equals(compiled.countedSpans());
+  }
+
+  @Override
+  public Found evaluate() {
+    return evaluate(steps, times(steps));
+  }
+
+  @Override
+  public Found evaluate(StepTimes grid) {
+    Steps part = stepsOf(grid);
+    boolean isFirst = part.startUnixNanos() == steps.startUnixNanos();
+    Range<Long> starts =
+        Range.closed(part.startUnixNanos() + (isFirst ? 0 : 1), part.endUnixNanos());
+    if (!findsTracesByOtherSpans()) {
+      return evaluate(part, starts);
+    }
+    RangeSet<Long> traces =
+        TraceExtents.of(store, call, ImmutableRangeSet.of(starts), compiled.countedSpans());
+    // One more step takes the spans that start exactly where the part begins.
+    return evaluate(
+        isFirst ? part : stepsOf(grid.slice(-1, grid.count())),
+        traces.span().intersection(times(steps)));
+  }
+
+  private Found evaluate(Steps part, Range<Long> starts) {
+    TimeRange range = TimeRange.closed(starts.lowerEndpoint(), starts.upperEndpoint());
+    return new TraceMetrics(store).evaluate(call, query, part, range, key.exemplars);
+  }
+
+  private static Range<Long> times(Steps steps) {
+    return Range.closed(steps.startUnixNanos(), steps.endUnixNanos());
+  }
+
+  private static Steps stepsOf(StepTimes grid) {
+    return new Steps(grid.time(-1), grid.intervalNanos(), grid.count());
+  }
+
+  @Override
+  public Optional<Found> join(List<Piece<Found>> pieces) {
+    SeriesSplice splice = new SeriesSplice((MetricExpr.OverTime) query.expression(), steps);
+    for (Piece<Found> piece : pieces) {
+      splice.add(piece.result().series(), piece.result().steps(), stepsOf(piece.steps()));
+    }
+    List<Series> joined = splice.series();
+    call.budget().reserve(Answers.VALUE_BYTES * steps.count() * joined.size());
+    return Optional.of(new Found(steps, joined, List.of()));
+  }
+
+  @Override
+  public boolean isComplete(Found found) {
+    return found.warnings().isEmpty();
+  }
+
+  @Override
+  public long sizeBytes(Found found) {
+    long bytes = 2L * key.query.length();
+    for (Series series : found.series()) {
+      bytes += SERIES_BYTES + (long) Double.BYTES * series.values().length;
+      bytes += (long) EXEMPLAR_BYTES * series.exemplars().size();
+      for (Label label : series.labels()) {
+        bytes += LABEL_BYTES;
+        bytes += label.value() instanceof FieldValue.Text(String text) ? 2L * text.length() : 0;
+      }
+    }
+    return bytes;
+  }
+}

@@ -1,0 +1,48 @@
+package io.heliograph.query.cache;
+
+import static io.heliograph.query.cache.StepTimes.NANOS_PER_MILLI;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A long time window as aligned buckets and two remainders. The buckets stay the same while the
+ * window moves, so only the remainders have to be evaluated each time.
+ *
+ * @param ends of the buckets; each excludes its start and includes its end
+ */
+record WindowBuckets(long startUnixNanos, StepTimes ends, long endUnixNanos) {
+
+  /** Shorter windows do not repay the additional evaluations. */
+  private static final long WINDOW_NANOS_MIN = Duration.ofMinutes(30).toNanos();
+
+  /** A window has this many buckets or up to twice as many. */
+  private static final int BUCKETS_MIN = 48;
+
+  /** Empty if the window is short, or not between 1970 and 2116. */
+  static Optional<WindowBuckets> of(long startUnixNanos, long endUnixNanos) {
+    if (startUnixNanos <= 0
+        || endUnixNanos > Long.MAX_VALUE / 2
+        || endUnixNanos < startUnixNanos
+        || endUnixNanos - startUnixNanos < WINDOW_NANOS_MIN) {
+      return Optional.empty();
+    }
+    long millis = (endUnixNanos - startUnixNanos) / NANOS_PER_MILLI;
+    long width = Long.highestOneBit(millis / BUCKETS_MIN) * NANOS_PER_MILLI;
+    // Both remainders are longer than zero.
+    long first = startUnixNanos / width + 1;
+    long last = (endUnixNanos - 1) / width;
+    StepTimes ends = new StepTimes((first + 1) * width, width, (int) (last - first));
+    return Optional.of(new WindowBuckets(startUnixNanos, ends, endUnixNanos));
+  }
+
+  /** The end of the remainder before the buckets. */
+  long headEndUnixNanos() {
+    return ends.time(-1);
+  }
+
+  /** The start of the remainder after the buckets. */
+  long tailStartUnixNanos() {
+    return ends.lastUnixNanos();
+  }
+}

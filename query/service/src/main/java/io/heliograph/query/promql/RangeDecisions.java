@@ -1,0 +1,43 @@
+package io.heliograph.query.promql;
+
+import io.heliograph.promql.series.StoredSeries;
+import io.heliograph.promql.syntax.LabelMatcher;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The decisions about series that depend on the time range of one evaluation. An evaluation of a
+ * part of a range takes the labels from the whole range. Thread-safe.
+ */
+public final class RangeDecisions {
+
+  private final Map<List<LabelMatcher>, DistinguishingLabels> labels;
+  private volatile boolean hasMixedCounters;
+
+  RangeDecisions(Map<List<LabelMatcher>, DistinguishingLabels> labels) {
+    this.labels = labels;
+  }
+
+  /** Each selector decides from the range that it reads. */
+  public static RangeDecisions ofReadRange() {
+    return new RangeDecisions(Map.of());
+  }
+
+  /** The labels that a selector must use; empty if it decides itself. */
+  Optional<DistinguishingLabels> labels(List<LabelMatcher> matchers) {
+    return Optional.ofNullable(labels.get(matchers));
+  }
+
+  /** To be called with each series that is read. */
+  void observe(StoredSeries series) {
+    if (!series.counters().isEmpty()) {
+      hasMixedCounters = true;
+    }
+  }
+
+  /** Whether a series was split into counters, which takes all samples of the range. */
+  public boolean hasMixedCounters() {
+    return hasMixedCounters;
+  }
+}

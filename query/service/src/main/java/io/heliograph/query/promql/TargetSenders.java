@@ -1,0 +1,109 @@
+package io.heliograph.query.promql;
+
+import io.heliograph.metricstore.read.SeriesScan;
+import io.heliograph.metricstore.series.SeriesParts;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.page.ByteHash;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+
+/**
+ * The resource and scope that send a selector's series for each target, as hashes. While a metric
+ * has one sender per target, the labels of its series are the same in every time range. Not
+ * thread-safe; not changed once it is shared.
+ */
+final class TargetSenders {
+
+  private static final int ENTRY_BYTES = 90;
+
+  /** By a metric's name and a target. */
+  private final Map<Long, Long> ofMetrics;
+
+  /** By a target, if the selector matches {@code target_info}. */
+  private final Map<Long, Long> ofTargets;
+
+  private boolean hasSharedMetric;
+  private boolean hasSharedTarget;
+
+  TargetSenders() {
+    ofMetrics = new HashMap<>();
+    ofTargets = new HashMap<>();
+  }
+
+  TargetSenders(TargetSenders other) {
+    ofMetrics = new HashMap<>(other.ofMetrics);
+    ofTargets = new HashMap<>(other.ofTargets);
+    hasSharedMetric = other.hasSharedMetric;
+    hasSharedTarget = other.hasSharedTarget;
+  }
+
+  /** Adds the senders in the range of a scan. It reads indexes only. */
+  void add(SeriesScan scan, StoreSelector selector) {
+    Hashes hashes = new Hashes(selector);
+    scan.forEachOrigin(
+        selector.filter(scan.metrics()),
+        origin -> {
+          long sender = ByteHash.hash(hashes.part(origin.resource()), hashes.part(origin.scope()));
+          long owner = ByteHash.hash(hashes.metric(origin), hashes.target(origin));
+          hasSharedMetric |= ofMetrics.computeIfAbsent(owner, _ -> sender) != sender;
+        });
+    if (selector.wantsTargetInfo()) {
+      scan.forEachOrigin(
+          Filter.ALL,
+          origin -> {
+            long resource = hashes.part(origin.resource());
+            hasSharedTarget |=
+                ofTargets.computeIfAbsent(hashes.target(origin), _ -> resource) != resource;
+          });
+    }
+  }
+
+  /** Whether some metric has several senders with one target. */
+  boolean hasSharedMetric() {
+    return hasSharedMetric;
+  }
+
+  /** Whether several {@code target_info} series have one target. */
+  boolean hasSharedTarget() {
+    return hasSharedTarget;
+  }
+
+  long sizeBytes() {
+    return (long) ENTRY_BYTES * (ofMetrics.size() + ofTargets.size());
+  }
+
+  /** Hashes each part of a scan once. */
+  private static final class Hashes {
+
+    private final StoreSelector selector;
+    private final IdentityHashMap<byte[], Long> parts = new IdentityHashMap<>();
+    private final IdentityHashMap<byte[], Long> metrics = new IdentityHashMap<>();
+
+    /** By the hash of a resource: each block has its own copy of the bytes. */
+    private final Map<Long, Long> targets = new HashMap<>();
+
+    Hashes(StoreSelector selector) {
+      this.selector = selector;
+    }
+
+    long part(byte[] part) {
+      return parts.computeIfAbsent(part, Hashes::hash);
+    }
+
+    long metric(SeriesParts origin) {
+      return metrics.computeIfAbsent(
+          origin.metric(), _ -> (long) selector.match(origin.metricMessage()).names().hashCode());
+    }
+
+    long target(SeriesParts origin) {
+      return targets.computeIfAbsent(
+          part(origin.resource()),
+          _ -> ResourceNaming.of(origin.resourceMessage()).target().stableHash());
+    }
+
+    private static long hash(byte[] bytes) {
+      return ByteHash.hash(bytes, 0, bytes.length, 0);
+    }
+  }
+}

@@ -1,0 +1,180 @@
+package io.heliograph.query;
+
+import static io.heliograph.query.ChangingTelemetry.MINUTE;
+import static io.heliograph.query.ChangingTelemetry.point;
+import static io.heliograph.query.Panels.histogram;
+import static io.heliograph.query.Panels.logql;
+import static io.heliograph.query.Panels.promql;
+import static io.heliograph.query.Panels.traceql;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Message;
+import io.heliograph.api.v1.MetricServiceGrpc;
+import io.heliograph.api.v1.QueryRequest;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.Panels.Panel;
+import io.heliograph.query.cache.ResultCacheStatistics;
+import io.heliograph.testkit.Seeds;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** When the result cache is used. {@link ResultCacheRandomizedTest} checks the results. */
+class ResultCacheTest {
+
+  private static final long RANGE = 60 * MINUTE;
+  private static final List<Panel> PANELS =
+      List.of(
+          promql("sum(rate(requests_total[5m]))"),
+          promql("rate(queue[5m])"),
+          promql("worker_queue"),
+          logql("sum(count_over_time({}[1m]))"),
+          traceql("{} | rate() by (name)", 10),
+          traceql("{ name = \"root\" } >> {} | rate()", 0),
+          histogram("", 60));
+
+  private QueryFixture fixture;
+  private ChangingTelemetry telemetry;
+
+  @BeforeEach
+  void fill(@TempDir Path directory) {
+    fixture = new QueryFixture(directory);
+    telemetry =
+        new ChangingTelemetry(fixture, QueryFixture.TENANT, Seeds.random("ResultCacheTest", 1));
+    advance(30);
+    telemetry.deploy();
+    advance(40);
+  }
+
+  @AfterEach
+  void close() {
+    fixture.close();
+  }
+
+  private void advance(int minutes) {
+    fixture.clock.advance(Duration.ofMinutes(minutes));
+    telemetry.catchUp();
+    fixture.tick();
+  }
+
+  private Message load(Panel panel, String... metadata) {
+    long now = fixture.clock.unixNanos();
+    return panel.request().send(Panels.with(fixture.channel(), metadata), now - RANGE, now, MINUTE);
+  }
+
+  private void loadAll(String... metadata) {
+    PANELS.forEach(panel -> load(panel, metadata));
+  }
+
+  private void assertLookups(long hits, long partialHits, long misses) {
+    ResultCacheStatistics statistics = fixture.cacheStatistics();
+    assertThat(List.of(statistics.hits(), statistics.partialHits(), statistics.misses()))
+        .containsExactly(hits, partialHits, misses);
+  }
+
+  @Test
+  void refreshed_dashboard_reuses_its_steps() {
+    int count = PANELS.size();
+    loadAll();
+    loadAll("x-heliograph-consistency", "strong");
+    assertLookups(count, 0, count);
+
+    advance(2);
+    loadAll();
+
+    assertLookups(count, count, count);
+    assertThat(fixture.cacheStatistics().sizeBytes()).isPositive();
+  }
+
+  @Test
+  void late_point_invalidates_only_the_steps_that_read_it() {
+    long now = fixture.clock.unixNanos();
+    long late = now - 30 * MINUTE - 1;
+    assertThat(evaluatedSteps()).hasSize(61);
+
+    // One request has a late and a current point.
+    fixture.send(
+        Signal.METRICS,
+        QueryFixture.TENANT,
+        MetricsData.newBuilder()
+            .addResourceMetrics(
+                Telemetry.metrics(
+                    "cart",
+                    ChangingTelemetry.gauge("queue", point(late, 7), point(now + MINUTE, 7))))
+            .build());
+
+    assertThat(evaluatedSteps()).containsExactly(now - 30 * MINUTE, now - 29 * MINUTE);
+    assertThat(evaluatedSteps()).isEmpty();
+  }
+
+  private List<Long> evaluatedSteps() {
+    long now = fixture.clock.unixNanos();
+    QueryRequest request =
+        QueryRequest.newBuilder()
+            .setQuery("max_over_time(queue[2m])")
+            .setStartUnixNano(now - RANGE)
+            .setEndUnixNano(now)
+            .setStepNanos(MINUTE)
+            .build();
+    return MetricServiceGrpc.newBlockingStub(fixture.channel())
+        .query(request)
+        .getStatistics()
+        .getStepTimesUnixNanoList();
+  }
+
+  @Test
+  void moving_instant_query_reuses_its_buckets() {
+    List<Panel> totals = List.of(logql("sum(count_over_time({}[1h]))").instant());
+    totals.forEach(this::load);
+    advance(3);
+    totals.forEach(this::load);
+
+    assertLookups(0, totals.size(), totals.size());
+  }
+
+  @Test
+  void tenants_share_no_entries_and_no_invalidations() {
+    ChangingTelemetry other = new ChangingTelemetry(fixture, "other", Seeds.random("other", 1));
+    advance(5);
+    loadAll();
+    other.catchUp();
+    fixture.tick();
+
+    loadAll("x-scope-orgid", "other");
+    loadAll();
+
+    assertLookups(PANELS.size(), 0, 2L * PANELS.size());
+  }
+
+  @Test
+  void bypassed_query_neither_reads_nor_fills_the_cache() {
+    loadAll("cache-control", "max-age=0, No-Cache");
+    loadAll("cache-control", "no-store");
+
+    assertThat(fixture.cacheStatistics()).isEqualTo(new ResultCacheStatistics(0, 0, 0, 0, 0));
+  }
+
+  @Test
+  void gap_in_the_log_makes_cached_results_incomplete_and_those_are_not_cached() {
+    loadAll();
+    fixture.gap(fixture.clock.unixNanos() - RANGE / 2, fixture.clock.unixNanos());
+
+    for (Panel panel : PANELS) {
+      assertThat(load(panel).toString()).contains("warnings");
+      assertThat(load(panel)).isEqualTo(load(panel, "cache-control", "no-cache"));
+    }
+    assertLookups(0, 0, 3L * PANELS.size());
+  }
+
+  @Test
+  void query_that_reads_the_clock_is_not_cached() {
+    load(logql("sum by (at) (count_over_time({} | label_format at=`{{ now }}` [1m]))"));
+
+    assertLookups(0, 0, 0);
+  }
+}

@@ -1,0 +1,141 @@
+package io.heliograph.traceql.metrics;
+
+import static java.util.Objects.requireNonNull;
+
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.traceql.evaluation.Label;
+import io.heliograph.traceql.syntax.MetricExpr;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Joins the series that one function of spans has in adjacent ranges into those of the whole range.
+ * Confined to one thread.
+ */
+public final class SeriesSplice {
+
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record Joined(List<Exemplar> exemplars, double[] values) {}
+
+  private final MetricExpr.OverTime function;
+  private final Steps steps;
+
+  /** Counts are 0 in a step without spans; other functions have no value there. */
+  private final double empty;
+
+  private final Map<List<Label>, Joined> joined = new LinkedHashMap<>();
+
+  /**
+   * @param steps of the whole range
+   */
+  public SeriesSplice(MetricExpr.OverTime function, Steps steps) {
+    this.function = function;
+    this.steps = steps;
+    boolean isCount =
+        function.function().countsSpans() || function.function() == MetricExpr.Function.HISTOGRAM;
+    this.empty = isCount ? 0 : Double.NaN;
+  }
+
+  /**
+   * Applies the arithmetic, thresholds and rankings of an expression.
+   *
+   * @param series evaluates a function of spans; called once for each
+   */
+  public static List<Series> refine(
+      MetricExpr expression, Function<MetricExpr, List<Series>> series, SearchBudget budget) {
+    Map<MetricExpr, List<Series>> collected = new HashMap<>();
+    SeriesQuery.functions(expression).forEach(one -> collected.computeIfAbsent(one, series));
+    return new SeriesRefinement(
+            one -> requireNonNull(collected.get(one)).stream(), new Memory(budget))
+        .sorted(expression);
+  }
+
+  /**
+   * Adds the next range.
+   *
+   * @param evaluated the steps that the series have
+   * @param taken the part of them to add
+   */
+  public void add(List<Series> series, Steps evaluated, Steps taken) {
+    int from = evaluated.of(taken.unixNanos(0));
+    int to = steps.of(taken.unixNanos(0));
+    for (Series one : series) {
+      Joined into = joined.computeIfAbsent(one.labels(), _ -> emptySeries());
+      System.arraycopy(one.values(), from, into.values, to, taken.count());
+      for (Exemplar exemplar : one.exemplars()) {
+        int step = evaluated.of(exemplar.startUnixNanos());
+        if (step >= from && step < from + taken.count()) {
+          into.exemplars.add(exemplar);
+        }
+      }
+    }
+  }
+
+  private Joined emptySeries() {
+    double[] values = new double[steps.count()];
+    Arrays.fill(values, empty);
+    return new Joined(new ArrayList<>(), values);
+  }
+
+  /** The series of the whole range, in the order of their labels. */
+  public List<Series> series() {
+    return LabelOrder.sorted(
+        joined.entrySet().stream()
+            .map(one -> new Series(one.getKey(), one.getValue().values, one.getValue().exemplars))
+            .filter(this::exists));
+  }
+
+  /** A series needs a span in the range, except for the count of all spans. */
+  private boolean exists(Series series) {
+    return (series.labels().isEmpty() && function.function().countsSpans())
+        || Arrays.stream(series.values()).anyMatch(value -> Double.compare(value, empty) != 0);
+  }
+
+  /**
+   * Keeps the exemplars that an evaluation with a limit would have chosen.
+   *
+   * @param series with an exemplar for each step and group that has spans
+   */
+  public List<Series> withExemplars(List<Series> series, int exemplarsMax) {
+    int places = Math.min(exemplarsMax, steps.count());
+    // The quantiles or buckets of a group share its exemplars.
+    Map<List<Label>, long[]> leastHashes = new HashMap<>();
+    for (Series one : series) {
+      long[] least = leastHashes.computeIfAbsent(group(one), _ -> noHashes(places));
+      for (Exemplar exemplar : one.exemplars()) {
+        int place = place(exemplar, places);
+        least[place] = Math.min(least[place], ExemplarChoice.hash(exemplar.startUnixNanos()));
+      }
+    }
+    List<Series> chosen = new ArrayList<>();
+    for (Series one : series) {
+      long[] least = leastHashes.getOrDefault(group(one), new long[0]);
+      List<Exemplar> kept =
+          one.exemplars().stream()
+              .filter(
+                  each -> ExemplarChoice.hash(each.startUnixNanos()) == least[place(each, places)])
+              .toList();
+      chosen.add(new Series(one.labels(), one.values(), kept));
+    }
+    return chosen;
+  }
+
+  private List<Label> group(Series series) {
+    return series.labels().subList(0, function.by().size());
+  }
+
+  private int place(Exemplar exemplar, int places) {
+    return ExemplarChoice.place(steps.of(exemplar.startUnixNanos()), places, steps.count());
+  }
+
+  private static long[] noHashes(int count) {
+    long[] hashes = new long[count];
+    Arrays.fill(hashes, Long.MAX_VALUE);
+    return hashes;
+  }
+}
