@@ -45,6 +45,7 @@ export class HttpClient {
   constructor(
     readonly tenant: string,
     readonly principal = "",
+    private readonly bypassCache = false,
   ) {}
 
   async getJson(path: string, signal?: AbortSignal): Promise<unknown> {
@@ -124,6 +125,9 @@ export class HttpClient {
     }
     if (this.principal !== "") {
       headers.set(PRINCIPAL_HEADER, headerText(this.principal));
+    }
+    if (this.bypassCache) {
+      headers.set("cache-control", "no-cache");
     }
     const response = await fetch(BASE_PATH + path, { ...init, headers }).catch((cause: unknown) => {
       if (cause instanceof DOMException && cause.name === "AbortError") {

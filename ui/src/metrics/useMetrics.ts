@@ -123,7 +123,11 @@ export function useSeriesOf(expressions: readonly string[], grid: TimeGrid) {
       queryKey: ["metric series", text, ...key],
       queryFn: async ({ signal }: { signal: AbortSignal }) => ({
         text,
-        set: await askSeries(http.tenant, { language: "promql", text, grid }, signal),
+        set: await askSeries(
+          http.tenant,
+          { language: "promql", text, grid, bypassCache: true },
+          signal,
+        ),
       }),
       placeholderData: keepPreviousData,
       structuralSharing: false as const,

@@ -19,7 +19,8 @@ self.onmessage = async ({ data: request }: MessageEvent<SeriesRequest>) => {
   const abort = new AbortController();
   running.set(request.id, abort);
   try {
-    const set = seriesSetOf(await ask(new HttpClient(request.tenant), request.query, abort.signal));
+    const http = new HttpClient(request.tenant, "", request.query.bypassCache);
+    const set = seriesSetOf(await ask(http, request.query, abort.signal));
     reply({ id: request.id, set }, [set.frame.values.buffer as ArrayBuffer]);
   } catch (error) {
     const known = error instanceof ApiError ? error : undefined;
