@@ -1,5 +1,6 @@
 package io.heliograph.traceql.metrics;
 
+import com.google.common.collect.Comparators;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.table.Counts;
 import io.heliograph.traceql.evaluation.Label;
@@ -66,7 +67,7 @@ final class FieldTally {
   }
 
   private boolean isCounted(FieldValue value) {
-    return (((Printer.print(value).hashCode() * MIX) >>> 8) & mask) == 0;
+    return mask == 0 || (((Printer.print(value).hashCode() * MIX) >>> 8) & mask) == 0;
   }
 
   /**
@@ -140,7 +141,7 @@ final class FieldTally {
     boolean hasMore = false;
     for (boolean isSelection : new boolean[] {false, true}) {
       String type = isSelection ? "selection" : "baseline";
-      List<Map.Entry<FieldValue, Sides>> found = mostFrequent(isSelection);
+      List<Map.Entry<FieldValue, Sides>> found = mostFrequent(isSelection, valuesMax + 1L);
       hasMore |= found.size() > valuesMax;
       for (var entry : found.subList(0, Math.min(valuesMax, found.size()))) {
         Label value = new Label(name, entry.getKey());
@@ -155,11 +156,10 @@ final class FieldTally {
     }
   }
 
-  private List<Map.Entry<FieldValue, Sides>> mostFrequent(boolean isSelection) {
+  private List<Map.Entry<FieldValue, Sides>> mostFrequent(boolean isSelection, long limit) {
     return values.entrySet().stream()
         .filter(entry -> entry.getValue().of(isSelection).total() > 0)
-        .sorted(order(isSelection))
-        .toList();
+        .collect(Comparators.least((int) Math.min(limit, values.size()), order(isSelection)));
   }
 
   private static Comparator<Map.Entry<FieldValue, Sides>> order(boolean isSelection) {

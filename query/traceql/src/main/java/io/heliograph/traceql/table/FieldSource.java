@@ -89,8 +89,8 @@ public final class FieldSource {
       case NESTED_SET_RIGHT -> ofRows(table.nestedSets().rights());
       case TRACE_DURATION ->
           computed(new TraceFigures(spans).durations(), new RowReferences(table.traces()));
-      case ROOT_NAME -> ofRoots(Field.intrinsic("name"), spans);
-      case ROOT_SERVICE -> ofRoots(Field.intrinsic("service"), spans);
+      case ROOT_NAME -> ofRoots(Field.intrinsic("name"), table);
+      case ROOT_SERVICE -> ofRoots(Field.intrinsic("service"), table);
       default -> stored(StoredField.of(field).orElseThrow(), table);
     };
   }
@@ -99,8 +99,8 @@ public final class FieldSource {
     return computed(numbers, ValueRows.identity());
   }
 
-  private static List<Values> ofRoots(Field field, SpanTable spans) {
-    return within(spans.resolve(field), new TraceFigures(spans).roots());
+  private static List<Values> ofRoots(Field field, TableView table) {
+    return within(table.spans().resolve(field), table.roots());
   }
 
   /** A column of numbers that were computed for a table. */

@@ -22,6 +22,7 @@ public final class TableView implements ColumnResolver {
   private @Nullable Structure structure;
   private Structure.@Nullable NestedSets nestedSets;
   private int @Nullable [] traces;
+  private int @Nullable [] roots;
 
   public TableView(SpanTable spans, Sources sources, SearchBudget budget) {
     this.spans = spans;
@@ -66,6 +67,14 @@ public final class TableView implements ColumnResolver {
       nestedSets = structure().nestedSets();
     }
     return nestedSets;
+  }
+
+  /** See {@link TraceFigures#roots}. */
+  int[] roots() {
+    if (roots == null) {
+      roots = new TraceFigures(spans).roots();
+    }
+    return roots;
   }
 
   /** The number of each row's trace. */
