@@ -2,6 +2,8 @@ package io.heliograph.traceql.table;
 
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.page.codec.StoredIntegers;
+import java.util.Arrays;
 
 /**
  * Some rows of a table, as a set and as an array. Both are to be read only.
@@ -18,21 +20,46 @@ public record Selection(RowSet set, int[] rows) {
     return new Selection(set, set.toArray());
   }
 
-  /** The values of a column at some rows, parallel to those. The array may be longer. */
+  /** The values of a column at some rows, parallel to those. */
   public static long[] read(LongColumn column, int[] rows) {
-    if (rows.length < column.count() / SPARSE) {
-      long[] values = new long[rows.length];
-      for (int i = 0; i < rows.length; i++) {
-        values[i] = column.at(rows[i]);
-      }
-      return values;
+    if (rows.length == column.count()) {
+      return column.toArray();
     }
-    long[] values = column.toArray();
-    if (rows.length < values.length) {
-      for (int i = 0; i < rows.length; i++) {
-        values[i] = values[rows[i]];
-      }
+    long[] values = new long[rows.length];
+    if (rows.length < column.count() / SPARSE) {
+      Arrays.setAll(values, i -> column.at(rows[i]));
+    } else {
+      column.scan(new Picker(rows, values));
     }
     return values;
+  }
+
+  /** Picks the values of some rows from the blocks of a column, without an array for all rows. */
+  private static final class Picker implements StoredIntegers.Visitor {
+
+    private final int[] rows;
+    private final long[] values;
+    private int next;
+
+    Picker(int[] rows, long[] values) {
+      this.rows = rows;
+      this.values = values;
+    }
+
+    @Override
+    public void run(long value, int from, int to) {
+      for (; next < rows.length && rows[next] < to; next++) {
+        values[next] = value;
+      }
+    }
+
+    @Override
+    public void block(long[] block, int size, int first) {
+      int i = next;
+      for (; i < rows.length && rows[i] < first + size; i++) {
+        values[i] = block[rows[i] - first];
+      }
+      next = i;
+    }
   }
 }
