@@ -101,11 +101,15 @@ class TraceqlRandomizedTest {
             List.of(
                 "rate() by (name)",
                 "sum_over_time(duration) by (.y)",
-                "max_over_time(traceDuration)",
-                "compare({ status = error }, 3)")) {
+                "max_over_time(traceDuration)")) {
           check(api, "{ nestedSetParent < 0 && %s } | %s".formatted(condition, function));
         }
       }
+      // The reference has no compare(). A condition on children makes the store copy whole traces.
+      String compare = "{ nestedSetParent < 0 && %s } | compare({ status = error }, 3)";
+      assertThat(series(api, compare.formatted("true")).getSeriesList())
+          .isNotEmpty()
+          .isEqualTo(series(api, compare.formatted("childCount >= 0")).getSeriesList());
     }
   }
 
@@ -246,17 +250,20 @@ class TraceqlRandomizedTest {
         labels(set.labels()));
   }
 
+  private static QueryTraceMetricsResponse series(TraceServiceBlockingStub api, String text) {
+    return api.queryTraceMetrics(
+        QueryTraceMetricsRequest.newBuilder()
+            .setQuery(text)
+            .setRange(
+                TimeRange.newBuilder()
+                    .setStartUnixNano(BASE_UNIX_NANOS)
+                    .setEndUnixNano(BASE_UNIX_NANOS + STEPS * STEP_NANOS))
+            .setStepNanos(STEP_NANOS)
+            .build());
+  }
+
   private void checkSeries(TraceServiceBlockingStub api, String text, Query.Metrics query) {
-    QueryTraceMetricsResponse response =
-        api.queryTraceMetrics(
-            QueryTraceMetricsRequest.newBuilder()
-                .setQuery(text)
-                .setRange(
-                    TimeRange.newBuilder()
-                        .setStartUnixNano(BASE_UNIX_NANOS)
-                        .setEndUnixNano(BASE_UNIX_NANOS + STEPS * STEP_NANOS))
-                .setStepNanos(STEP_NANOS)
-                .build());
+    QueryTraceMetricsResponse response = series(api, text);
     Map<Map<String, KeyValue>, double[]> expected = new HashMap<>();
     new ReferenceSeries(
             sent.values().stream().map(ReferenceTrace::new).toList(),
