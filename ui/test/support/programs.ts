@@ -47,7 +47,13 @@ export async function startProvider(): Promise<Program> {
   const classPath = readFileSync(PROVIDER_CLASS_PATH, "utf8").trim();
   const source = join(import.meta.dirname, "OidcProvider.java");
   const provider = await start(["-cp", classPath, source], /ready port=(\d+)\n/);
-  return { ...provider, url: `http://127.0.0.1:${provider.port}/default` };
+  const url = `http://127.0.0.1:${provider.port}/default`;
+  // The provider's first responses are slow. The server would time out on them, so they go here.
+  await Promise.allSettled([
+    fetch(`${url}/.well-known/openid-configuration`),
+    fetch(`${url}/jwks`),
+  ]);
+  return { ...provider, url };
 }
 
 /** A server at localhost, which to a browser is another site than the provider's. */
