@@ -145,7 +145,7 @@ final class RangePartial {
         int row = lines.rows()[i];
         SeriesSlices target = seriesOf(group);
         if (target != null) {
-          double value = isBytes ? page.lineSizeBytes(row) : lines.outcomes().apply(group).value();
+          double value = isBytes ? page.lineSizeBytes(row) : lines.values().applyAsDouble(i);
           aggregate(target, slice).add(value, times[row], page, row);
           grow(lineBytes);
         }

@@ -3,6 +3,7 @@ package io.heliograph.logql.page;
 import com.google.common.base.Suppliers;
 import io.heliograph.storage.aggregate.GroupNumbers;
 import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 
 /**
@@ -18,6 +19,7 @@ public final class LabelColumn {
   private final boolean isComplete;
   private final Supplier<int[]> codes;
   private final IntFunction<String> texts;
+  private final IntToDoubleFunction numbers;
 
   /**
    * @param codeCount greater than all codes
@@ -27,6 +29,21 @@ public final class LabelColumn {
    */
   public LabelColumn(
       int codeCount, boolean isComplete, Supplier<int[]> codes, IntFunction<String> texts) {
+    this(codeCount, isComplete, codes, texts, _ -> Double.NaN);
+  }
+
+  /**
+   * The same for values that may be stored as numbers.
+   *
+   * @param numbers see {@link #number}
+   */
+  public LabelColumn(
+      int codeCount,
+      boolean isComplete,
+      Supplier<int[]> codes,
+      IntFunction<String> texts,
+      IntToDoubleFunction numbers) {
+    this.numbers = numbers;
     this.codeCount = codeCount;
     this.isComplete = isComplete;
     this.codes = Suppliers.memoize(codes::get);
@@ -59,6 +76,11 @@ public final class LabelColumn {
 
   public String text(int code) {
     return code == MISSING ? "" : texts.apply(code);
+  }
+
+  /** The value of a code other than {@link #MISSING} if it is stored as a finite number, or NaN. */
+  public double number(int code) {
+    return numbers.applyAsDouble(code);
   }
 
   /** Splits groups of rows by this label. */

@@ -118,7 +118,7 @@ final class Actions {
   /** Lines without the label are left out; one whose label is no number counts 0, with an error. */
   private static Action unwrap(String label, Unit unit) {
     String details = "label " + label + ": no " + unit.text();
-    double divisor = unit == Unit.NANOSECOND ? 1e9 : 1;
+
     return line -> {
       TextValue text = line.labels.value(label);
       if (text.isEmpty()) {
@@ -128,8 +128,13 @@ final class Actions {
       if (value.isEmpty()) {
         line.labels.fail(Stage.Unwrap.FAILURE, details);
       }
-      line.setValue(value.orElse(0) / divisor);
+      line.setValue(sampleValue(value, unit));
       return true;
     };
+  }
+
+  /** The sample of a parsed label: 0 if it is not a number, and durations in seconds. */
+  static double sampleValue(OptionalDouble parsed, Unit unit) {
+    return unit == Unit.NANOSECOND ? parsed.orElse(0) / 1e9 : parsed.orElse(0);
   }
 }

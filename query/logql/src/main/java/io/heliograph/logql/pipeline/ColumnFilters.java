@@ -118,17 +118,30 @@ final class ColumnFilters {
         return seen == PASSES ? among : RowSet.none(among.size());
       }
     }
+    return passing(column, test, among, results);
+  }
+
+  /**
+   * @param results by code; the untested ones are filled in
+   */
+  private static RowSet passing(
+      LabelColumn column, ValueMatcher test, RowSet among, byte[] results) {
     int[] codes = column.codes();
-    RowSet rows = RowSet.none(among.size());
-    for (int row : among.toArray()) {
-      int code = codes[row];
+    int[] rows = among.toArray();
+    int count = 0;
+    for (int i = 0; i < rows.length; i++) {
+      int code = codes[rows[i]];
       if (results[code] == UNTESTED) {
         results[code] = test.matches(column, code) ? PASSES : FAILS;
       }
-      if (results[code] == PASSES) {
-        rows.add(row);
-      }
+      // Without a branch, because the results of neighbouring rows are unrelated.
+      rows[count] = rows[i];
+      count += results[code] & PASSES;
     }
-    return rows;
+    RowSet passing = RowSet.none(among.size());
+    for (int i = 0; i < count; i++) {
+      passing.add(rows[i]);
+    }
+    return passing;
   }
 }

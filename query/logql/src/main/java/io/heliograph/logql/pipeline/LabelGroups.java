@@ -89,24 +89,32 @@ final class LabelGroups<T> {
   }
 
   Groups<T> of(LinePage page, RowSet rows) {
+    return of(page, rows, page::metadataLabel);
+  }
+
+  /**
+   * @param metadata replaces {@link LinePage#metadataLabel}, unless the groups are by all labels
+   */
+  Groups<T> of(LinePage page, RowSet rows, Function<String, LabelColumn> metadata) {
     GroupNumbers groups = new GroupNumbers(rows);
     if (names.isEmpty()) {
       page.splitByAllLabels(groups);
       return new Groups<>(groups, row -> compute.apply(page.labels(row)));
     }
-    List<LabelColumn> columns = columns(page, names.get(), rows.size());
+    List<LabelColumn> columns = columns(page, metadata, names.get(), rows.size());
     columns.forEach(column -> column.split(groups));
     return new Groups<>(groups, row -> result(columns, row));
   }
 
   /** The stream's column and the metadata column of each name. */
-  private static List<LabelColumn> columns(LinePage page, List<String> names, int rowCount) {
+  private static List<LabelColumn> columns(
+      LinePage page, Function<String, LabelColumn> metadata, List<String> names, int rowCount) {
     List<LabelColumn> columns = new ArrayList<>();
     for (String name : names) {
       LabelColumn stream = page.streamLabel(name);
       boolean isHidden = stream.isComplete() && !names.contains(name + LineLabels.SUFFIX);
       columns.add(stream);
-      columns.add(isHidden ? LabelColumn.absent(rowCount) : page.metadataLabel(name));
+      columns.add(isHidden ? LabelColumn.absent(rowCount) : metadata.apply(name));
     }
     return columns;
   }

@@ -4,6 +4,7 @@ import io.heliograph.logql.page.LinePage;
 import io.heliograph.logql.page.LinePositions;
 import io.heliograph.logql.page.StoredLabels;
 import io.heliograph.logql.syntax.LogQuery;
+import io.heliograph.logql.syntax.Stage;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.Grouping;
 import io.heliograph.storage.budget.SearchBudget;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
 
 /**
  * Runs the stages of a metric query on pages, and passes the lines to a {@link SampleSink}.
@@ -48,15 +50,24 @@ public final class PagePipeline {
    *
    * @param rows ascending
    * @param groups the group of each element of {@code rows}, less than {@code groupCount}
+   * @param values the unwrapped value by index in {@code rows}
    */
   @SuppressWarnings("ArrayRecordComponent") // lives for one page and is never compared
   public record GroupedLines(
-      int[] rows, int[] groups, int groupCount, IntFunction<Outcome> outcomes) {}
+      int[] rows,
+      int[] groups,
+      int groupCount,
+      IntFunction<Outcome> outcomes,
+      IntToDoubleFunction values) {}
 
   private final BiFunction<LinePage, RowSet, RowSet> filter;
   private final Pipeline pipeline;
   private final List<SeriesLabels> series;
   private final boolean readsLine;
+
+  /** Present if the values can be read from a column. */
+  private final Optional<Stage.Unwrap> columnUnwrap;
+
   private final LabelGroups<StoredLabels> labels;
   private final LabelGroups<Outcome> outcomes;
   private final SearchBudget budget;
@@ -78,6 +89,7 @@ public final class PagePipeline {
     this.pipeline = residual;
     this.series = groupings.stream().map(residual::series).toList();
     this.readsLine = StagePlan.readsLine(plan.residual());
+    this.columnUnwrap = UnwrappedColumn.soleReader(plan.residual(), groupings);
     this.labels = new LabelGroups<>(wanted, stored -> stored, budget);
     this.outcomes = new LabelGroups<>(wanted, this::outcome, budget);
   }
@@ -112,11 +124,33 @@ public final class PagePipeline {
     if (readsLine) {
       processEach(page, labels.of(page, rows), sink);
     } else {
-      LabelGroups.Groups<Outcome> groups = outcomes.of(page, rows);
-      sink.addGroups(
-          page, new GroupedLines(groups.rows, groups.numbers, groups.count(), groups::result));
+      sink.addGroups(page, group(page, rows));
     }
+
     return rows.count();
+  }
+
+  private GroupedLines group(LinePage page, RowSet rows) {
+    Optional<Stage.Unwrap> unwrap =
+        columnUnwrap.filter(stage -> page.streamLabel(stage.label()).isAbsent());
+    if (unwrap.isEmpty()) {
+      LabelGroups.Groups<Outcome> groups = outcomes.of(page, rows);
+      return lines(groups, i -> groups.result(groups.numbers[i]).value());
+    }
+    String label = unwrap.get().label();
+    UnwrappedColumn values =
+        new UnwrappedColumn(page.metadataLabel(label), unwrap.get().unit(), rows);
+    LabelGroups.Groups<Outcome> groups =
+        outcomes.of(
+            page,
+            rows,
+            name -> name.equals(label) ? values.representatives() : page.metadataLabel(name));
+    return lines(groups, i -> values.value(groups.rows[i]));
+  }
+
+  private static GroupedLines lines(
+      LabelGroups.Groups<Outcome> groups, IntToDoubleFunction values) {
+    return new GroupedLines(groups.rows, groups.numbers, groups.count(), groups::result, values);
   }
 
   private void processEach(

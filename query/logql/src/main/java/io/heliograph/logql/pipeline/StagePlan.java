@@ -57,7 +57,7 @@ record StagePlan(
     };
   }
 
-  private static boolean hasColumn(String label) {
+  static boolean hasColumn(String label) {
     return !LineLabels.isOfErrors(label) && !label.endsWith(LineLabels.SUFFIX);
   }
 

@@ -90,7 +90,8 @@ class RegexGroupsRandomizedTest {
       assertThat(regex.find(padded, 1, padded.length - 1))
           .as("%s in %s", expression, text)
           .isEqualTo(isFound);
-      for (int group = 0; isFound && group < regex.names().size(); group++) {
+      boolean hasGroups = isFound && hasReliableGroups(match);
+      for (int group = 0; hasGroups && group < regex.names().size(); group++) {
         String name = regex.names().get(group);
         assertThat(
                 List.of(Math.max(-1, regex.start(group) - 1), Math.max(-1, regex.end(group) - 1)))
@@ -99,6 +100,13 @@ class RegexGroupsRandomizedTest {
       }
     }
     return RegexSubset.parse(expression, regex.names()).isPresent();
+  }
+
+  /** RE2/J finds groups in a second run on a shortened text, whose end can satisfy $ or \b. */
+  private static boolean hasReliableGroups(Matcher match) {
+    int end = match.end();
+    var _ = match.start(match.groupCount());
+    return match.end() == end;
   }
 
   private String text(boolean isAscii) {

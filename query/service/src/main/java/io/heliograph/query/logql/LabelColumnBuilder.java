@@ -7,6 +7,7 @@ import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.attribute.Values;
+import io.heliograph.storage.count.TypedValue;
 import io.heliograph.storage.count.ValueCodes;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LabelColumnBuilder {
 
-  private record Source(int firstCode, IntFunction<String> texts) {}
+  private record Source(int firstCode, IntFunction<String> texts, IntToDoubleFunction numbers) {}
 
   private final int rowCount;
   private final List<Source> sources = new ArrayList<>();
@@ -57,7 +59,28 @@ final class LabelColumnBuilder {
    * @param texts decodes a value by its number in the source
    */
   int addSource(int valueCount, IntFunction<String> texts) {
-    sources.add(new Source(codeCount, texts));
+    return addSource(valueCount, texts, _ -> Double.NaN);
+  }
+
+  private int addSource(ValueCodes dictionary) {
+    return addSource(
+        dictionary.size(),
+        code -> AttributeTexts.text(dictionary.value(code)),
+        code -> dictionary.entries() == null ? finiteNumber(dictionary.value(code)) : Double.NaN);
+  }
+
+  private static double finiteNumber(TypedValue value) {
+    double number =
+        switch (value.type()) {
+          case INT -> (double) value.number();
+          case DOUBLE -> Double.longBitsToDouble(value.number());
+          default -> Double.NaN;
+        };
+    return Double.isFinite(number) ? number : Double.NaN;
+  }
+
+  private int addSource(int valueCount, IntFunction<String> texts, IntToDoubleFunction numbers) {
+    sources.add(new Source(codeCount, texts, numbers));
     codeCount += valueCount;
     return codeCount - valueCount;
   }
@@ -95,6 +118,15 @@ final class LabelColumnBuilder {
    * @param attributes with as many rows as this column
    */
   void addAttributes(AttributeColumns attributes, String label, Predicate<Bytes> isSource) {
+    List<Bytes> keys = new ArrayList<>();
+    attributes.visitKeys((key, _) -> {
+      if (isSource.test(key)) {
+        keys.add(key);
+      }
+    });
+    if (keys.isEmpty() || (keys.size() == 1 && addSingle(attributes.values(keys.getFirst())))) {
+      return;
+    }
     int firstOfAll = codeCount;
     RowSet ambiguous = RowSet.none(rowCount);
     attributes.forEach(
@@ -109,6 +141,48 @@ final class LabelColumnBuilder {
       attributes.visit(row, new AttributeTexts().into(labels));
       set(row, labels.getOrDefault(label, ""));
     }
+  }
+
+  /**
+   * The usual case: the label has one key with one type. Returns false, without a change, if a row
+   * has several values.
+   */
+  private boolean addSingle(List<Values> byType) {
+    if (byType.size() != 1 || byType.getFirst() instanceof Values.Empty) {
+      return false;
+    }
+    Values values = byType.getFirst();
+    ValueCodes dictionary = new ValueCodes(values);
+    int[] ofValues = new int[values.count()];
+    int unassigned = 0;
+    for (int i = 0; i < ofValues.length; i++) {
+      int code = dictionary.code(i);
+      boolean isEmpty = isEmpty(values.type(), dictionary, code);
+      ofValues[i] = isEmpty ? ValueRows.NOTHING : codeCount + code;
+      unassigned += isEmpty ? 0 : 1;
+    }
+    int[] ofRows = values.rows().carry(ofValues);
+    for (int row = 0; row < rowCount; row++) {
+      // NOTHING is negative, and becomes MISSING.
+      ofRows[row] = Math.max(ofRows[row], LabelColumn.MISSING);
+      unassigned -= Math.min(ofRows[row], 1);
+    }
+    if (unassigned > 0) {
+      return false;
+    }
+    var _ = addSource(dictionary);
+    overwrite(ofRows);
+    return true;
+  }
+
+  /** Sets the rows whose new code is not missing. New codes are greater than all earlier ones. */
+  private void overwrite(int[] newCodes) {
+    if (codes != null) {
+      for (int row = 0; row < rowCount; row++) {
+        newCodes[row] = Math.max(newCodes[row], codes[row]);
+      }
+    }
+    codes = newCodes;
   }
 
   /**
@@ -127,7 +201,7 @@ final class LabelColumnBuilder {
         target[rows[i]] = first + code;
       }
     }
-    var _ = addSource(dictionary.size(), code -> AttributeTexts.text(dictionary.value(code)));
+    var _ = addSource(dictionary);
   }
 
   private static boolean isEmpty(ValueType type, ValueCodes dictionary, int code) {
@@ -162,11 +236,21 @@ final class LabelColumnBuilder {
     for (int row = 0; row < rowCount && isComplete; row++) {
       isComplete = built[row] != LabelColumn.MISSING;
     }
-    return new LabelColumn(codeCount, isComplete, () -> built, this::text);
+    return new LabelColumn(codeCount, isComplete, () -> built, this::text, this::number);
   }
 
-  /** Finds the last source that starts at or before the code. */
   private String text(int code) {
+    Source source = sourceOf(code);
+    return source.texts.apply(code - source.firstCode);
+  }
+
+  private double number(int code) {
+    Source source = sourceOf(code);
+    return source.numbers.applyAsDouble(code - source.firstCode);
+  }
+
+  /** The last source that starts at or before the code. */
+  private Source sourceOf(int code) {
     int low = 0;
     int high = sources.size() - 1;
     while (low < high) {
@@ -177,6 +261,6 @@ final class LabelColumnBuilder {
         high = middle - 1;
       }
     }
-    return sources.get(low).texts.apply(code - sources.get(low).firstCode);
+    return sources.get(low);
   }
 }

@@ -111,6 +111,11 @@ class LogqlRandomizedTest {
                     .toList());
         assertThat(reference.lines()).hasSize(sent);
         checkStreams(api, reference);
+        for (String label : List.of("x", "a", "duration(x)", "bytes(a)")) {
+          String errors = one("", " | __error__=``");
+          checkSeries(
+              api, reference, "max_over_time({} | unwrap " + label + errors + " [7s]) by (a_b)");
+        }
         for (int i = 0; i < QUERIES; i++) {
           checkLines(api, reference, query());
           checkSeries(api, reference, metricQuery());

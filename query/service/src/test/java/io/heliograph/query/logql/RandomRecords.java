@@ -37,6 +37,7 @@ record RandomRecords(SplittableRandom random, boolean hasPlainServices) {
     "GET",
     "1",
     "1.5",
+    "2s",
     "true",
     "",
     "[\"GET\"]",
@@ -94,7 +95,12 @@ record RandomRecords(SplittableRandom random, boolean hasPlainServices) {
     List<KeyValue> attributes = new ArrayList<>();
     for (int i = 0; i < keyCount; i++) {
       if (random.nextInt(4) == 0) {
-        KeyValue attribute = KeyValue.newBuilder().setKey(KEYS[i]).setValue(value(1)).build();
+        // Labels with one key and one type have a path of their own.
+        AnyValue value =
+            hasPlainServices && KEYS[i].equals("a")
+                ? AnyValue.newBuilder().setDoubleValue(random.nextInt(-4, 5) / 2.0).build()
+                : value(1);
+        KeyValue attribute = KeyValue.newBuilder().setKey(KEYS[i]).setValue(value).build();
         attributes.add(random.nextInt(attributes.size() + 1), attribute);
       }
     }
