@@ -18,8 +18,13 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
-        <!-- Closed servers stay reachable, so in a shared JVM a test's free heap would depend on the tests before it. -->
-        <configuration><reuseForks>false</reuseForks></configuration>
+        <configuration>
+          <systemPropertyVariables>
+            <!-- These caches are static and would keep each closed server on the heap; see ClosedServerIT. -->
+            <com.linecorp.armeria.routeCacheSpec>off</com.linecorp.armeria.routeCacheSpec>
+            <com.linecorp.armeria.routeDecoratorCacheSpec>off</com.linecorp.armeria.routeDecoratorCacheSpec>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
     </plugins>
   </build>
