@@ -33,6 +33,9 @@ public final class QueryRace {
   /** Samples of a series per request: the fill is not measured. */
   private static final int FILL_BATCH = 8;
 
+  private static final int BUCKET_SERIES_PER_HOST = 50;
+  private static final int DEFAULT_SERIES_PER_METRIC = 100_000;
+
   private final ServerCommand command;
   private final Otlpload otlpload;
   private final RaceOptions options;
@@ -50,9 +53,11 @@ public final class QueryRace {
    */
   public List<Section> run(Signal signal, Path directory) throws IOException, InterruptedException {
     RaceTable table = new RaceTable();
+    List<String> settings = settings(signal);
+    settings.forEach(setting -> table.addNote("Heliograph ran with `" + setting + "`."));
     try (Closer peers = Closer.create();
         ServerUnderTest heliograph =
-            ServerUnderTest.start(command, directory.resolve("heliograph"), List.of())) {
+            ServerUnderTest.start(command, directory.resolve("heliograph"), settings)) {
       List<Competitor> servers = new ArrayList<>(List.of(Competitor.of(heliograph, signal)));
       for (Peer peer : Peer.of(signal)) {
         if (peer.isInstalled()) {
@@ -80,6 +85,14 @@ public final class QueryRace {
       }
       return sections;
     }
+  }
+
+  /** None, unless the default limit would drop series and so make the queries cheaper. */
+  private List<String> settings(Signal signal) {
+    long buckets = size(Signal.METRICS) * BUCKET_SERIES_PER_HOST;
+    return signal == Signal.METRICS && buckets > DEFAULT_SERIES_PER_METRIC
+        ? List.of("--set=metrics.max-series-per-metric=" + buckets)
+        : List.of();
   }
 
   /** Fills the servers that are still empty, and returns the time of the newest data. */
