@@ -30,6 +30,8 @@ final class LogsPage {
     parts.put(WHOLE_PAGE, List.of(rows, histogram, facets, patterns));
     List<Figure> figures = new ArrayList<>();
     List<String> notes = new ArrayList<>();
+    notes.add(
+        "Facets and patterns are estimated from a sample, as in the UI; the histogram is exact.");
     for (Map.Entry<String, List<HttpQuery>> part : parts.entrySet()) {
       String name = part.getKey();
       try {

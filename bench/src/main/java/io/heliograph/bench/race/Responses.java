@@ -19,10 +19,12 @@ final class Responses {
   /**
    * Checks a response of any API that the benchmarks call.
    *
-   * @throws IOException if it is empty, has warnings, or is marked as partial
+   * @throws IOException if it is empty or partial
    */
   static void requireComplete(byte[] body) throws IOException {
     boolean hasValues = false;
+    boolean isMarkedComplete = false;
+    String warning = "";
     try (JsonParser parser = JSON.createParser(body)) {
       for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
         if (token != JsonToken.FIELD_NAME) {
@@ -37,12 +39,18 @@ final class Responses {
             throw new IOException("empty response");
           }
           if (!isEmpty && name.equals("warnings")) {
-            throw new IOException("partial response: " + parser.getText());
+            warning = parser.getText();
           }
+        } else if (name.equals("complete")) {
+          isMarkedComplete = value == JsonToken.VALUE_TRUE;
         } else if (name.equals("status") && parser.getText().equals("PARTIAL")) {
           throw new IOException("partial response");
         }
       }
+    }
+    // Sampled facets and patterns have a warning, but are complete.
+    if (!warning.isEmpty() && !isMarkedComplete) {
+      throw new IOException("partial response: " + warning);
     }
     if (!hasValues) {
       throw new IOException("empty response");

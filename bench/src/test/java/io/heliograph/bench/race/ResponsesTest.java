@@ -13,6 +13,7 @@ final class ResponsesTest {
   @ValueSource(
       strings = {
         "{'status':'success','warnings':[],'data':{'result':[{'metric':{},'values':[[1,'2']]}]}}",
+        "{'total':'1','statistics':{'complete':true,'warnings':['sampled']}}",
         "{'series':[{'labels':[],'samples':[{'value':1}]}]}",
         "{'count(*)':'1'}\n{'count(*)':'2'}\n"
       })
