@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.logql.literal.JsonCursor;
 import io.heliograph.logql.literal.JsonCursor.Kind;
-import io.heliograph.storage.filter.EscapedText;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -41,7 +40,7 @@ final class JsonPaths {
   private void object() {
     cursor.enter();
     while (cursor.nextKey()) {
-      keys.addLast(EscapedText.decode(line, cursor.start(), cursor.stop()));
+      keys.addLast(cursor.decoded());
       if (cursor.kind() == Kind.OBJECT) {
         object();
       } else {

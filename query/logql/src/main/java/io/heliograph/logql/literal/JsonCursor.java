@@ -66,6 +66,11 @@ public final class JsonCursor {
     return stop;
   }
 
+  /** The last key or string, with its escapes decoded. */
+  public String decoded() {
+    return EscapedText.decode(text, start, stop);
+  }
+
   /** The byte that comes next. */
   public int position() {
     return at;
