@@ -112,20 +112,11 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /**
-   * Shows the records that match, one after the other in order, however many there are.
+   * Passes the records that pass a test to a visitor, in order, however many there are.
    *
-   * @param visitor reads what it needs of a record's page while it has it
-   * @throws IllegalArgumentException as {@link #search}
-   */
-  public AnswerStatistics scan(
-      String tenant, LogScan scan, SearchBudget budget, RecordsInOrder.Visitor visitor) {
-    return read(tenant, budget, reads -> reads.scan(scan, visitor));
-  }
-
-  /**
-   * The same for a caller that tests the records itself: the scan's filter only chooses pages.
-   *
+   * @param scan its filter only chooses pages
    * @param test runs on several pages at once
+   * @param visitor reads what it needs of a record's page while it has it
    * @throws IllegalArgumentException as {@link #search}
    */
   public AnswerStatistics scan(

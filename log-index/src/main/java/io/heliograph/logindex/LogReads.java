@@ -52,13 +52,6 @@ final class LogReads {
     };
   }
 
-  AnswerStatistics scan(LogScan scan, RecordsInOrder.Visitor visitor) {
-    RecordSource source = new RecordSource(snapshot, budget);
-    RecordsInOrder.show(
-        source, RecordQuery.of(scan.filter(), scan.range(), order(scan.order())), visitor);
-    return source.statistics();
-  }
-
   AnswerStatistics scan(LogScan scan, RecordPredicate test, RecordsInOrder.Visitor visitor) {
     RecordSource source = new RecordSource(snapshot, budget);
     RecordQuery pages = RecordQuery.wholePages(scan.filter(), scan.range(), order(scan.order()));

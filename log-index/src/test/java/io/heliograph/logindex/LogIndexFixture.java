@@ -5,7 +5,10 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Lanes;
 import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.logindex.answer.AnswerStatistics;
 import io.heliograph.logindex.answer.LogRecordId;
+import io.heliograph.logindex.search.PageMatcher;
+import io.heliograph.logindex.search.RecordsInOrder;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -234,5 +237,17 @@ final class LogIndexFixture implements AutoCloseable {
       }
     }
     return found;
+  }
+
+  /** Visits the records that match the filter of a scan. */
+  AnswerStatistics scan(LogScan scan, SearchBudget budget, RecordsInOrder.Visitor visitor) {
+    PageMatcher matcher = PageMatcher.of(scan.filter());
+    return index()
+        .scan(
+            TENANT,
+            scan,
+            (page, rows, _) -> rows.and(matcher.match(page, budget)),
+            budget,
+            visitor);
   }
 }

@@ -161,16 +161,13 @@ class LogIndexRandomizedTest {
     int wanted = random.nextInt(1, expected.size() + 2);
     List<LogRecordId> shown = new ArrayList<>();
     AnswerStatistics statistics =
-        fixture
-            .index()
-            .scan(
-                LogIndexFixture.TENANT,
-                scan,
-                fixture.budget(),
-                (page, row) -> {
-                  shown.add(new LogRecordId(0, page.offset(row), page.index(row)));
-                  return shown.size() < wanted;
-                });
+        fixture.scan(
+            scan,
+            fixture.budget(),
+            (page, row) -> {
+              shown.add(new LogRecordId(0, page.offset(row), page.index(row)));
+              return shown.size() < wanted;
+            });
     assertThat(statistics.warnings()).isEmpty();
     assertThat(shown)
         .as("%s", scan)

@@ -430,7 +430,7 @@ class LogIndexTest {
     try (SearchBudget budget = new SearchBudget(limits, fixture.memory, fixture.clock::nanoTime)) {
       LogScan needles =
           new LogScan(TimeRange.ALL, SearchBox.filter("needle"), LogSearch.Order.NEWEST_FIRST);
-      assertThatThrownBy(() -> fixture.index().scan(TENANT, needles, budget, (record, row) -> true))
+      assertThatThrownBy(() -> fixture.scan(needles, budget, (record, row) -> true))
           .isInstanceOf(CapacityExceededException.class);
     }
   }

@@ -69,14 +69,6 @@ final class BodyColumns {
     out.end();
   }
 
-  boolean showText(int row, TextSink sink) {
-    boolean isText = types.of(row) == ValueType.STRING;
-    if (isText) {
-      show(page.bytes(RecordColumns.BODY_TEXT), types.rank(row), sink);
-    }
-    return isText;
-  }
-
   Bytes encoded(int row) {
     WireWriter out = new WireWriter();
     write(row, out);

@@ -178,11 +178,6 @@ public final class RecordPage implements ColumnResolver {
     return bodies;
   }
 
-  /** Shows the body of a row if it is a text; false if it is something else or nothing. */
-  public boolean showBodyText(int row, TextSink sink) {
-    return bodies().showText(row, sink);
-  }
-
   /** The body of a row as an encoded AnyValue; empty if it has none. */
   public Bytes body(int row) {
     return bodies().encoded(row);
