@@ -13,6 +13,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -25,6 +26,10 @@ import java.util.regex.Pattern;
  * came from and what was expected.
  */
 public final class Settings {
+
+  /** The only sizes that may be 0. */
+  private static final Set<ConfigKey> DISABLED_BY_ZERO =
+      Set.of(ConfigKey.QUERY_COLUMN_CACHE_SIZE, ConfigKey.QUERY_RESULT_CACHE_SIZE);
 
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[^:\\s]+):(\\d{1,5})");
@@ -181,7 +186,10 @@ public final class Settings {
   }
 
   public long sizeBytes(ConfigKey key) {
-    return sizeBytes(key, value(key).text());
+    String text = value(key).text();
+    return DISABLED_BY_ZERO.contains(key) && TextFiles.strip(text).equals("0")
+        ? 0
+        : sizeBytes(key, text);
   }
 
   private long sizeBytes(ConfigKey key, String text) {

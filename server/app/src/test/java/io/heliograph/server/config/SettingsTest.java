@@ -36,6 +36,14 @@ class SettingsTest {
   }
 
   @Test
+  void zero_disables_the_query_caches() throws IOException {
+    Settings settings = fromFile("query.column-cache-size: 0\nquery.result-cache-size: 0");
+
+    assertThat(settings.sizeBytes(ConfigKey.QUERY_COLUMN_CACHE_SIZE)).isZero();
+    assertThat(settings.sizeBytes(ConfigKey.QUERY_RESULT_CACHE_SIZE)).isZero();
+  }
+
+  @Test
   void environment_wins_over_the_file() throws IOException {
     Settings settings =
         Settings.resolve(
