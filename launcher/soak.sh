@@ -11,7 +11,7 @@ power of a simulated machine N times (100000), and finds after each that what wa
 exactly once. What is done is kept in target/soak: a run that was stopped goes on there. The result is
 written to bench/results/soak.md.
 
-Then it runs the unit tests with new seeds, each fuzzer, and the slow checks of the UI.
+Then it runs the Java tests with new seeds, each fuzzer, and the slow checks of the UI.
 
 Then three zones, each with a Kafka broker and a server in a network namespace, are cut off, killed,
 paused and emptied in turn; how soon the others go on is written to bench/results/zones.md. That needs
