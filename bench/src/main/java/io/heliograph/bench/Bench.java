@@ -26,6 +26,7 @@ import picocli.CommandLine.Command;
       HostileCommand.class,
       QueriesCommand.class,
       DashboardCommand.class,
+      RemoteWriteCommand.class,
       DetectionCommand.class,
       GaugesCommand.class,
       AllCommand.class

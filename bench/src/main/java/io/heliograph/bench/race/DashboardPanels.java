@@ -92,8 +92,14 @@ final class DashboardPanels {
 
   private static HttpQuery request(String root, Panel panel, long now) {
     RaceQuery query = new RaceQuery("", panel.text(), "", panel.stepSeconds());
-    // Grafana aligns only Prometheus range queries to their step.
-    long end = panel.signal() == METRICS && !query.isInstant() ? now - now % STEP_SECONDS : now;
-    return HttpQuery.ofHeliograph(root, panel.signal(), query, new Seconds(end - DAY, end));
+    // Grafana aligns both ends of a Prometheus range to the step, and the start of a Loki range.
+    long aligned = query.isInstant() ? now : now - now % STEP_SECONDS;
+    Seconds range =
+        switch (panel.signal()) {
+          case METRICS -> new Seconds(aligned - DAY, aligned);
+          case LOGS -> new Seconds(aligned - DAY, now);
+          case TRACES -> new Seconds(now - DAY, now);
+        };
+    return HttpQuery.ofHeliograph(root, panel.signal(), query, range);
   }
 }
