@@ -77,7 +77,7 @@ public final class Chart {
     Arrays.fill(fewer, Double.NaN);
     for (int i = 0; i < values.length; i++) {
       int column = (int) ((long) i * columns / values.length);
-      if (!(fewer[column] >= values[i])) {
+      if (Double.isNaN(fewer[column]) || values[i] > fewer[column]) {
         fewer[column] = values[i];
       }
     }

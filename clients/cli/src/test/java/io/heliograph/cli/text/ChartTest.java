@@ -24,6 +24,7 @@ class ChartTest {
   void chart_with_fewer_columns_keeps_peaks() {
     double[] values = new double[1_000];
     values[501] = 5;
+    values[502] = Double.NaN;
 
     Chart fitted = new Chart(values).fitted(10);
 
