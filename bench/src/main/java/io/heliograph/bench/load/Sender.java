@@ -49,8 +49,10 @@ final class Sender implements Callable<@Nullable Void> {
   private void send(int request) throws IOException, InterruptedException {
     byte[] payload = source.request(request);
     long dueNanos = pace.awaitDue(source.items(request));
-    while (target.send(source.signal(), payload, lane) == OtlpTarget.Outcome.PUSHED_BACK
-        && !pace.isOver()) {
+    while (target.send(source.signal(), payload, lane) == OtlpTarget.Outcome.PUSHED_BACK) {
+      if (pace.isOver()) {
+        return;
+      }
       pushedBack++;
       TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
     }
