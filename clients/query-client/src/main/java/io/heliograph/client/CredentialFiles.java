@@ -29,12 +29,12 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Reads tokens, certificates and keys. An error names the file and nothing that is in it.
- * Thread-safe.
+ * Reads tokens, certificates and keys from files. Error messages name the file but never include
+ * its content. Thread-safe.
  */
 final class CredentialFiles {
 
-  /** Several times the authorities of a whole system. */
+  /** Several times the size of a system's CA bundle. */
   private static final int MAX_BYTES = 4 << 20;
 
   private static final Pattern CERTIFICATE =
@@ -49,7 +49,7 @@ final class CredentialFiles {
 
   private CredentialFiles() {}
 
-  /** UTF-8, or what a byte order mark says. */
+  /** Reads a file as UTF-8, or as UTF-16 if it has a UTF-16 byte order mark. */
   static String text(Path file) throws IOException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
@@ -134,8 +134,8 @@ final class CredentialFiles {
   }
 
   /**
-   * PKCS #8 is a version, the algorithm, and the key in its older form (RFC 5208). The algorithm is
-   * the first part of the public key (RFC 5280).
+   * Wraps a PKCS #1 or SEC 1 key in PKCS #8, which consists of a version, the algorithm and the
+   * original key (RFC 5208). The algorithm is copied from the start of the public key (RFC 5280).
    */
   private static byte[] pkcs8(byte[] key, PublicKey certified) {
     byte[] info = certified.getEncoded();

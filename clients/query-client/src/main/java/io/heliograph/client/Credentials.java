@@ -12,8 +12,7 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a client proves who it is, and whom it trusts. Immutable: files are read at once. No text of
- * it and no error has the token or the key.
+ * A client's token, client certificate and trusted certificate authorities (CAs). Immutable: files are read immediately. The token and the key never appear in the string form or in error messages.
  *
  * {@snippet :
  * Credentials credentials =
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Credentials {
 
-  /** No token and no certificate; the authorities of the system. */
+  /** No token and no client certificate. Trusts the system's CAs. */
   public static final Credentials NONE = new Credentials(null, List.of(), List.of());
 
   private static final Pattern TOKEN = Pattern.compile("[!-~]+");
@@ -40,9 +39,9 @@ public final class Credentials {
   }
 
   /**
-   * With a token that each call shows; white space around it is left out.
+   * Returns a copy that sends a bearer token with each call. Surrounding white space is stripped.
    *
-   * @throws IllegalArgumentException if no header can hold it
+   * @throws IllegalArgumentException if the token is not one word of printable ASCII
    */
   public Credentials withToken(String secret) {
     String stripped = secret.strip();
@@ -55,7 +54,7 @@ public final class Credentials {
     return new Credentials(stripped, authorities, certificate);
   }
 
-  /** The same from a file that has nothing else. */
+  /** Returns a copy that sends the token in {@code file}. The file must contain only the token. */
   public Credentials withTokenFile(Path file) throws IOException {
     try {
       return withToken(CredentialFiles.text(file));
@@ -65,30 +64,30 @@ public final class Credentials {
   }
 
   /**
-   * Trusts the authorities in a file instead of the system's.
+   * Returns a copy that trusts the CAs in a file instead of the system's CAs.
    *
-   * @param file certificates as PEM
+   * @param file the CA certificates, in PEM format
    */
   public Credentials withAuthorities(Path file) throws IOException {
     return new Credentials(token, CredentialFiles.authorities(file), certificate);
   }
 
   /**
-   * With a certificate for a server that asks for one.
+   * Returns a copy with a client certificate for mutual TLS (mTLS).
    *
-   * @param chainFile the client's certificate and then those above it, as PEM
-   * @param keyFile its private key as PEM, not encrypted: PKCS #8, PKCS #1 or SEC 1
+   * @param chainFile the client certificate followed by its issuers, in PEM format
+   * @param keyFile the unencrypted private key in PEM format: PKCS #8, PKCS #1 or SEC 1
    */
   public Credentials withCertificate(Path chainFile, Path keyFile) throws IOException {
     return new Credentials(token, authorities, CredentialFiles.certificate(chainFile, keyFile));
   }
 
-  /** The value of the header Authorization. */
+  /** Returns the value of the Authorization header, or empty if there is no token. */
   Optional<String> authorization() {
     return Optional.ofNullable(token).map(secret -> "Bearer " + secret);
   }
 
-  /** Whether it has something that only TLS has a use for. */
+  /** Returns whether CAs or a client certificate are set, which implies TLS. */
   boolean isForTls() {
     return !authorities.isEmpty() || !certificate.isEmpty();
   }

@@ -148,12 +148,9 @@ import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
 /**
- * A connection to a Heliograph server. Thread-safe; the creator closes it.
+ * A connection to a Heliograph server. Thread-safe; the caller must close it.
  *
- * <p>Calls block and throw {@link io.grpc.StatusRuntimeException}: NOT_FOUND for something that
- * doesn't exist, INVALID_ARGUMENT with the field and the expected value, UNAVAILABLE where nothing
- * listens or TLS fails, UNAUTHENTICATED and PERMISSION_DENIED for {@link Credentials} that will not
- * do. Long answers come as {@link Parts}. This prints the log records of the latest failed traces:
+ * <p>Calls block and throw {@link io.grpc.StatusRuntimeException}: NOT_FOUND if the requested item does not exist, INVALID_ARGUMENT for an invalid request, UNAVAILABLE if the server is unreachable or TLS fails, and UNAUTHENTICATED or PERMISSION_DENIED for invalid or insufficient {@link Credentials}. Streamed responses are returned as {@link Parts}. This example prints the log records of the latest failed traces:
  *
  * {@snippet :
  * try (HeliographClient client = HeliographClient.connect("127.0.0.1:4319", Options.DEFAULT)) {
@@ -209,18 +206,18 @@ public final class HeliographClient implements AutoCloseable {
   }
 
   /**
-   * How to read.
+   * Options that apply to every call.
    *
-   * @param tenant whose data; empty for the default tenant
-   * @param isStrong whether reads wait until everything acknowledged before them is searchable
-   * @param principal who changes documents; empty to say nothing
+   * @param tenant the tenant; empty for the default tenant
+   * @param isStrong whether reads wait until all previously acknowledged data is searchable
+   * @param principal the name to record as the author of document changes; empty to send none
    */
   public record Options(Optional<String> tenant, boolean isStrong, Optional<String> principal) {
 
-    /** The default tenant, fresh within a second. */
+    /** The default tenant with eventual consistency: new data is normally visible within 1 s. */
     public static final Options DEFAULT = new Options(Optional.empty(), false);
 
-    /** Of somebody who does not say who he is. */
+    /** Creates options without a principal. */
     public Options(Optional<String> tenant, boolean isStrong) {
       this(tenant, isStrong, Optional.empty());
     }
@@ -235,7 +232,10 @@ public final class HeliographClient implements AutoCloseable {
       return metadata;
     }
 
-    /** Metadata is ASCII: other characters are percent-encoded, and so is what looks like that. */
+    /**
+     * Percent-encodes non-printable and non-ASCII characters and the percent sign, because gRPC
+     * metadata must be ASCII.
+     */
     private static String encoded(String name) {
       return ENCODED
           .matcher(name)
@@ -244,17 +244,17 @@ public final class HeliographClient implements AutoCloseable {
   }
 
   /**
-   * Makes a client; it connects at the first call.
+   * Creates a client, which connects on the first call.
    *
-   * @param address of the query port: {@code HOST:PORT}, or a URL with http or https
+   * @param address the server's query port: {@code HOST:PORT}, or an http or https URL
    */
   public static HeliographClient connect(String address, Options options) {
     return connect(address, options, Credentials.NONE);
   }
 
   /**
-   * The same for a server with TLS or authentication. {@code HOST:PORT} alone means TLS if the
-   * credentials have authorities or a certificate.
+   * Creates a client for a server with TLS or authentication. A plain {@code HOST:PORT} uses TLS if
+   * the credentials include CAs or a client certificate.
    */
   public static HeliographClient connect(String address, Options options, Credentials credentials) {
     Matcher url = URL.matcher(address);
@@ -273,20 +273,20 @@ public final class HeliographClient implements AutoCloseable {
   }
 
   /**
-   * Makes a client on a channel of the caller's.
+   * Creates a client on an existing channel.
    *
-   * @param channel is closed with the client
+   * @param channel the channel, which is closed with the client
    */
   public static HeliographClient on(ManagedChannel channel, Options options) {
     return new HeliographClient(channel, options, "", true);
   }
 
   /**
-   * A client on the same connection that shows somebody else's credential instead of this one's. It
-   * needs no closing and ends with this one.
+   * Returns a client that shares this connection but sends a different credential. The returned
+   * client need not be closed, and stops working when this client is closed.
    *
-   * @param authorization the value of the header Authorization; empty to show nothing
-   * @throws IllegalArgumentException if it is not printable ASCII
+   * @param authorization the value of the Authorization header; empty to send none
+   * @throws IllegalArgumentException if the value is not printable ASCII
    */
   public HeliographClient withAuthorization(String authorization) {
     if (!HEADER_VALUE.matcher(authorization).matches()) {
@@ -344,29 +344,31 @@ public final class HeliographClient implements AutoCloseable {
     return with(AdminServiceGrpc.newBlockingStub(channel));
   }
 
-  /** A trace, part by part; the last part has the statistics. */
+  /** Streams a trace. The last message contains the query statistics. */
   public Parts<GetTraceResponse> trace(String traceId) {
     GetTraceRequest request = GetTraceRequest.newBuilder().setTraceId(traceId).build();
     return new Parts<>(() -> traces().getTrace(request));
   }
 
-  /** The critical path: the spans that a trace waited for, without a gap. */
+  /** Returns the critical path: the sequence of spans that determined the trace's duration. */
   public GetCriticalPathResponse criticalPath(String traceId) {
     return traces()
         .getCriticalPath(GetCriticalPathRequest.newBuilder().setTraceId(traceId).build());
   }
 
-  /** A trace beside another one or others of its kind. */
+  /** Compares a trace with another trace or with a set of similar traces. */
   public CompareTracesResponse compareTraces(CompareTracesRequest request) {
     return traces().compareTraces(request);
   }
 
-  /** The spans of a trace beside all spans of their operations. */
+  /** Ranks each span of a trace against all spans of the same operation. */
   public RankSpansResponse rankSpans(RankSpansRequest request) {
     return traces().rankSpans(request);
   }
 
-  /** All traces that match, page by page; the request's limit is the size of a page. */
+  /**
+   * Returns all matching traces, fetching pages on demand. The request's limit is the page size.
+   */
   public Iterator<TraceSummary> searchTraces(SearchTracesRequest request) {
     Iterable<SearchTracesResponse> pages = () -> tracePages(request);
     return StreamSupport.stream(pages.spliterator(), false)
@@ -374,12 +376,12 @@ public final class HeliographClient implements AutoCloseable {
         .iterator();
   }
 
-  /** The same as pages, which say whether they are whole. */
+  /** Returns all matching traces as pages. Each page reports whether it is complete. */
   public Iterator<SearchTracesResponse> tracePages(SearchTracesRequest request) {
     return new TracePages(page -> traces().searchTraces(page), request);
   }
 
-  /** Series that a TraceQL query makes of spans. */
+  /** Evaluates a TraceQL metrics query. */
   public QueryTraceMetricsResponse traceMetrics(QueryTraceMetricsRequest request) {
     return traces().queryTraceMetrics(request);
   }
@@ -392,62 +394,65 @@ public final class HeliographClient implements AutoCloseable {
     return traces().listOperations(request);
   }
 
-  /** Rate, errors and durations of operations. */
+  /** Returns the rate, errors and duration (RED metrics) of operations. */
   public GetOperationMetricsResponse operationMetrics(GetOperationMetricsRequest request) {
     return traces().getOperationMetrics(request);
   }
 
-  /** Which services call each other. */
+  /** Returns the graph of calls between services. */
   public GetServiceGraphResponse serviceGraph(GetServiceGraphRequest request) {
     return traces().getServiceGraph(request);
   }
 
-  /** The attributes that spans have. */
+  /** Lists span attribute keys. */
   public ListAttributeKeysResponse attributeKeys(ListAttributeKeysRequest request) {
     return traces().listAttributeKeys(request);
   }
 
-  /** The most frequent values of an attribute of spans. */
+  /** Lists the most frequent values of a span attribute. */
   public ListAttributeValuesResponse attributeValues(ListAttributeValuesRequest request) {
     return traces().listAttributeValues(request);
   }
 
-  /** Log records, part by part; the last part has the cursor and the statistics. */
+  /** Streams one page of log records. The last message contains the cursor and the statistics. */
   public Parts<SearchLogsResponse> searchLogs(SearchLogsRequest request) {
     return new Parts<>(() -> logs().searchLogs(request));
   }
 
-  /** All log records that match, page by page; the request's limit is the size of a page. */
+  /**
+   * Streams all matching log records, fetching pages on demand. The request's limit is the page
+   * size.
+   */
   public Parts<SearchLogsResponse> searchAllLogs(SearchLogsRequest request) {
     return new Parts<>(() -> new LogPages(page -> logs().searchLogs(page), request));
   }
 
-  /** The answer to a LogQL query: lines, part by part, or series in the only part. */
+  /** Evaluates a LogQL query. Lines are streamed; series are returned in a single message. */
   public Parts<QueryLogsResponse> queryLogs(QueryLogsRequest request) {
     return new Parts<>(() -> logs().queryLogs(request));
   }
 
-  /** Log records as they arrive, until the answer is closed. */
+  /** Streams new log records (live tail) until the response is closed. */
   public Parts<TailLogsResponse> tailLogs(TailLogsRequest request) {
     return new Parts<>(() -> logs().tailLogs(request));
   }
 
-  /** The lines of a LogQL query as they arrive, until the answer is closed. */
+  /** Streams new lines of a LogQL query (live tail) until the response is closed. */
   public Parts<TailLogLinesResponse> tailLogLines(TailLogLinesRequest request) {
     return new Parts<>(() -> logs().tailLogLines(request));
   }
 
-  /** The kinds of messages among the matching log records. */
+  /** Groups the matching log records into message patterns. */
   public GetLogPatternsResponse logPatterns(GetLogPatternsRequest request) {
     return logs().getLogPatterns(request);
   }
 
-  /** The most frequent values of fields of the matching log records. */
+  /** Returns the most frequent field values among the matching log records. */
   public GetLogFacetsResponse logFacets(GetLogFacetsRequest request) {
     return logs().getLogFacets(request);
   }
 
-  /** The attributes that log records have. */
+  /** Lists log record attribute keys. */
   public ListLogFieldsResponse logFields(ListLogFieldsRequest request) {
     return logs().listLogFields(request);
   }
@@ -456,107 +461,107 @@ public final class HeliographClient implements AutoCloseable {
     return metrics().listMetrics(request);
   }
 
-  /** Series with their points, part by part; the last part has the statistics. */
+  /** Streams series with their data points. The last message contains the query statistics. */
   public Parts<GetSeriesResponse> series(GetSeriesRequest request) {
     return new Parts<>(() -> metrics().getSeries(request));
   }
 
-  /** The value of a PromQL expression. */
+  /** Evaluates a PromQL expression. */
   public QueryResponse queryMetrics(QueryRequest request) {
     return metrics().query(request);
   }
 
-  /** Everything known of a trace: spans, log records, exemplars, metrics, then a summary. */
+  /** Streams a trace's spans, log records, exemplars and metrics, followed by a summary. */
   public Parts<CorrelateResponse> correlate(CorrelateRequest request) {
     return new Parts<>(() -> correlation().correlate(request));
   }
 
-  /** From a log record to its trace and its neighbours. */
+  /** Returns a log record's trace and the surrounding log records. */
   public CorrelateLogRecordResponse correlateLogRecord(CorrelateLogRecordRequest request) {
     return correlation().correlateLogRecord(request);
   }
 
-  /** From series to traces and log records. */
+  /** Returns the traces and log records related to the selected series. */
   public CorrelateSeriesResponse correlateSeries(CorrelateSeriesRequest request) {
     return correlation().correlateSeries(request);
   }
 
-  /** The changes in a range of time against an earlier one. */
+  /** Compares a time range with an earlier one and returns the changes. */
   public GetChangesResponse changes(GetChangesRequest request) {
     return correlation().getChanges(request);
   }
 
-  /** By which attributes two sets of spans or log records differ. */
+  /** Returns the attributes that distinguish two sets of spans or log records. */
   public ExplainResponse explain(ExplainRequest request) {
     return correlation().explain(request);
   }
 
-  /** Past and open incidents. */
+  /** Lists closed and open incidents. */
   public ListIncidentsResponse incidents(ListIncidentsRequest request) {
     return detection().listIncidents(request);
   }
 
-  /** An incident with its history. */
+  /** Returns an incident with its history. */
   public GetIncidentResponse incident(String id) {
     return detection().getIncident(GetIncidentRequest.newBuilder().setId(id).build());
   }
 
-  /** Says what an incident was; the detection learns from it. */
+  /** Records feedback on an incident, which anomaly detection uses to adjust itself. */
   public LabelIncidentResponse labelIncident(LabelIncidentRequest request) {
     return detection().labelIncident(request);
   }
 
-  /** The usual values beside the observed ones. */
+  /** Returns anomaly detection's baseline together with the observed values. */
   public GetExpectationResponse expectation(GetExpectationRequest request) {
     return detection().getExpectation(request);
   }
 
-  /** The usual values of a PromQL expression's series beside the observed ones. */
+  /** Returns the baseline and the observed values for the series of a PromQL expression. */
   public GetSeriesExpectationResponse seriesExpectation(GetSeriesExpectationRequest request) {
     return detection().getSeriesExpectation(request);
   }
 
-  /** How well the detection does, by service. */
+  /** Returns the quality of anomaly detection, by service. */
   public GetDetectionHealthResponse detectionHealth() {
     return detection().getDetectionHealth(GetDetectionHealthRequest.getDefaultInstance());
   }
 
-  /** Puts another model of the detection on trial, or ends a trial one way or the other. */
+  /** Starts, advances or ends the trial of a candidate anomaly detection model, or rolls back. */
   public ChangeModelResponse changeModel(ChangeModelRequest request) {
     return detection().changeModel(request);
   }
 
-  /** A document that is kept on the server, such as a dashboard. */
+  /** Returns a stored document, such as a dashboard. */
   public GetDocumentResponse document(GetDocumentRequest request) {
     return documentStub().getDocument(request);
   }
 
-  /** Which documents there are. */
+  /** Lists documents. */
   public ListDocumentsResponse documents(ListDocumentsRequest request) {
     return documentStub().listDocuments(request);
   }
 
-  /** Makes or changes a document; ABORTED if somebody was faster. */
+  /** Creates or updates a document. Fails with ABORTED on a version conflict. */
   public PutDocumentResponse putDocument(PutDocumentRequest request) {
     return documentStub().putDocument(request);
   }
 
-  /** Deletes a document, whose versions stay. */
+  /** Deletes a document. Its version history is kept. */
   public DeleteDocumentResponse deleteDocument(DeleteDocumentRequest request) {
     return documentStub().deleteDocument(request);
   }
 
-  /** The last versions of a document. */
+  /** Lists the latest versions of a document. */
   public ListDocumentVersionsResponse documentVersions(ListDocumentVersionsRequest request) {
     return documentStub().listDocumentVersions(request);
   }
 
-  /** Changes of documents as they are made, until the answer is closed. */
+  /** Streams document changes until the response is closed. */
   public Parts<DocumentInfo> watchDocuments(WatchDocumentsRequest request) {
     return new Parts<>(() -> documentStub().watchDocuments(request));
   }
 
-  /** Makes a secret or gives it another value, which no call answers. */
+  /** Creates or updates a secret. No API call returns a secret's value. */
   public PutSecretResponse putSecret(PutSecretRequest request) {
     return secretStub().putSecret(request);
   }
@@ -565,12 +570,12 @@ public final class HeliographClient implements AutoCloseable {
     return secretStub().deleteSecret(request);
   }
 
-  /** The names of the secrets. */
+  /** Lists the names of the secrets. */
   public ListSecretsResponse secrets() {
     return secretStub().listSecrets(ListSecretsRequest.getDefaultInstance());
   }
 
-  /** Makes a note on a time or a time range. */
+  /** Creates a note (chart annotation) for a time or a time range. */
   public CreateNoteResponse createNote(CreateNoteRequest request) {
     return noteStub().createNote(request);
   }
@@ -583,37 +588,37 @@ public final class HeliographClient implements AutoCloseable {
     return noteStub().deleteNote(request);
   }
 
-  /** The notes that overlap a range. */
+  /** Lists the notes that overlap a time range. */
   public ListNotesResponse notes(ListNotesRequest request) {
     return noteStub().listNotes(request);
   }
 
-  /** When a rule would have had alerts. */
+  /** Evaluates a rule on past data and returns when it would have fired. */
   public PreviewRuleResponse previewRule(PreviewRuleRequest request) {
     return alertStub().previewRule(request);
   }
 
-  /** Sends a test message to a receiver of alerts. */
+  /** Sends a test notification to an alert receiver. */
   public TestReceiverResponse testReceiver(TestReceiverRequest request) {
     return alertStub().testReceiver(request);
   }
 
-  /** Who the server takes the caller for; it answers this without a credential too. */
+  /** Returns the caller's identity as the server sees it. Also works without a credential. */
   public GetIdentityResponse identity() {
     return access().getIdentity(GetIdentityRequest.getDefaultInstance());
   }
 
-  /** Makes a token. No other answer has its secret. */
+  /** Creates a token. Only this response contains the token's secret. */
   public CreateTokenResponse createToken(CreateTokenRequest request) {
     return access().createToken(request);
   }
 
-  /** The tokens whose tenants the caller administers. */
+  /** Lists the tokens of the tenants that the caller administers. */
   public ListTokensResponse tokens() {
     return access().listTokens(ListTokensRequest.getDefaultInstance());
   }
 
-  /** Ends a token at once. */
+  /** Revokes a token immediately. */
   public RevokeTokenResponse revokeToken(RevokeTokenRequest request) {
     return access().revokeToken(request);
   }
@@ -622,32 +627,32 @@ public final class HeliographClient implements AutoCloseable {
     return admin().getStatus(GetStatusRequest.getDefaultInstance());
   }
 
-  /** How a query would be answered. */
+  /** Returns a query's execution plan. */
   public GetQueryPlanResponse queryPlan(GetQueryPlanRequest request) {
     return admin().getQueryPlan(request);
   }
 
-  /** Queries that took long or were cut short, the latest first. */
+  /** Lists queries that were slow or stopped early, newest first. */
   public ListSlowQueriesResponse slowQueries(ListSlowQueriesRequest request) {
     return admin().listSlowQueries(request);
   }
 
-  /** Waits until everything acknowledged is durable in the stores. */
+  /** Waits until all acknowledged data is durable in the stores. */
   public void flush() {
     var _ = admin().flush(FlushRequest.getDefaultInstance());
   }
 
-  /** Deletes spans for good. */
+  /** Permanently deletes spans. */
   public DeleteSpansResponse deleteSpans(DeleteSpansRequest request) {
     return admin().deleteSpans(request);
   }
 
-  /** Deletes data points for good. */
+  /** Permanently deletes data points. */
   public DeleteDataPointsResponse deleteDataPoints(DeleteDataPointsRequest request) {
     return admin().deleteDataPoints(request);
   }
 
-  /** Deletes log records for good. */
+  /** Permanently deletes log records. */
   public DeleteLogRecordsResponse deleteLogRecords(DeleteLogRecordsRequest request) {
     return admin().deleteLogRecords(request);
   }

@@ -6,12 +6,12 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * The parts of all pages of found log records; a page is asked for when the one before is used up.
- * Confined to one thread.
+ * Iterates over the response messages of all pages of a log search. The next page is requested once
+ * the current page has been consumed. Confined to one thread.
  */
 final class LogPages implements Iterator<SearchLogsResponse> {
 
-  /** One call of the service. */
+  /** Requests one page from the server. */
   @FunctionalInterface
   interface Search {
     Iterator<SearchLogsResponse> page(SearchLogsRequest request);
@@ -21,7 +21,9 @@ final class LogPages implements Iterator<SearchLogsResponse> {
   private final SearchLogsRequest request;
   private Iterator<SearchLogsResponse> page;
 
-  /** Of the next page; empty where there is none, or where the last part has not come. */
+  /**
+   * The next page's cursor. Empty on the last page, and until a page's last message has been read.
+   */
   private String cursor = "";
 
   LogPages(Search search, SearchLogsRequest request) {

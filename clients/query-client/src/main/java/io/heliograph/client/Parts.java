@@ -5,10 +5,10 @@ import java.util.Iterator;
 import java.util.function.Supplier;
 
 /**
- * An answer that comes part by part; each is fetched when it is asked for. An answer that is not
- * read to its end must be closed, which cancels the call: the server then stops working on it.
+ * A streamed response whose messages are fetched on demand. A response that is not read to the end
+ * must be closed, which cancels the call and stops the query on the server.
  *
- * <p>One thread reads. Any thread may close; a reader that waits is then told CANCELLED.
+ * <p>Only one thread may read. Any thread may close; a blocked reader then fails with CANCELLED.
  */
 public final class Parts<T> implements Iterator<T>, AutoCloseable {
 
@@ -16,7 +16,8 @@ public final class Parts<T> implements Iterator<T>, AutoCloseable {
   private final Iterator<T> parts;
 
   /**
-   * @param call gives the answers; its calls, made now or when it is read, end with this
+   * @param call supplies the messages; closing this object cancels all its gRPC calls, including
+   *     those made later during iteration
    */
   Parts(Supplier<Iterator<T>> call) {
     this.parts = inContext(call);

@@ -18,15 +18,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A live tail that outlasts its server: it connects again, to each of some servers on one log in
- * turn, and goes on from its cursor, so that no record is missed or repeated. Confined to one
- * thread.
+ * A live tail that survives server failures. It reconnects to the given servers in round-robin
+ * order and resumes from its cursor, so no record is lost or repeated. The servers must share one
+ * ingest log. Confined to one thread.
  *
- * @param <T> its messages
+ * @param <T> the response message type
  */
 public final class ResumingTail<T> {
 
-  /** The statuses of a broken connection, and of a server that stops, is behind or is full. */
+  /** Retryable status codes: a broken connection, or a stopping, lagging or overloaded server. */
   private static final Set<Status.Code> TRANSIENT =
       Set.of(
           Status.Code.UNAVAILABLE,
@@ -41,23 +41,23 @@ public final class ResumingTail<T> {
 
   private String cursor = "";
 
-  /** Since the last message. */
+  /** The number of failed attempts since the last message. */
   private int failures;
 
   /**
-   * @param silence after which a server is taken to be gone
-   * @param pause after every server has failed
+   * @param silence the time without a message after which a server is considered down
+   * @param pause the backoff after all servers have failed
    */
   record Timing(Duration silence, Duration pause) {
 
-    /** Three heartbeats are missing by then. */
+    /** The timeout allows for three missed heartbeats. */
     static final Timing DEFAULT = new Timing(Duration.ofSeconds(16), Duration.ofSeconds(1));
   }
 
-  /** Is told when records stop coming, and when they come again. */
+  /** Receives a callback when the tail is interrupted and when it resumes. */
   public interface Listener {
 
-    /** Once for each interruption, however many attempts it takes. */
+    /** Called once per interruption, regardless of the number of reconnection attempts. */
     void interrupted(Status why);
 
     void resumed();
@@ -72,7 +72,7 @@ public final class ResumingTail<T> {
     this.timing = timing;
   }
 
-  /** Of log records, from now on. */
+  /** Creates a tail of new log records. */
   public static ResumingTail<TailLogsResponse> of(TailLogsRequest request) {
     return of(request, Timing.DEFAULT);
   }
@@ -85,7 +85,7 @@ public final class ResumingTail<T> {
         timing);
   }
 
-  /** Of the lines of a LogQL query, from now on. */
+  /** Creates a tail of the new lines of a LogQL query. */
   public static ResumingTail<TailLogLinesResponse> of(TailLogLinesRequest request) {
     return new ResumingTail<>(
         (client, cursor) ->
@@ -95,11 +95,13 @@ public final class ResumingTail<T> {
   }
 
   /**
-   * Hands messages to {@code reader}, even ones without records, until it returns false.
+   * Passes each message to {@code reader}, including messages without records, until the reader
+   * returns false.
    *
-   * @param servers each makes a new client, which is closed here: a new connection lets a load
-   *     balancer choose another server
-   * @throws StatusRuntimeException if the request is refused, or no server lets the tail begin
+   * @param servers each supplier creates a new client, which this method closes; a new connection
+   *     lets a load balancer choose another server
+   * @throws StatusRuntimeException if the request is rejected, or the tail cannot start on any
+   *     server
    */
   public void follow(
       List<Supplier<HeliographClient>> servers, Listener listener, Predicate<T> reader)
@@ -129,7 +131,10 @@ public final class ResumingTail<T> {
     throw Status.UNAVAILABLE.withDescription("the server ended the tail").asRuntimeException();
   }
 
-  /** A server that has given a cursor sends heartbeats; a network that is cut sends nothing. */
+  /**
+   * Waits for the next message. A server sends heartbeats once it has sent a cursor, so a timeout
+   * after that means that the connection is lost.
+   */
   private Optional<T> next(Parts<T> parts) {
     CompletableFuture<Boolean> isSilent = new CompletableFuture<>();
     if (!cursor.isEmpty()) {

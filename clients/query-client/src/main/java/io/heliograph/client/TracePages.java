@@ -5,10 +5,10 @@ import io.heliograph.api.v1.SearchTracesResponse;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/** Pages of found traces, each fetched when it is asked for. Confined to one thread. */
+/** Iterates over the pages of a trace search, fetching each on demand. Confined to one thread. */
 final class TracePages implements Iterator<SearchTracesResponse> {
 
-  /** One call of the service. */
+  /** Requests one page from the server. */
   @FunctionalInterface
   interface Search {
     SearchTracesResponse page(SearchTracesRequest request);

@@ -1,8 +1,8 @@
 /**
- * The Java client of the query API.
+ * The Java client for the query API.
  *
- * <p>Starting point: {@link io.heliograph.client.HeliographClient}. Answers are the API's own
- * messages; streams and pages are iterators that fetch as they are read.
+ * <p>Start with {@link io.heliograph.client.HeliographClient}. Responses are the API's protobuf
+ * messages. Streamed and paginated results are iterators that fetch on demand.
  */
 @NullMarked
 package io.heliograph.client;
