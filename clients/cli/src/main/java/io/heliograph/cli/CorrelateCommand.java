@@ -72,7 +72,7 @@ final class CorrelateCommand extends ServerCommand {
     output.flush();
   }
 
-  /** Telemetry is OTLP JSON, everything else the API's. */
+  /** Formats spans and metrics as OTLP JSON, and other messages as the API's JSON. */
   private static String json(CorrelateResponse part) {
     return switch (part.getPartCase()) {
       case SPANS -> OtlpJson.traces(part.getSpans().getResourceSpansList());

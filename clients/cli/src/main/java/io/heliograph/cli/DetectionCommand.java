@@ -40,7 +40,7 @@ final class DetectionCommand extends ServerCommand {
       this.action = action;
     }
 
-    /** As it is typed. */
+    /** Returns the name used on the command line. */
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);

@@ -9,13 +9,13 @@ import io.heliograph.cli.option.ServerOptions;
 import picocli.CommandLine;
 
 /**
- * A call that failed, as one line for its user.
+ * Reports a failed call to the user in one line.
  *
- * @param command that made it
+ * @param command the command that made the call
  */
 record Failure(Status status, CommandLine command) {
 
-  /** Says it and returns the exit status. */
+  /** Prints the error and returns the exit status. */
   int report() {
     new Notices(command.getErr()).say(server().advice().on(status).orElseGet(this::message));
     return switch (status.getCode()) {
@@ -30,7 +30,7 @@ record Failure(Status status, CommandLine command) {
     String message = description == null ? status.getCode().name() : description;
     return switch (status.getCode()) {
       case NOT_FOUND, INVALID_ARGUMENT -> message;
-      // The server's own refusals have no cause; a connection's errors have one.
+      // A status sent by the server has no cause; a connection error has one.
       case UNAVAILABLE ->
           status.getCause() == null
               ? "not available: " + message

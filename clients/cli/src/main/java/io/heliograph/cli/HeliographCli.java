@@ -27,11 +27,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The terminal client. */
+/** The entry point of the command-line client. */
 @Command(name = "heliograph", description = "Asks a Heliograph server.")
 public final class HeliographCli {
 
-  /** Held, or its level would be forgotten: gRPC's messages come as statuses too. */
+  /**
+   * A strong reference, so that garbage collection does not reset the log level. gRPC logging is
+   * off because its errors are also reported as statuses.
+   */
   private static final Logger GRPC_LOGGER = Logger.getLogger("io.grpc");
 
   @Option(
@@ -46,15 +49,14 @@ public final class HeliographCli {
   /** Runs a command and exits with its status. */
   public static void main(String[] arguments) {
     GRPC_LOGGER.setLevel(Level.OFF);
-    // Lines that rules log for a server's operator are in their results here, so nobody misses
-    // them.
+    // Hide SLF4J's own warnings. Rule results already include the messages that rules log.
     System.setProperty("slf4j.internal.verbosity", "ERROR");
     CommandLine commandLine = commandLine(Environment.ofProcess());
     commandLine.setOut(standardOutput());
     System.exit(commandLine.execute(arguments));
   }
 
-  /** System.out would hide that nobody reads it any more. */
+  /** Bypasses System.out, which would swallow the error from a closed pipe. */
   private static PrintWriter standardOutput() {
     return new PrintWriter(
         new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), StandardCharsets.UTF_8));

@@ -46,7 +46,7 @@ final class IncidentsCommand extends ServerCommand {
       this.verdict = verdict;
     }
 
-    /** As it is typed. */
+    /** Returns the name used on the command line. */
     @Override
     public String toString() {
       return name().toLowerCase(java.util.Locale.ROOT);

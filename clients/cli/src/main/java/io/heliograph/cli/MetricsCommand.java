@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
     description = "Lists metrics, shows the series of one, or evaluates PromQL.")
 final class MetricsCommand extends ServerCommand {
 
-  /** As applications name their metrics; anything else is an expression. */
+  /** Matches an OTLP metric name. Any other input is a PromQL expression. */
   private static final Pattern NAME = Pattern.compile("[\\p{L}_:][\\p{L}\\p{N}_:./-]*");
 
   private static final Duration USUAL_RANGE = Duration.ofHours(1);
@@ -91,7 +91,7 @@ final class MetricsCommand extends ServerCommand {
         output.notices().say("no metric: " + query + " (expected: one that 'metrics' lists)");
         return ExitStatus.NOT_FOUND;
       }
-      // A name that Prometheus gave is an expression here.
+      // A Prometheus-style metric name is evaluated as an expression.
       return evaluate(client, query);
     }
   }
@@ -106,7 +106,7 @@ final class MetricsCommand extends ServerCommand {
     return output.found(answer.getMetricsCount(), "no metrics have arrived");
   }
 
-  /** Returns whether there are any. */
+  /** Prints a metric's series and returns whether any exist. */
   private boolean printSeries(HeliographClient client, String metric) {
     GetSeriesRequest request =
         GetSeriesRequest.newBuilder()
@@ -147,7 +147,7 @@ final class MetricsCommand extends ServerCommand {
     return ExitStatus.found(answer.getSeriesCount() > 0);
   }
 
-  /** At one time, unless a time since when is given. */
+  /** Builds a range query if a time range or step is given, and an instant query otherwise. */
   private QueryRequest request(String expression) {
     QueryRequest.Builder request = QueryRequest.newBuilder().setQuery(expression);
     TimeRange bounded = range.boundedRange(USUAL_RANGE);

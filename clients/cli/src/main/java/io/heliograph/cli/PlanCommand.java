@@ -20,9 +20,9 @@ import picocli.CommandLine.Parameters;
     description = "Tells how a query would be answered, and how much would be read for it.")
 final class PlanCommand extends ServerCommand {
 
-  /** In which a query can be written. */
+  /** A query language. */
   enum Language {
-    /** The search box of logs. */
+    /** The log search syntax. */
     SEARCH(QueryLanguage.QUERY_LANGUAGE_SEARCH),
     TRACEQL(QueryLanguage.QUERY_LANGUAGE_TRACEQL),
     LOGQL(QueryLanguage.QUERY_LANGUAGE_LOGQL),

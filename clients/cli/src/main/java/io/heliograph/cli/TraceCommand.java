@@ -51,7 +51,7 @@ final class TraceCommand extends ServerCommand {
     }
   }
 
-  /** OTLP is the JSON form of a trace. */
+  /** Prints the trace as OTLP JSON, its only JSON format. */
   private void printOtlp(HeliographClient client) {
     List<ResourceSpans> spans = new ArrayList<>();
     try (Parts<GetTraceResponse> parts = client.trace(traceId)) {

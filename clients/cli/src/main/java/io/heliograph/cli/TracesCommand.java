@@ -56,7 +56,7 @@ final class TracesCommand extends ServerCommand {
       Iterator<SearchTracesResponse> pages = client.tracePages(request());
       int left = limit;
       boolean areMore = true;
-      // Each page is a table of its own, so that however many there are, one is held.
+      // Print one table per page, so that only one page is in memory at a time.
       while (areMore && left > 0) {
         SearchTracesResponse page = pages.next();
         List<TraceSummary> traces =

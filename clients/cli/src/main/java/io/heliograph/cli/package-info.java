@@ -1,10 +1,10 @@
 /**
- * The terminal client: a command a class.
+ * The command-line client, with one class per command.
  *
- * <p>Starting point: {@link io.heliograph.cli.HeliographCli}. A command turns its options into a
- * request, asks with {@code query-client} and leaves it to {@link io.heliograph.cli.view} how the
- * answer is shown. Results go to standard output, all else to standard error; {@link
- * io.heliograph.cli.option.ExitStatus} tells how a command ended. Confined to the main thread.
+ * <p>Start with {@link io.heliograph.cli.HeliographCli}. A command builds a request from its
+ * options, sends it with {@code query-client}, and renders the response with {@link
+ * io.heliograph.cli.view}. Results go to standard output and all other messages to standard error.
+ * {@link io.heliograph.cli.option.ExitStatus} lists the exit statuses. Confined to the main thread.
  */
 @NullMarked
 package io.heliograph.cli;

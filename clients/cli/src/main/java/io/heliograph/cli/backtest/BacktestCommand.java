@@ -37,13 +37,13 @@ import picocli.CommandLine.TypeConversionException;
             + " it is wrong. Nothing is changed on the server.")
 public final class BacktestCommand implements Callable<Integer> {
 
-  /** As much as is learned from. */
+  /** The length of the history used for training. */
   private static final long STORED_SECONDS = 28 * 86_400;
 
-  /** At most the last two weeks are judged; earlier data is only learned from. */
+  /** At most the last two weeks are evaluated. Earlier data is used only for training. */
   private static final long JUDGED_SECONDS = 14 * 86_400;
 
-  /** Steps may still change for so long. */
+  /** Steps newer than this may still change. */
   private static final long OPEN_SECONDS = 60;
 
   private final Environment environment;
@@ -127,7 +127,7 @@ public final class BacktestCommand implements Callable<Integer> {
     return ExitStatus.FOUND;
   }
 
-  /** Alerts as comma-separated values; one that is open has no close. */
+  /** Writes alerts as CSV. The close time of an open alert is empty. */
   private static void writeAlerts(Path file, List<ServiceAlert> alerts) throws IOException {
     StringBuilder text = new StringBuilder("unix_seconds_open,unix_seconds_close,service\n");
     for (ServiceAlert alert : alerts) {
@@ -165,7 +165,7 @@ public final class BacktestCommand implements Callable<Integer> {
     return ExitStatus.FOUND;
   }
 
-  /** Settings of a model that is compared: the present ones with some changed. */
+  /** Parses a candidate model's settings, given as overrides of the standard settings. */
   static final class CandidateConverter implements ITypeConverter<DetectorSettings> {
 
     @Override

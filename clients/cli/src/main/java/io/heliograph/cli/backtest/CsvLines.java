@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of a file of comma-separated values, perhaps compressed, after one that names them. */
+/** Reads the lines of a CSV file that has a header line and may be gzip-compressed. */
 final class CsvLines implements AutoCloseable {
 
   private static final int BUFFER_BYTES = 1 << 16;
@@ -28,7 +28,7 @@ final class CsvLines implements AutoCloseable {
   }
 
   /**
-   * @param header that the first line must be
+   * @param header the expected first line
    */
   static CsvLines open(Path file, String header) throws IOException {
     InputStream bytes = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES);
@@ -49,7 +49,7 @@ final class CsvLines implements AutoCloseable {
     }
   }
 
-  /** Returns the next line that isn't empty; null after the last. */
+  /** Returns the next non-empty line, or null at the end of the file. */
   @Nullable String next() throws IOException {
     String text;
     do {

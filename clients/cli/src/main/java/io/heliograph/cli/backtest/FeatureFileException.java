@@ -3,9 +3,7 @@ package io.heliograph.cli.backtest;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/**
- * A file that isn't as it should be. The message names the file, the line and what was expected.
- */
+/** Thrown for a malformed feature file. The message names the file, line and expected content. */
 final class FeatureFileException extends IOException {
 
   private static final long serialVersionUID = 1;

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Steps as files in a directory: {@code features.csv.gz} or {@code features.csv} has what was
- * counted, {@code calls.csv} who calls whom and {@code deploys.csv} new versions; the last two may
- * be absent.
+ * Reads steps from the files in a directory. {@code features.csv.gz} or {@code features.csv}
+ * contains the span counts, {@code calls.csv} the calls between services, and {@code deploys.csv}
+ * the deployments. The last two files are optional.
  */
 final class FeatureFiles implements StepSource {
 
@@ -32,7 +32,7 @@ final class FeatureFiles implements StepSource {
 
   private record Deploy(long unixSeconds, String service) {}
 
-  /** One line of features. */
+  /** One line of the features file. */
   private record Row(long unixSeconds, Step.Counts counts) {}
 
   private FeatureFiles(Path features, List<Step.Call> calls, List<Deploy> deploys) {
@@ -95,7 +95,7 @@ final class FeatureFiles implements StepSource {
         return seconds;
       }
     } catch (NumberFormatException e) {
-      // Said below.
+      // Reported by the exception below.
     }
     throw lines.wrong(line, "seconds since 1970 that are a multiple of " + Step.SECONDS);
   }
@@ -121,7 +121,7 @@ final class FeatureFiles implements StepSource {
   }
 
   /**
-   * @throws FeatureFileException if a line isn't as it should be
+   * @throws FeatureFileException if a line is malformed
    */
   @Override
   public void forEach(Consumer<Step> consumer) throws IOException {
@@ -143,7 +143,7 @@ final class FeatureFiles implements StepSource {
     }
   }
 
-  /** The name of an operation may have commas. */
+  /** Parses the next row. An operation name may contain commas. */
   private @Nullable Row next(CsvLines lines, long last) throws IOException {
     String line = lines.next();
     if (line == null) {
@@ -175,7 +175,7 @@ final class FeatureFiles implements StepSource {
     }
   }
 
-  /** Each is made once: there are millions of lines and few operations. */
+  /** Interns operations, because there are millions of lines but few distinct operations. */
   private Operation operation(String line, int service, int end) {
     return operations.computeIfAbsent(
         line.substring(service + 1, end),

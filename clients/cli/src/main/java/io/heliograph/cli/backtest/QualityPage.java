@@ -2,7 +2,7 @@ package io.heliograph.cli.backtest;
 
 import java.util.List;
 
-/** The tables of a backtest as a page that needs nothing else. */
+/** Renders a backtest's tables as a self-contained HTML page. */
 final class QualityPage {
 
   private static final String HEAD =

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The results of a backtest, as rows: faults by size, then services by traffic.
+ * A backtest's results as table rows: faults by size, and services by traffic.
  *
- * @param models names, each with its quality
+ * @param models the model names, in the same order as the qualities
  */
 record QualityTables(List<String> models, List<Quality> qualities) {
 
-  /** How much of each fault was found. */
+  /** Returns the detection count and median delay for each fault size. */
   List<List<String>> faults() {
     List<List<String>> rows = new ArrayList<>();
     for (String size : qualities.getFirst().bySize().keySet()) {
@@ -28,7 +28,7 @@ record QualityTables(List<String> models, List<Quality> qualities) {
     return rows;
   }
 
-  /** The same by traffic, with false alerts; the last row is of all services. */
+  /** Returns recall and false alerts by traffic class. The last row covers all services. */
   List<List<String>> services() {
     List<List<String>> rows = new ArrayList<>();
     for (Quality.Traffic traffic : Quality.Traffic.values()) {

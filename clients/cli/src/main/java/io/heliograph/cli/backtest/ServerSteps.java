@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The steps that a server has stored as series, asked for in parts of some hours. */
+/** Reads steps from a server's span metrics, querying a few hours at a time. */
 final class ServerSteps implements StepSource {
 
   private static final long NANOS = 1_000_000_000L;
 
-  /** Three hours have 1,080 steps; an answer with some hundred operations is a few megabytes. */
+  /** Three hours are 1,080 steps, so a response for a few hundred operations is a few megabytes. */
   private static final int PART_SECONDS = 3 * 3_600;
 
   private static final String OPERATIONS = "sum by (service, span_name, span_kind) (%s)";
@@ -46,13 +46,13 @@ final class ServerSteps implements StepSource {
     private double sumLogMillis;
   }
 
-  /** Takes a value of an operation in a step. */
+  /** Adds a sample value to an operation's sums for one step. */
   private interface Adder {
     void add(Sums sums, double value);
   }
 
   /**
-   * @param fromUnixSeconds a multiple of ten seconds, and so is the other
+   * @param fromUnixSeconds the start time; both times must be multiples of ten seconds
    */
   ServerSteps(HeliographClient client, long fromUnixSeconds, long toUnixSeconds) {
     this.client = client;
@@ -60,7 +60,7 @@ final class ServerSteps implements StepSource {
     this.toUnixSeconds = toUnixSeconds;
   }
 
-  /** By when there was any call, to the part. */
+  /** Returns the start of the first three-hour range that contains a call, or 0 if none does. */
   @Override
   public long firstUnixSeconds() {
     String any = "count(increase(traces_spanmetrics_calls_total[" + PART_SECONDS + "s]))";
@@ -141,7 +141,9 @@ final class ServerSteps implements StepSource {
         .toList();
   }
 
-  /** Versions that are seen for the first time, unless that is where the data begin. */
+  /**
+   * Treats each newly seen version as a deployment, except for versions at the start of the data.
+   */
   private Map<Long, List<Step.Deploy>> deploys(long from, long to) {
     Map<Long, List<Step.Deploy>> deploys = new TreeMap<>();
     boolean isFirst = versions.isEmpty();
@@ -160,7 +162,7 @@ final class ServerSteps implements StepSource {
     return deploys;
   }
 
-  /** At the end of each step. */
+  /** Evaluates a query at the end of each step. */
   private List<QueriedSeries> series(String query, long from, long to) {
     QueryRequest request =
         QueryRequest.newBuilder()

@@ -4,15 +4,15 @@ import io.heliograph.detection.Step;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** Steps of the past. */
+/** A source of historical steps. */
 interface StepSource {
 
-  /** When the first step begins, or any time before it; 0 if there is none. */
+  /** Returns a time at or before the start of the first step, or 0 if there are no steps. */
   long firstUnixSeconds() throws IOException;
 
-  /** When the last step begins; 0 if there is none. */
+  /** Returns the start of the last step, or 0 if there are no steps. */
   long lastUnixSeconds() throws IOException;
 
-  /** Hands over each step in the order of time. */
+  /** Passes each step to the consumer in time order. */
   void forEach(Consumer<Step> consumer) throws IOException;
 }

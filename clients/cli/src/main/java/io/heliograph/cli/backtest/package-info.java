@@ -1,6 +1,6 @@
 /**
- * {@code heliograph backtest}: what the detection would have found in the past. {@link
- * io.heliograph.cli.backtest.BacktestCommand} is the command.
+ * {@code heliograph backtest}: evaluates anomaly detection on historical data. Start with {@link
+ * io.heliograph.cli.backtest.BacktestCommand}.
  */
 @NullMarked
 package io.heliograph.cli.backtest;

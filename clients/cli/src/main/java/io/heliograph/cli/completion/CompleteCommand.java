@@ -89,7 +89,7 @@ public final class CompleteCommand extends ServerCommand {
         .map(Metric::getName);
   }
 
-  /** Fields with a colon, and behind the colon values. */
+  /** Completes a field name, or the field's value after a colon. */
   private Stream<String> ofLogs(HeliographClient client) {
     int colon = word.indexOf(':');
     if (colon < 0) {
@@ -106,7 +106,7 @@ public final class CompleteCommand extends ServerCommand {
         .flatMap(facet -> values(field + ":", facet.getValuesList()));
   }
 
-  /** Attributes with an equals sign, and behind it values. */
+  /** Completes an attribute key, or the attribute's value after an equals sign. */
   private Stream<String> ofSpans(HeliographClient client) {
     int equals = word.indexOf('=');
     if (equals < 0) {
@@ -125,7 +125,7 @@ public final class CompleteCommand extends ServerCommand {
     return values(key + "=", client.attributeValues(request.build()).getValuesList());
   }
 
-  /** The values without blanks, which would make several words. */
+  /** Omits values with spaces, which the shell would split into several words. */
   private static Stream<String> values(String prefix, List<AttributeValue> values) {
     return values.stream()
         .map(value -> Texts.value(value.getValue()))

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
     })
 public final class CompletionCommand implements Callable<Integer> {
 
-  /** Whose script is a resource of its name. */
+  /** A supported shell. Its completion script is a resource named after it. */
   enum Shell {
     BASH,
     ZSH,
@@ -82,7 +82,7 @@ public final class CompletionCommand implements Callable<Integer> {
     return command.name() + ":" + plain(command.usageMessage().description());
   }
 
-  /** {@code COMMAND:OPTION:DESCRIPTION}, a line an option. */
+  /** Returns one {@code COMMAND:OPTION:DESCRIPTION} line per option. */
   private static String options(CommandSpec command) {
     return command.options().stream()
         .map(CompletionCommand::option)
@@ -94,7 +94,7 @@ public final class CompletionCommand implements Callable<Integer> {
     return option.longestName() + ":" + plain(option.description());
   }
 
-  /** The first line, without what means something in the scripts' quotation marks. */
+  /** Returns the first line, without characters that are special in the scripts' quoted strings. */
   private static String plain(String[] description) {
     return description.length == 0 ? "" : description[0].replaceAll("[':\\\\]", "");
   }

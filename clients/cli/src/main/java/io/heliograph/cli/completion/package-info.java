@@ -1,9 +1,9 @@
 /**
- * Completion of what is typed into a shell.
+ * Shell completion.
  *
- * <p>Starting point: {@link io.heliograph.cli.completion.CompletionCommand} prints a script that
- * knows commands and options; the names that only a server knows it asks {@link
- * io.heliograph.cli.completion.CompleteCommand} for. Confined to the main thread.
+ * <p>{@link io.heliograph.cli.completion.CompletionCommand} prints a script that lists the commands
+ * and options. The script calls {@link io.heliograph.cli.completion.CompleteCommand} to fetch names
+ * from the server, such as services and attributes. Confined to the main thread.
  */
 @NullMarked
 package io.heliograph.cli.completion;

@@ -3,7 +3,7 @@ package io.heliograph.cli.document;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Who changes something. */
+/** The option that names the author of a change. */
 public final class Author {
 
   @Option(

@@ -10,7 +10,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Which document a command is about. */
+/** The arguments that select a document. */
 final class DocumentChoice {
 
   private static final String USUAL_KIND = "dashboard";
@@ -33,12 +33,12 @@ final class DocumentChoice {
         .build();
   }
 
-  /** As it is typed. */
+  /** Formats a key as it is written on the command line. */
   static String text(DocumentKey key) {
     return key.getKind() + "/" + key.getName();
   }
 
-  /** The document as it is; empty if there is none. */
+  /** Returns the document's latest version, or empty if the document does not exist. */
   Optional<GetDocumentResponse> newest(HeliographClient client) {
     try {
       return Optional.of(client.document(GetDocumentRequest.newBuilder().setKey(key()).build()));

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code heliograph documents [WORD...]}, and what is done with one of them. */
+/** {@code heliograph documents [WORD...]}, and the parent of the document subcommands. */
 @Command(
     name = "documents",
     description = "Lists dashboards and other documents on the server; reads and changes them.")
@@ -46,7 +46,7 @@ public final class DocumentsCommand extends ServerCommand {
     super(environment);
   }
 
-  /** The command with those below it. */
+  /** Creates the command with its subcommands. */
   public static CommandLine of(Environment environment) {
     return new CommandLine(new DocumentsCommand(environment))
         .addSubcommand(new GetCommand(environment))

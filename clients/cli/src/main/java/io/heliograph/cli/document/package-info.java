@@ -1,8 +1,8 @@
 /**
- * Commands for documents that are kept on the server, such as dashboards.
+ * Commands for documents stored on the server, such as dashboards.
  *
- * <p>Starting point: {@link io.heliograph.cli.document.DocumentsCommand}. Each command is used
- * once, on the main thread.
+ * <p>Start with {@link io.heliograph.cli.document.DocumentsCommand}. Each command is used once, on
+ * the main thread.
  */
 @NullMarked
 package io.heliograph.cli.document;

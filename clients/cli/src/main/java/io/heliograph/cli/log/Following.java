@@ -10,14 +10,14 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
- * Prints records as they arrive, until the printer is full, whichever server has them.
+ * Prints a live tail until the printer's limit is reached, failing over between servers.
  *
- * @param servers on one log; tried in turn
+ * @param servers servers that share one ingest log, tried in round-robin order
  */
 record Following(List<Supplier<HeliographClient>> servers, LogPrinter printer)
     implements ResumingTail.Listener {
 
-  /** By the language of the search box. */
+  /** Tails a query in the log search syntax. */
   void records(String query) throws InterruptedException {
     ResumingTail.of(TailLogsRequest.newBuilder().setQuery(query).build())
         .follow(
@@ -31,7 +31,7 @@ record Following(List<Supplier<HeliographClient>> servers, LogPrinter printer)
             });
   }
 
-  /** By LogQL. */
+  /** Tails a LogQL query. */
   void lines(String query) throws InterruptedException {
     ResumingTail.of(TailLogLinesRequest.newBuilder().setQuery(query).build())
         .follow(

@@ -15,7 +15,7 @@ import io.heliograph.cli.view.QueriedValues;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prints log records in the chosen form, up to a limit. */
+/** Prints log records in the selected format, up to a limit. */
 final class LogPrinter {
 
   private final OutputOptions output;
@@ -24,7 +24,7 @@ final class LogPrinter {
   private long printed;
 
   /**
-   * @param hasIds whether a record's line ends with its ID
+   * @param hasIds whether to end each line with the record's ID
    */
   LogPrinter(OutputOptions output, long limit, boolean hasIds) {
     this.output = output;
@@ -48,7 +48,7 @@ final class LogPrinter {
     return output;
   }
 
-  /** Returns whether there was room for all of them. */
+  /** Prints a batch and returns whether all its records fit within the limit. */
   boolean print(LogBatch batch) {
     int room = room(batch.getEntriesCount());
     List<LogEntry> entries = batch.getEntriesList().subList(0, room);
@@ -74,9 +74,9 @@ final class LogPrinter {
   }
 
   /**
-   * The same for lines of LogQL.
+   * Prints LogQL lines and returns whether all of them fit within the limit.
    *
-   * @param streams that the lines refer to
+   * @param streams the streams that the lines refer to
    */
   boolean print(List<QueriedLine> lines, List<LogLabels> streams) {
     int room = room(lines.size());
@@ -92,7 +92,7 @@ final class LogPrinter {
     return room == lines.size();
   }
 
-  /** Prints series that were made of lines; the limit is of lines and does not count. */
+  /** Prints the result of a LogQL metric query. The line limit does not apply. */
   void printSeries(QueryLogsResponse answer) {
     List<QueriedSeries> series = answer.getMetrics().getSeriesList();
     printed += series.size();
@@ -105,7 +105,7 @@ final class LogPrinter {
     return room;
   }
 
-  /** A batch of one record: all that a line needs to be understood without the others. */
+  /** Returns a self-contained batch with one record and its resource and scope. */
   static LogBatch alone(LogBatch batch, LogEntry entry) {
     return LogBatch.newBuilder()
         .addEntries(entry.toBuilder().setResourceIndex(0).setScopeIndex(0))

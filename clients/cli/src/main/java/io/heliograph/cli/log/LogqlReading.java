@@ -14,14 +14,14 @@ import io.heliograph.client.HeliographClient;
 import io.heliograph.client.Parts;
 import java.time.Duration;
 
-/** Reads lines, or series made of lines, by LogQL. */
+/** Runs a LogQL log or metric query and prints the result. */
 record LogqlReading(
     HeliographClient client, RangeOptions range, LogPrinter printer, Terminal terminal) {
 
   private static final int MAX_LINES = 10_000;
   private static final Duration USUAL_RANGE = Duration.ofHours(1);
 
-  /** Prints what is there. */
+  /** Queries stored data and prints the result. */
   void find(String query, boolean isOldestFirst) {
     QueryLogsRequest.Builder request =
         QueryLogsRequest.newBuilder()

@@ -7,12 +7,12 @@ import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.client.HeliographClient;
 import io.heliograph.client.Parts;
 
-/** Reads log records by the language of the search box. */
+/** Runs a query in the log search syntax and prints the result. */
 record SearchReading(HeliographClient client, RangeOptions range, LogPrinter printer) {
 
   private static final int MAX_PAGE = 10_000;
 
-  /** Prints what is there. */
+  /** Queries stored data and prints the result. */
   void find(String query, boolean isOldestFirst) {
     SearchLogsRequest request =
         SearchLogsRequest.newBuilder()

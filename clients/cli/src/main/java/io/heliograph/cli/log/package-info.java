@@ -1,8 +1,7 @@
 /**
- * The command {@code logs}: log records of the search box's language and lines of LogQL, found or
- * followed.
+ * The {@code logs} command, which searches or tails logs with the log search syntax or LogQL.
  *
- * <p>Starting point: {@link io.heliograph.cli.log.LogsCommand}. Confined to the main thread.
+ * <p>Start with {@link io.heliograph.cli.log.LogsCommand}. Confined to the main thread.
  */
 @NullMarked
 package io.heliograph.cli.log;

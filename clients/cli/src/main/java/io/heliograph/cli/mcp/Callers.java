@@ -9,18 +9,19 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The callers over HTTP. Each asks the server with its own credential, never with one of this
- * process: every user of the machine reaches the port. Thread-safe.
+ * Authenticates HTTP callers. Each caller queries the server with its own credential, never with
+ * this process's credential, because every local user can reach the port. Thread-safe.
  *
- * @param client stays the creator's
+ * @param client a client that the creator must close
  */
 record Callers(HeliographClient client, Function<HeliographClient, Toolbox> tools) {
 
   /**
-   * The tools that ask in a caller's name.
+   * Returns tools that query the server on behalf of a caller.
    *
-   * @param authorization the value of his header; empty if he has none
-   * @return empty if the server requires authentication and does not know him
+   * @param authorization the caller's Authorization header; empty if absent
+   * @return empty if the header is malformed, or the server requires authentication and rejects the
+   *     caller
    */
   Optional<Toolbox> toolsOf(String authorization) {
     HeliographClient caller;
@@ -32,7 +33,10 @@ record Callers(HeliographClient client, Function<HeliographClient, Toolbox> tool
     return isRefused(caller) ? Optional.empty() : Optional.of(tools.apply(caller));
   }
 
-  /** A server that is away or older refuses nobody here; it still decides each call of a tool. */
+  /**
+   * Returns false if the server is unavailable or too old to report identities. The server still
+   * authorizes each tool call.
+   */
   private static boolean isRefused(HeliographClient caller) {
     try {
       GetIdentityResponse identity = caller.identity();

@@ -18,11 +18,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the messages of the protocol. Thread-safe.
+ * Handles MCP messages. Thread-safe.
  *
- * <p>The protocol has two generations. Until 2025 a client began with a handshake; since 2026-07-28
- * each request names its version. No request here depends on one before it, so a connection may mix
- * them, and both transports serve both.
+ * <p>The protocol has two generations. In versions up to 2025, a client starts with a handshake.
+ * Since version 2026-07-28, each request states its version. No request depends on an earlier one,
+ * so a connection may mix the generations, and both transports support both.
  */
 final class Dispatcher {
 
@@ -38,11 +38,11 @@ final class Dispatcher {
   private final VersionedServer versionedServer;
 
   /**
-   * Who has sent a message.
+   * The sender of a message.
    *
-   * @param tools that ask in the caller's name; asked for when a tool begins
-   * @param open the requests that the caller may cancel
-   * @param headers empty if the transport has none
+   * @param tools supplies tools that act on behalf of the caller; invoked when a tool call starts
+   * @param open the in-flight requests that the caller may cancel
+   * @param headers the HTTP headers; empty if the transport has none
    */
   record Caller(Supplier<Toolbox> tools, OpenRequests open, Optional<MirroredHeaders> headers) {}
 
@@ -52,16 +52,17 @@ final class Dispatcher {
     this.versionedServer = new VersionedServer(toolbox.tools(), Dispatcher::toolbox);
   }
 
-  /** One who asks with this process's own credential. */
+  /** Returns a caller that uses this process's own credential. */
   Caller ownCaller() {
     return new Caller(() -> toolbox, new OpenRequests(), Optional.empty());
   }
 
   /**
-   * Takes a message or a batch. Messages must be taken in the order of their arrival, so that a
-   * cancellation finds its request.
+   * Accepts a message or a batch. Must be called in arrival order, so that a cancellation finds its
+   * request.
    *
-   * @return does the work, on any thread; empty for notifications and cancelled requests
+   * @return a task that computes the reply on any thread; its result is empty for notifications and
+   *     cancelled requests
    */
   Supplier<Optional<Reply>> take(String text, Caller caller) {
     if (!text.stripLeading().startsWith("[")) {
@@ -118,7 +119,7 @@ final class Dispatcher {
     if (!isVersioned(request, caller)) {
       return new Reply(Reply.OK, handshakeServer.answer(context, request));
     }
-    // A request that names no version is refused for that, whatever its headers say.
+    // A request without a version is rejected for that reason, regardless of its headers.
     return version(request)
         .flatMap(version -> caller.headers().flatMap(sent -> sent.mismatch(request, version)))
         .map(mismatch -> Reply.error(request.id(), ErrorCodes.HEADER_MISMATCH, mismatch))

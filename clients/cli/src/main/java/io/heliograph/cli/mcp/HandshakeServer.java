@@ -17,7 +17,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
-/** The generation of the protocol that begins with a handshake. Thread-safe. */
+/** Implements the MCP versions that start with a handshake. Thread-safe. */
 final class HandshakeServer {
 
   static final List<String> VERSIONS =
@@ -27,7 +27,7 @@ final class HandshakeServer {
           ProtocolVersions.MCP_2025_06_18,
           ProtocolVersions.MCP_2025_11_25);
 
-  /** Hands messages over as they come, from whichever transport. */
+  /** Exposes the SDK's handler, so that any transport can pass messages to it directly. */
   private static final class DirectTransport implements McpStatelessServerTransport {
 
     private @Nullable McpStatelessServerHandler handler;
@@ -51,13 +51,14 @@ final class HandshakeServer {
   private final McpStatelessServerHandler handler;
 
   /**
-   * @param toolboxes finds the toolbox of a request's caller
+   * @param toolboxes returns the toolbox for a request's caller
    */
   HandshakeServer(List<Tool> tools, Function<McpTransportContext, Toolbox> toolboxes) {
     DirectTransport transport = new DirectTransport();
     var _ =
         McpServer.sync(transport)
-            // On the thread of the request, whose context cancels the calls of a tool.
+            // Run tools on the request's thread, so that cancelling its context cancels their
+            // calls.
             .immediateExecution(true)
             .serverInfo("heliograph", VersionedServer.version())
             .instructions(Toolbox.INSTRUCTIONS)
@@ -88,7 +89,7 @@ final class HandshakeServer {
         });
   }
 
-  /** The JSON-RPC response. */
+  /** Handles a request and returns the JSON-RPC response. */
   Object answer(McpTransportContext context, JsonRpc.JSONRPCRequest request) {
     return requireNonNull(
         handler

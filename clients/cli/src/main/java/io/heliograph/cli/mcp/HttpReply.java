@@ -15,9 +15,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * The answer to one posted message: JSON, or an event stream if a tool takes a while. A client
- * cancels by going away, and the JDK's server notices that only when it writes, so the stream has
- * comments until the answer is there. Confined to the request's thread.
+ * The HTTP response to one message: JSON, or an event stream if a tool call is slow. A client
+ * cancels by disconnecting, which the JDK's HTTP server notices only on a write. The stream
+ * therefore sends comment lines until the reply is ready. Confined to the request's thread.
  */
 final class HttpReply {
 
@@ -33,7 +33,7 @@ final class HttpReply {
     this.exchange = exchange;
   }
 
-  /** The sender of the message, who asks with these tools. */
+  /** Returns the message's sender, whose calls use the given tools. */
   Dispatcher.Caller caller(Toolbox tools) {
     Supplier<Toolbox> begin =
         () -> {
@@ -81,7 +81,10 @@ final class HttpReply {
     }
   }
 
-  /** Not before a tool has begun: until then the request may be refused with a status. */
+  /**
+   * Sends a keep-alive comment, but only after a tool call has started. Until then the request may
+   * still be rejected with an HTTP status.
+   */
   private void comment() throws IOException {
     if (!hasToolBegun
         || header("accept").stream().noneMatch(types -> types.contains(EVENT_STREAM))) {

@@ -14,10 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/**
- * The protocol's streamable HTTP on the loopback address: {@code POST /mcp} with a message.
- * Thread-safe.
- */
+/** The MCP Streamable HTTP transport: {@code POST /mcp} on the loopback address. Thread-safe. */
 final class HttpTransport implements AutoCloseable {
 
   private static final String PATH = "/mcp";
@@ -40,7 +37,7 @@ final class HttpTransport implements AutoCloseable {
   }
 
   /**
-   * @param port 0 for any that is free
+   * @param port the port, or 0 for any free port
    */
   static HttpTransport open(Dispatcher dispatcher, Callers callers, int port) throws IOException {
     HttpServer server =
@@ -52,14 +49,14 @@ final class HttpTransport implements AutoCloseable {
     return transport;
   }
 
-  /** Where clients find it. */
+  /** Returns the endpoint's URL. */
   String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort() + PATH;
   }
 
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
-      // A page of some other site in a browser must not ask for this machine's telemetry.
+      // Prevent other websites from reading this machine's telemetry through a browser.
       String origin = exchange.getRequestHeaders().getFirst("origin");
       if (origin != null && !LOCAL_ORIGIN.matcher(origin).matches()) {
         HttpReply.send(exchange, 403, "origin: not this machine");
@@ -73,7 +70,7 @@ final class HttpTransport implements AutoCloseable {
       }
       switch (exchange.getRequestMethod()) {
         case "POST" -> authenticate(exchange);
-        // A browser's preflight, which has no credential.
+        // A CORS preflight request, which carries no credential.
         case "OPTIONS" -> {
           headers.set("access-control-allow-methods", "POST");
           headers.set("access-control-allow-headers", ALLOWED_HEADERS);
@@ -95,7 +92,7 @@ final class HttpTransport implements AutoCloseable {
       answer(exchange, tools.get());
       return;
     }
-    // RFC 6750 gives an error code only to a request that has a credential.
+    // RFC 6750 includes an error code only if the request has a credential.
     String error = authorization == null ? "" : ", error=\"invalid_token\"";
     exchange.getResponseHeaders().set("www-authenticate", "Bearer realm=\"heliograph\"" + error);
     HttpReply.send(

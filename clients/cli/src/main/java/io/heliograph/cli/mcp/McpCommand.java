@@ -44,7 +44,7 @@ public final class McpCommand implements Callable<Integer> {
   }
 
   @Override
-  @SuppressWarnings("SystemOut") // the protocol's
+  @SuppressWarnings("SystemOut") // The stdio transport writes to System.out.
   public Integer call() throws IOException, InterruptedException {
     try (HeliographClient client = port == null ? server.connect() : server.connectWithoutToken()) {
       Links links = new Links(server.url(), server.tenant());
@@ -66,7 +66,7 @@ public final class McpCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     try (HttpTransport transport = HttpTransport.open(dispatcher, callers, chosenPort)) {
       new Notices(spec.commandLine().getErr()).say("serving " + transport.url());
-      // The process is ended by a signal.
+      // Block until a signal terminates the process.
       new CountDownLatch(1).await();
     }
   }

@@ -13,10 +13,10 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * The headers of HTTP that repeat what a request says, for proxies to route by. Since 2026-07-28
- * they must be there and agree with it. Immutable.
+ * The HTTP headers that repeat fields of the request body, so that proxies can route on them. Since
+ * MCP version 2026-07-28 they are required and must match the body. Immutable.
  *
- * @param given all values of a header by its name
+ * @param given returns all values of the named header
  */
 record MirroredHeaders(Function<String, List<String>> given) {
 
@@ -24,7 +24,7 @@ record MirroredHeaders(Function<String, List<String>> given) {
   private static final String ENCODED_BEGIN = "=?base64?";
   private static final String ENCODED_END = "?=";
 
-  /** The one version that had batches; a request without the header is taken for one of it. */
+  /** The only version that supports batches, and the default if the version header is missing. */
   private static final String BATCHING = ProtocolVersions.MCP_2025_03_26;
 
   private String version() {
@@ -40,15 +40,15 @@ record MirroredHeaders(Function<String, List<String>> given) {
   }
 
   /**
-   * The problem with the headers; empty if there is none.
+   * Describes a mismatch between the headers and the body, or returns empty if they match.
    *
-   * @param version that the request names
+   * @param version the version stated in the request body
    */
   Optional<String> mismatch(JSONRPCRequest request, Object version) {
     Optional<String> mismatch =
         compare(VERSION, version, UnaryOperator.identity())
             .or(() -> compare("Mcp-Method", request.method(), UnaryOperator.identity()));
-    // Tools are all that has names here.
+    // This server offers only tools, so no other method needs the name header.
     return request.method().equals(McpSchema.METHOD_TOOLS_CALL)
             && request.params() instanceof Map<?, ?> params
             && params.get("name") instanceof String name
@@ -66,7 +66,7 @@ record MirroredHeaders(Function<String, List<String>> given) {
                     header, values.isEmpty() ? "missing" : String.join(", ", values), inBody));
   }
 
-  /** A value that is no base64 stays as it is, and so matches no tool's name. */
+  /** Decodes a Base64 header value. Plain and malformed values are returned unchanged. */
   private static String decoded(String value) {
     int end = value.length() - ENCODED_END.length();
     if (!value.startsWith(ENCODED_BEGIN)

@@ -7,17 +7,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * The requests of one client that are not answered yet. Each is worked on in a context of gRPC, so
- * that cancelling it ends its calls of the server. Thread-safe.
+ * One client's in-flight requests. Each runs in its own gRPC context, so cancelling a request
+ * cancels its calls to the server. Thread-safe.
  */
 final class OpenRequests {
 
   private final Map<Object, Context.CancellableContext> open = new ConcurrentHashMap<>();
 
   /**
-   * From now on the request can be cancelled.
+   * Registers a request so that it can be cancelled.
    *
-   * @return does the work; empty if the request was cancelled, which is not answered
+   * @return a task that computes the reply; its result is empty if the request was cancelled
    */
   Supplier<Optional<Reply>> add(Object id, Supplier<Reply> work) {
     Context.CancellableContext context = Context.current().withCancellation();
@@ -34,7 +34,7 @@ final class OpenRequests {
     };
   }
 
-  /** Does nothing if the request is unknown or answered. */
+  /** Cancels a request. Does nothing if the request is unknown or has finished. */
   void cancel(Object id) {
     Context.CancellableContext context = open.get(id);
     if (context != null) {

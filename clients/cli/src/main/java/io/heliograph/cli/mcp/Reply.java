@@ -9,21 +9,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * The reply to a request.
  *
- * @param status of HTTP
- * @param message a JSON-RPC response, or a list of them
+ * @param status the HTTP status code
+ * @param message a JSON-RPC response, or a list of responses
  */
 record Reply(int status, Object message) {
 
   static final int OK = 200;
 
   /**
-   * @param id of the request; null if it could not be read
+   * @param id the request ID; null if it could not be parsed
    */
   static Reply error(@Nullable Object id, int code, String text) {
     return of(JSONRPCResponse.error(id, new JSONRPCResponse.JSONRPCError(code, text)));
   }
 
-  /** With the status that an error has since 2026-07-28. */
+  /** Maps a response to the HTTP status that MCP version 2026-07-28 specifies. */
   static Reply of(JSONRPCResponse response) {
     if (response.error() == null) {
       return new Reply(OK, response);

@@ -11,12 +11,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/** A message a line, in and out; answers come in the order in which they are ready. */
+/** The MCP stdio transport: one message per line. Replies are written in completion order. */
 final class StdioTransport {
 
   private StdioTransport() {}
 
-  /** Serves until the input ends and everything is answered. */
+  /** Serves until the input ends and all requests have finished. */
   static void serve(Dispatcher dispatcher, InputStream in, PrintStream out) throws IOException {
     BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
     Dispatcher.Caller caller = dispatcher.ownCaller();
@@ -32,7 +32,7 @@ final class StdioTransport {
 
   private static void write(Reply reply, PrintStream out) {
     byte[] line = (reply.json() + "\n").getBytes(StandardCharsets.UTF_8);
-    // One write, which no other thread's comes into.
+    // Use a single write, so that replies from different threads do not interleave.
     out.write(line, 0, line.length);
     out.flush();
   }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The generation of the protocol whose requests each name their version. Thread-safe. */
+/** Implements the MCP versions in which each request states its version. Thread-safe. */
 final class VersionedServer {
 
   /** The tools by name. */
@@ -42,7 +42,7 @@ final class VersionedServer {
   private final McpServer server;
 
   /**
-   * @param toolboxes finds the toolbox of a request's caller
+   * @param toolboxes returns the toolbox for a request's caller
    */
   VersionedServer(List<Tool> offered, Function<McpTransportContext, Toolbox> toolboxes) {
     Map<String, McpSyncTool> tools = new LinkedHashMap<>();
@@ -55,7 +55,7 @@ final class VersionedServer {
             .build();
   }
 
-  /** Of the jar; a build that has none is a developer's. */
+  /** Returns the version in the JAR manifest, or "development" if there is none. */
   static String version() {
     return Optional.ofNullable(VersionedServer.class.getPackage().getImplementationVersion())
         .orElse("development");
@@ -91,7 +91,7 @@ final class VersionedServer {
     return switch (response) {
       case McpTransportResponse.Result result -> result.response();
       case McpTransportResponse.Error error -> error.response();
-      // No tool reports progress; a stream would have its answer last.
+      // No tool reports progress. If one did, the response would be the stream's last message.
       case McpTransportResponse.Streaming stream ->
           (JsonRpc.JSONRPCResponse) requireNonNull(stream.messages().blockLast(), "last message");
       default -> throw new IllegalStateException("unknown response: " + response);

@@ -1,9 +1,9 @@
 /**
- * Serves the {@linkplain io.heliograph.cli.tool tools} by the Model Context Protocol, on standard
- * input and output or over HTTP.
+ * Serves the {@linkplain io.heliograph.cli.tool tools} with the Model Context Protocol (MCP), over
+ * standard input and output or HTTP.
  *
- * <p>Starting points: {@link io.heliograph.cli.mcp.McpCommand}, then {@link
- * io.heliograph.cli.mcp.Dispatcher}. Requests are answered on threads of their own.
+ * <p>Start with {@link io.heliograph.cli.mcp.McpCommand}, then {@link
+ * io.heliograph.cli.mcp.Dispatcher}. Each request runs on its own thread.
  */
 @NullMarked
 package io.heliograph.cli.mcp;

@@ -12,17 +12,17 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
- * Advice on a call that failed for its token or for TLS. Immutable.
+ * Suggests a fix for an authentication, authorization or TLS failure. Immutable.
  *
- * @param address {@code HOST:PORT} of the server
- * @param isTls whether the client spoke it
- * @param hasToken whether it showed one
+ * @param address the server's {@code HOST:PORT}
+ * @param isTls whether the client used TLS
+ * @param hasToken whether the client sent a token
  */
 public record Advice(String address, boolean isTls, boolean hasToken) {
 
   private static final String CERTIFICATE = "--certificate-file and --key-file";
 
-  /** One line; empty if the call failed for something else. */
+  /** Returns one line of advice, or empty if the call failed for another reason. */
   public Optional<String> on(Status status) {
     String said = Objects.requireNonNullElse(status.getDescription(), status.getCode().name());
     return switch (status.getCode()) {

@@ -7,7 +7,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Who asks, and whom he trusts. No option takes a token: every user sees a process's arguments. */
+/**
+ * The token and TLS options. No option takes the token itself, because all local users can see a
+ * process's arguments.
+ */
 final class CredentialOptions {
 
   private static final String TOKEN = "HELIOGRAPH_TOKEN";
@@ -43,7 +46,7 @@ final class CredentialOptions {
     this.variables = variables;
   }
 
-  /** All that was given. */
+  /** Reads the token and the TLS credentials. */
   Credentials read() throws IOException {
     Credentials tls = readWithoutToken();
     if (tokenFile != null) {
@@ -75,7 +78,7 @@ final class CredentialOptions {
     return tokenFile != null || variables.find(TOKEN).isPresent();
   }
 
-  /** Whether something was given that only TLS has a use for. */
+  /** Returns whether a CA file or client certificate is set, which implies TLS. */
   boolean isForTls() {
     return authorities().isPresent() || certificateFile != null;
   }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A duration such as {@code 30s}. */
+/** Parses a duration such as {@code 30s}. */
 public final class DurationConverter implements ITypeConverter<Duration> {
 
   @Override

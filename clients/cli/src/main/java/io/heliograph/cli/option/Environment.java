@@ -9,10 +9,10 @@ import java.util.Optional;
 /**
  * A command's environment.
  *
- * @param terminal that standard output is
- * @param clock for times given as durations before now
- * @param variables of the process
- * @param connector reaches a server
+ * @param terminal the properties of standard output
+ * @param clock the clock for resolving relative times
+ * @param variables the environment variables
+ * @param connector creates clients
  */
 public record Environment(
     Terminal terminal, InstantSource clock, Variables variables, Connector connector) {
@@ -21,11 +21,11 @@ public record Environment(
   @FunctionalInterface
   public interface Variables {
 
-    /** Empty if it is not set, or set to nothing. */
+    /** Returns a variable's value, or empty if it is unset or blank. */
     Optional<String> find(String name);
   }
 
-  /** Makes a client of a server. */
+  /** Creates a client for a server. */
   @FunctionalInterface
   public interface Connector {
 
@@ -36,7 +36,7 @@ public record Environment(
         String address, HeliographClient.Options options, Credentials credentials);
   }
 
-  /** The process's own. */
+  /** Returns the environment of the current process. */
   public static Environment ofProcess() {
     return new Environment(
         Terminal.ofProcess(),

@@ -7,10 +7,10 @@ public final class ExitStatus {
   public static final int FAILED = 1;
   public static final int WRONG_USAGE = 2;
 
-  /** The requested thing does not exist. */
+  /** The requested item does not exist, or the query has no results. */
   public static final int NOT_FOUND = 3;
 
-  /** Nobody reads standard output any more; a shell's status for SIGPIPE. */
+  /** Standard output was closed by its reader. Shells use this status for SIGPIPE. */
   public static final int OUTPUT_CLOSED = 141;
 
   private ExitStatus() {}

@@ -1,11 +1,11 @@
 package io.heliograph.cli.option;
 
-/** How an answer is printed. */
+/** The output format. */
 public enum Format {
-  /** For people. */
+  /** Human-readable text. */
   TABLE,
-  /** For machines: the API's messages, a line each. */
+  /** The API's messages as JSON, one per line. */
   JSON,
-  /** Telemetry as it was sent: OTLP JSON, which an OTLP receiver takes. */
+  /** The original telemetry as OTLP JSON, which an OTLP receiver accepts. */
   OTLP
 }

@@ -3,7 +3,7 @@ package io.heliograph.cli.option;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** How many items are wanted; more than an answer has are fetched page by page. */
+/** Parses a result limit. A limit above the page size is reached by fetching several pages. */
 public final class LimitConverter implements ITypeConverter<Integer> {
 
   private static final int MOST = 1_000_000;

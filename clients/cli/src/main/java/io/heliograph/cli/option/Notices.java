@@ -4,7 +4,7 @@ import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.cli.text.Texts;
 import java.io.PrintWriter;
 
-/** The notices that accompany an answer, on standard error. */
+/** Prints warnings and status messages to standard error. */
 public final class Notices {
 
   private final PrintWriter err;
@@ -13,14 +13,14 @@ public final class Notices {
     this.err = err;
   }
 
-  /** Says why an answer is not whole. */
+  /** Prints the reasons why a result is incomplete. */
   public void incomplete(QueryStatistics statistics) {
     for (String warning : statistics.getWarningsList()) {
       say("incomplete: " + warning);
     }
   }
 
-  /** Says something in one line. */
+  /** Prints a message on one line. */
   public void say(String text) {
     err.println(Texts.printable(text));
     err.flush();

@@ -1,6 +1,6 @@
 package io.heliograph.cli.option;
 
-/** Thrown when what reads standard output has ended, such as {@code head}. */
+/** Thrown when the process that reads standard output, such as {@code head}, has exited. */
 public final class OutputClosedException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** In which form a command answers, and where to. */
+/** A command's output format and output streams. */
 public final class OutputOptions {
 
   private final Environment environment;
@@ -28,12 +28,12 @@ public final class OutputOptions {
     this.isOfTelemetry = isOfTelemetry;
   }
 
-  /** Of a command that answers with what the API tells of telemetry. */
+  /** Creates options for a command that supports table and JSON output. */
   public static OutputOptions of(Environment environment) {
     return new OutputOptions(environment, false);
   }
 
-  /** Of a command that can answer with telemetry itself, and so in OTLP too. */
+  /** Creates options for a command that returns raw telemetry, and so also supports OTLP output. */
   public static OutputOptions ofTelemetry(Environment environment) {
     return new OutputOptions(environment, true);
   }
@@ -50,12 +50,12 @@ public final class OutputOptions {
     }
   }
 
-  /** Any of the three. */
+  /** Returns the selected format, which may be OTLP. */
   public Format format() {
     return format;
   }
 
-  /** Whether JSON is wanted and not a table; an answer that is no telemetry has no OTLP. */
+  /** Returns whether the format is JSON rather than a table. Rejects OTLP as a usage error. */
   public boolean isJson() {
     if (format == Format.OTLP) {
       throw new ParameterException(
@@ -65,11 +65,11 @@ public final class OutputOptions {
   }
 
   /**
-   * Prints an answer.
+   * Prints a result in the selected format.
    *
-   * @param messages for machines, each with all that is needed to understand it; if there is none,
-   *     nothing is printed
-   * @param view for people
+   * @param messages the self-contained messages for JSON output; if empty, nothing is printed in
+   *     any format
+   * @param view prints the human-readable output
    */
   public void print(List<? extends Message> messages, Consumer<Page> view) {
     if (isJson()) {
@@ -84,15 +84,15 @@ public final class OutputOptions {
     return new TerminalPage(out(), environment.terminal());
   }
 
-  /** Prints a line as it is. */
+  /** Prints a line without escaping it. */
   public void line(String text) {
     out().println(text);
   }
 
   /**
-   * Makes visible what was printed.
+   * Flushes standard output.
    *
-   * @throws OutputClosedException if nobody reads it any more, so that a command can end
+   * @throws OutputClosedException if the reader has closed the output, so that the command can stop
    */
   public void flush() {
     if (out().checkError()) {
@@ -108,7 +108,7 @@ public final class OutputOptions {
     return new Notices(command.commandLine().getErr());
   }
 
-  /** The exit status of a search, after saying {@code nothing} if it found nothing. */
+  /** Returns the exit status of a search. Prints {@code nothing} if there were no results. */
   public int found(int count, String nothing) {
     if (count == 0) {
       notices().say(nothing);

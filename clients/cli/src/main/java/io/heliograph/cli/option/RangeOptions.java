@@ -44,7 +44,7 @@ public final class RangeOptions {
         .build();
   }
 
-  /** The same with both bounds: without {@code --since} the last {@code usual} of the time. */
+  /** Returns a range with both bounds set. Without {@code --since}, its length is {@code usual}. */
   public TimeRange boundedRange(Duration usual) {
     Instant now = environment.clock().instant();
     long end = until == null ? Moments.unixNanos(now) : time("until", until, now);

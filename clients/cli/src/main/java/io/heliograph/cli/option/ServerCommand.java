@@ -3,7 +3,7 @@ package io.heliograph.cli.option;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 
-/** A command that asks a server and prints its answer. A call returns an {@link ExitStatus}. */
+/** A command that queries a server, prints the result and returns an {@link ExitStatus}. */
 public abstract class ServerCommand implements Callable<Integer> {
 
   @Mixin protected final ServerOptions server;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Which server to ask, and how. */
+/** The options for connecting to a server. */
 public final class ServerOptions {
 
   private static final Pattern ADDRESS =
@@ -67,29 +67,29 @@ public final class ServerOptions {
     this.credentials = new CredentialOptions(environment.variables());
   }
 
-  /** The caller closes it. */
+  /** Creates a client, which the caller must close. */
   public HeliographClient connect() {
     return connect(Optional.empty());
   }
 
   /**
-   * The same to change something.
+   * Creates a client for making changes.
    *
-   * @param principal who does
+   * @param principal the author of the changes
    */
   public HeliographClient connect(Optional<String> principal) {
     return connect(parse(address), principal, read(true));
   }
 
-  /** The same without the token, for who asks in the names of others. */
+  /** Creates a client without the token, for forwarding other callers' credentials. */
   public HeliographClient connectWithoutToken() {
     return connect(parse(address), Optional.empty(), read(false));
   }
 
   /**
-   * Connectors to the server, and to each of some others in the same way.
+   * Returns client factories for this server and for failover servers, with the same options.
    *
-   * @param others as the option has its value
+   * @param others the failover addresses, in the same format as the server option
    */
   public List<Supplier<HeliographClient>> connectors(String... others) {
     Credentials shown = read(true);
@@ -109,7 +109,10 @@ public final class ServerOptions {
         .connect(server.url(), new HeliographClient.Options(tenant(), isStrong, principal), shown);
   }
 
-  /** In {@code tokens --server X create} it would be passed over, and another server asked. */
+  /**
+   * Rejects options before a subcommand. In {@code tokens --server X create} the option would
+   * otherwise be ignored, and the request would go to the wrong server.
+   */
   private void requireNoOptionAbove() {
     CommandLine above = command.commandLine().getParent();
     if (above != null && !above.getParseResult().matchedOptions().isEmpty()) {
@@ -130,17 +133,17 @@ public final class ServerOptions {
     return Optional.ofNullable(tenant);
   }
 
-  /** {@code HOST:PORT} of the server. */
+  /** Returns the server's {@code HOST:PORT}. */
   public String address() {
     return parse(address).hostAndPort();
   }
 
-  /** The same with its scheme. */
+  /** Returns the server's address with its scheme. */
   public String url() {
     return parse(address).url();
   }
 
-  /** For calls that fail. */
+  /** Returns the source of advice for failed calls. */
   public Advice advice() {
     Address server = parse(address);
     return new Advice(server.hostAndPort(), server.isTls(), credentials.hasToken());
@@ -160,7 +163,7 @@ public final class ServerOptions {
     return new Address(isTls, matcher.group(2) + port);
   }
 
-  /** Others of a cluster are asked as the first is, or the token would go to them in the clear. */
+  /** Failover servers use TLS if the first server does, so the token is never sent unencrypted. */
   private boolean isTlsImplied() {
     return credentials.isForTls() || address.regionMatches(true, 0, "https:", 0, 6);
   }

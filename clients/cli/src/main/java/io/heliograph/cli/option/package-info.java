@@ -1,8 +1,8 @@
 /**
- * The options and conventions that commands share: server, time range, output form and exit status.
+ * Options and conventions that commands share: server, time range, output format and exit status.
  *
- * <p>Starting point: {@link io.heliograph.cli.option.Environment}, which a command is made with.
- * Confined to the main thread.
+ * <p>Start with {@link io.heliograph.cli.option.Environment}, which is passed to a command's
+ * constructor. Confined to the main thread.
  */
 @NullMarked
 package io.heliograph.cli.option;

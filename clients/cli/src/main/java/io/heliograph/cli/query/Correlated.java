@@ -2,11 +2,11 @@ package io.heliograph.cli.query;
 
 import java.util.regex.Pattern;
 
-/** The starting points of a correlation, told apart by their form. */
+/** The kind of item that a correlation starts from, recognized by the argument's syntax. */
 public enum Correlated {
-  /** Named by 32 hexadecimal digits, or the last 16. */
+  /** A trace ID: 32 hexadecimal digits, or the last 16. */
   TRACE,
-  /** Named by the ID that the server gave it. */
+  /** A log record ID assigned by the server. */
   LOG_RECORD,
   /** A PromQL selector. */
   SERIES;

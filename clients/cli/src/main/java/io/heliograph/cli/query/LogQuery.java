@@ -2,14 +2,14 @@ package io.heliograph.cli.query;
 
 import java.util.regex.Pattern;
 
-/** Tells LogQL from the language of the search box. */
+/** Distinguishes LogQL from the log search syntax. */
 public final class LogQuery {
 
-  /** A selector, which LogQL needs and the search box has no use for: {@code {name="value"}}. */
+  /** Matches a stream selector such as {@code {name="value"}}, which only LogQL has. */
   private static final Pattern SELECTOR =
       Pattern.compile("\\{\\s*(?:}|[A-Za-z_]\\w*\\s*(?:=~|!~|!=|=))");
 
-  /** A query that makes series of lines: a function or an aggregation comes before the selector. */
+  /** Matches a metric query, in which a function or aggregation precedes the selector. */
   private static final Pattern SERIES =
       Pattern.compile("\\s*[a-z_0-9]+\\b[^{]*\\(.*", Pattern.DOTALL);
 
@@ -19,7 +19,7 @@ public final class LogQuery {
     return SELECTOR.matcher(text).find();
   }
 
-  /** Whether a LogQL query gives series and not lines. */
+  /** Returns whether a LogQL query is a metric query rather than a log query. */
   public static boolean givesSeries(String logql) {
     return SERIES.matcher(logql).matches();
   }

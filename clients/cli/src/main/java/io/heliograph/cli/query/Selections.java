@@ -7,15 +7,15 @@ import io.heliograph.api.v1.SpanSet;
 import io.heliograph.api.v1.SpanSets;
 import io.heliograph.api.v1.TimeRange;
 
-/** Two sets of spans, or of log records, to compare. */
+/** Builds a request that compares two sets of spans or log records. */
 public final class Selections {
 
   private Selections() {}
 
   /**
-   * @param query TraceQL for spans, else the search box's language for log records
-   * @param baseline in the same language; empty for all others
-   * @param range of both
+   * @param query TraceQL for spans, or the log search syntax for log records
+   * @param baseline a query in the same language; empty to compare with all other items
+   * @param range the time range of both sets
    */
   public static ExplainRequest.Builder explain(String query, String baseline, TimeRange range) {
     ExplainRequest.Builder request = ExplainRequest.newBuilder();

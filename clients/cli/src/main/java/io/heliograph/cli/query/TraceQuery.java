@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A search for traces as it is typed: TraceQL, or words that the same span must have. A word is
- * part of a span's name or of its service's; {@code KEY=VALUE} is an attribute or a field of the
- * span.
+ * Parses a trace search: either TraceQL, or words that must all match the same span. A word matches
+ * a substring of the span name or service name. {@code KEY=VALUE} matches an attribute or an
+ * intrinsic field.
  */
 public final class TraceQuery {
 
@@ -31,9 +31,9 @@ public final class TraceQuery {
   }
 
   /**
-   * Puts what was typed into a request.
+   * Adds the user's query to a request.
    *
-   * @param words as a shell divides them; none finds every trace
+   * @param words the command-line arguments; an empty list matches every trace
    */
   public static void addTo(SearchTracesRequest.Builder request, List<String> words) {
     String text = String.join(" ", words);
@@ -62,7 +62,7 @@ public final class TraceQuery {
     if (INTRINSICS.contains(key)) {
       return field(key, Comparison.COMPARISON_EQUAL, text(value));
     }
-    // The type counts, and a shell has only text.
+    // Comparisons are typed but arguments are strings, so match every plausible type.
     if (NUMBER.matcher(value).matches()) {
       AnyValue number = AnyValue.newBuilder().setDoubleValue(Double.parseDouble(value)).build();
       return anyOf(List.of(attribute(key, text(value)), attribute(key, number)));

@@ -1,7 +1,8 @@
 /**
- * Tells typed queries apart: languages have braces, words have none.
+ * Recognizes the language of a user's query. TraceQL and LogQL contain braces; word searches do
+ * not.
  *
- * <p>Starting points: {@link io.heliograph.cli.query.TraceQuery} and {@link
+ * <p>Start with {@link io.heliograph.cli.query.TraceQuery} and {@link
  * io.heliograph.cli.query.LogQuery}. Stateless.
  */
 @NullMarked

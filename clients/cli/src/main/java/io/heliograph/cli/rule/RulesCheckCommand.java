@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 final class RulesCheckCommand implements Callable<Integer> {
 
-  /** Rules are well formed but doubtful. */
+  /** The exit status for rules that are valid but fail a lint check. */
   private static final int EXIT_DOUBTFUL = 3;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -52,13 +52,13 @@ final class RulesCheckCommand implements Callable<Integer> {
       description = "pass over fields that are not Prometheus's")
   private boolean ignoresUnknownFields;
 
-  /** The checks that are made besides finding errors. */
+  /** The lint checks to run in addition to validation. */
   enum Lint {
     ALL,
     DUPLICATE_RULES,
     NONE;
 
-    /** The name as promtool has it. */
+    /** Returns the name that promtool uses. */
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');

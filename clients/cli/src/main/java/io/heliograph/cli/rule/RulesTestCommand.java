@@ -69,7 +69,7 @@ final class RulesTestCommand implements Callable<Integer> {
     for (String error : result.errors()) {
       err.println(error);
       err.flush();
-      // On the other stream, as promtool does: a terminal shows each error apart.
+      // Like promtool, separate errors with a blank line on standard output.
       out.println();
       out.flush();
     }

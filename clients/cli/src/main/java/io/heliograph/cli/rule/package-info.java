@@ -1,8 +1,8 @@
 /**
- * The commands for rule files, on {@code alerting}; they ask no server.
+ * Commands that check and test rule files locally, using the {@code alerting} modules.
  *
- * <p>Starting point: {@link io.heliograph.cli.rule.RulesCommand}. Their output and exit status
- * match Prometheus's promtool.
+ * <p>Start with {@link io.heliograph.cli.rule.RulesCommand}. Output and exit statuses match
+ * Prometheus's promtool.
  */
 @NullMarked
 package io.heliograph.cli.rule;

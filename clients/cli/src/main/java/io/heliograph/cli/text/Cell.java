@@ -1,9 +1,11 @@
 package io.heliograph.cli.text;
 
-/** Text in columns of a terminal, where a character may take none, one or two. */
+/**
+ * Measures, truncates and pads text for a terminal, where a character is 0, 1 or 2 columns wide.
+ */
 public final class Cell {
 
-  /** Of the blocks whose characters are two columns wide, first and last code point. */
+  /** The first and last code points of the ranges whose characters are two columns wide. */
   private static final int[][] WIDE = {
     {0x1100, 0x115F},
     {0x2E80, 0xA4CF},
@@ -18,7 +20,7 @@ public final class Cell {
 
   private Cell() {}
 
-  /** The columns that {@code text} takes. */
+  /** Returns the display width of {@code text}. */
   public static int columns(String text) {
     return text.codePoints().map(Cell::columns).sum();
   }
@@ -36,7 +38,7 @@ public final class Cell {
     return 1;
   }
 
-  /** At most {@code columns} of {@code text}; an ellipsis replaces the rest. */
+  /** Truncates {@code text} to at most {@code columns}, ending with an ellipsis if truncated. */
   public static String cut(String text, int columns) {
     if (columns(text) <= columns) {
       return text;
@@ -53,13 +55,13 @@ public final class Cell {
     return kept + "…";
   }
 
-  /** Cut or filled up with spaces behind. */
+  /** Left-aligns text by truncating it or appending spaces. */
   public static String left(String text, int columns) {
     String kept = cut(text, columns);
     return kept + " ".repeat(columns - columns(kept));
   }
 
-  /** Cut or filled up with spaces before. */
+  /** Right-aligns text by truncating it or prepending spaces. */
   public static String right(String text, int columns) {
     String kept = cut(text, columns);
     return " ".repeat(columns - columns(kept)) + kept;

@@ -7,36 +7,37 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 
 /**
- * Values as bars of a terminal's block characters, an eighth of a line being the least step. The
- * least value has the lowest bar, so that small changes of large values are seen. Immutable.
+ * A bar chart drawn with block characters, at a resolution of one eighth of a line. The axis starts
+ * at the minimum value, so small changes in large values are visible. Immutable.
  */
 public final class Chart {
 
   private static final int STEPS = 8;
 
-  /** A bar of one to eight eighths of a line. */
+  /** Bars from one eighth to eight eighths of a line high. */
   private static final String BARS = "▁▂▃▄▅▆▇█";
 
   private final double[] values;
 
   /**
-   * @param values from left to right; NaN where there is none; belongs to the chart from now on
+   * @param values the values from left to right, with NaN for gaps; the chart takes ownership of
+   *     the array
    */
   public Chart(double[] values) {
     this.values = values;
   }
 
-  /** From left to right. */
+  /** Returns the values from left to right. */
   public DoubleStream values() {
     return Arrays.stream(values);
   }
 
-  /** The least and the greatest value; not finite where there is none. */
+  /** Returns the minimum and maximum, which are infinite if there are no finite values. */
   public DoubleSummaryStatistics range() {
     return Arrays.stream(values).filter(Double::isFinite).summaryStatistics();
   }
 
-  /** In so many lines, the top one first. */
+  /** Renders the chart as {@code height} lines, from top to bottom. */
   public List<String> lines(int height) {
     DoubleSummaryStatistics range = range();
     int[] eighths = new int[values.length];
@@ -55,7 +56,7 @@ public final class Chart {
     return lines;
   }
 
-  /** 0 for a value that isn't there. */
+  /** Returns a bar's height in eighths of a line, or 0 for a missing value. */
   private static int eighths(double value, DoubleSummaryStatistics range, int most) {
     if (!Double.isFinite(value)) {
       return 0;
@@ -65,9 +66,9 @@ public final class Chart {
   }
 
   /**
-   * The same in fewer columns, each with the greatest of its values, so that no peak is lost.
+   * Downsamples the chart. Each column takes the maximum of its values, to preserve peaks.
    *
-   * @param columns at most
+   * @param columns the maximum width
    */
   public Chart fitted(int columns) {
     if (values.length <= columns) {

@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.util.JsonFormat;
 
-/** The API's messages as proto3 JSON, one line each. */
+/** Formats API messages as single-line proto3 JSON. */
 public final class Json {
 
   private static final JsonFormat.Printer PRINTER =

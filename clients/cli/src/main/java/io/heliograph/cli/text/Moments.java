@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Times and durations as people write them. */
+/** Parses human-readable times and durations. */
 public final class Moments {
 
   private static final Pattern AMOUNT =
@@ -23,10 +23,10 @@ public final class Moments {
   private Moments() {}
 
   /**
-   * Unix nanoseconds of {@code now}, of a duration before it such as {@code 15m}, or of a time in
-   * UTC as this client prints it, such as {@code 2026-10-02 09:30:00.5} or a part of it.
+   * Parses a time into Unix nanoseconds. Accepts {@code now}, a duration before now such as {@code
+   * 15m}, or a UTC time such as {@code 2026-10-02 09:30:00.5}, whose trailing fields are optional.
    *
-   * @throws IllegalArgumentException if {@code text} is none of these
+   * @throws IllegalArgumentException if {@code text} has none of these formats
    */
   public static long time(String text, Instant now) {
     String trimmed = text.strip();
@@ -62,16 +62,16 @@ public final class Moments {
             + " 2026-10-02T09:30:00)");
   }
 
-  /** Nanoseconds since 1970, clamped to the times that an answer can have. */
+  /** Converts to Unix nanoseconds, clamped to the range that the API can represent. */
   public static long unixNanos(Instant time) {
     long seconds = Math.clamp(time.getEpochSecond(), 0, Long.MAX_VALUE / 1_000_000_000 - 1);
     return seconds * 1_000_000_000 + time.getNano();
   }
 
   /**
-   * Such as {@code 15m}, {@code 1h30m} or {@code 0.5s}.
+   * Parses a duration such as {@code 15m}, {@code 1h30m} or {@code 0.5s}.
    *
-   * @throws IllegalArgumentException if {@code text} is no duration above 0
+   * @throws IllegalArgumentException if {@code text} is not a positive duration
    */
   public static Duration duration(String text) {
     Matcher amounts = AMOUNT.matcher(text);

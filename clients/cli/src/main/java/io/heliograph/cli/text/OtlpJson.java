@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Telemetry as it was sent, in OTLP's JSON: one line that an OTLP receiver takes, such as this
- * server's port for HTTP.
- */
+/** Formats telemetry as one line of OTLP JSON, which any OTLP/HTTP receiver accepts. */
 public final class OtlpJson {
 
   private OtlpJson() {}

@@ -1,21 +1,24 @@
 package io.heliograph.cli.text;
 
-/** Takes what is shown of an answer, part by part. */
+/** The destination of human-readable output, divided into titled sections. */
 public interface Page {
 
-  /** The terminal that lines are fitted to and coloured for. */
+  /** Returns the terminal whose width and colour support apply to the output. */
   Terminal terminal();
 
   /**
-   * How many columns a long value may take beside others, such as a stack trace among attributes; 0
-   * where nothing bounds it.
+   * Returns the maximum width of a value that shares a line with others, such as a stack trace
+   * among attributes, or 0 if unlimited.
    */
   int valueColumns();
 
-  /** Begins a part. */
+  /** Starts a section. */
   void title(String text);
 
-  /** A line without a line break. Telemetry in it is {@linkplain Texts#printable printable}. */
+  /**
+   * Prints a line, which must not contain line breaks. The caller must make any telemetry in it
+   * {@linkplain Texts#printable printable}.
+   */
   void line(String text);
 
   void table(Table table);

@@ -5,14 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Rows of columns that are as wide as their widest cell; numbers align at the right. On a terminal
- * the columns of text are cut until a row fits, the widest first.
+ * A text table whose columns are as wide as their widest cell. Numbers are right-aligned. On a
+ * terminal, text columns are truncated, widest first, until the rows fit.
  */
 public final class Table {
 
   private static final String GAP = "  ";
 
-  /** A narrower column tells nothing. */
+  /** Columns are not truncated below this width, because they would become unreadable. */
   private static final int MIN_CUT_COLUMNS = 8;
 
   private final List<String> heads;
@@ -21,8 +21,8 @@ public final class Table {
   private final List<List<String>> rows = new ArrayList<>();
 
   /**
-   * @param heads of the columns; one that begins with {@code >} is aligned at the right, one that
-   *     begins with {@code ~} may be cut
+   * @param heads the column headers; the prefix {@code >} right-aligns a column, and the prefix
+   *     {@code ~} allows truncating it
    */
   public Table(String... heads) {
     this.heads = new ArrayList<>();
@@ -45,9 +45,9 @@ public final class Table {
   }
 
   /**
-   * The heads, then the rows.
+   * Renders the header and the rows.
    *
-   * @param columns that a line may have; 0 where nothing bounds it
+   * @param columns the maximum line width, or 0 if unlimited
    */
   public List<String> lines(int columns) {
     int[] widths = new int[heads.size()];
@@ -62,7 +62,7 @@ public final class Table {
     return lines;
   }
 
-  /** The same for a reader who counts bytes: cells are separated by a bar and not filled up. */
+  /** Renders the table in as few bytes as possible: unpadded cells separated by vertical bars. */
   public List<String> compactLines() {
     List<String> lines = new ArrayList<>();
     lines.add(String.join("|", heads));

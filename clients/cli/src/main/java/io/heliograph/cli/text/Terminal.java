@@ -5,30 +5,31 @@ import java.util.Map;
 /**
  * The properties of standard output. Immutable.
  *
- * @param columns of the terminal; 0 where the output is none, so that nothing is cut
+ * @param columns the terminal width; 0 if the output is not a terminal, which disables truncation
  * @param hasColours whether severities and errors are coloured
  */
 public record Terminal(int columns, boolean hasColours) {
 
-  /** Set by the launcher, which can ask the terminal, when standard output is one. */
+  /** The terminal width, which the launcher sets if standard output is a terminal. */
   private static final String COLUMNS_PROPERTY = "heliograph.columns";
 
   private static final int MIN_COLUMNS = 40;
 
-  /** Columns from which on tables show all that they have. */
+  /** The minimum width at which tables show all their columns. */
   private static final int WIDE_COLUMNS = 110;
 
   /** A file or a pipe. */
   public static final Terminal NONE = new Terminal(0, false);
 
-  /** The process's own. */
+  /** Returns the terminal of the current process. */
   public static Terminal ofProcess() {
     return of(System.getProperty(COLUMNS_PROPERTY, ""), System.getenv());
   }
 
   /**
-   * @param columns digits, or something else where there is no terminal
-   * @param environment with {@code NO_COLOR} and {@code TERM}
+   * @param columns the terminal width in decimal; any other string means that there is no terminal
+   * @param environment the environment variables, of which {@code NO_COLOR} and {@code TERM} are
+   *     used
    */
   public static Terminal of(String columns, Map<String, String> environment) {
     if (!columns.matches("\\d{1,5}")) {
@@ -41,7 +42,7 @@ public record Terminal(int columns, boolean hasColours) {
     return new Terminal(width == 0 ? 0 : Math.max(MIN_COLUMNS, width), hasColours);
   }
 
-  /** Whether tables leave out or shorten columns. */
+  /** Returns whether tables should omit or shorten columns. */
   public boolean isNarrow() {
     return columns > 0 && columns < WIDE_COLUMNS;
   }

@@ -3,10 +3,10 @@ package io.heliograph.cli.text;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** A page on standard output; parts are set apart by an empty line. */
+/** A page on standard output, with blank lines between sections. */
 public final class TerminalPage implements Page {
 
-  /** A line of a terminal of usual width. */
+  /** The width of a standard terminal. */
   private static final int VALUE_COLUMNS = 80;
 
   private final PrintWriter out;

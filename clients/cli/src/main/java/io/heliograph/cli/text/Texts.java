@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Values as a terminal shows them. Control characters in telemetry are printed as escapes, so that
- * no log line can drive the terminal.
+ * Formats values for a terminal. Control characters in telemetry are escaped, so that a log line
+ * cannot inject terminal commands.
  */
 public final class Texts {
 
@@ -26,12 +26,12 @@ public final class Texts {
 
   private Texts() {}
 
-  /** {@code 842 ns}, {@code 12.4 µs}, {@code 3.071 ms}, {@code 1.20 s}. */
+  /** Formats a duration: {@code 842 ns}, {@code 12.4 µs}, {@code 3.071 ms} or {@code 1.20 s}. */
   public static String duration(long nanos) {
     if (nanos < 1_000) {
       return nanos + " ns";
     }
-    // A value that would be rounded to a thousand gets the next unit.
+    // Use the next unit for values that would round to 1000.
     if (nanos < 999_950) {
       return String.format(Locale.ROOT, "%.1f µs", nanos / 1e3);
     }
@@ -41,7 +41,7 @@ public final class Texts {
     return String.format(Locale.ROOT, "%.2f s", nanos / 1e9);
   }
 
-  /** UTC with nanoseconds. */
+  /** Formats a time in UTC with nanosecond precision. */
   public static String time(long unixNanos) {
     long seconds = Math.floorDiv(unixNanos, 1_000_000_000L);
     long nanos = Math.floorMod(unixNanos, 1_000_000_000L);
@@ -49,17 +49,17 @@ public final class Texts {
         + String.format(Locale.ROOT, ".%09d", nanos);
   }
 
-  /** UTC, cut to milliseconds. */
+  /** Formats a time in UTC, truncated to milliseconds. */
   public static String timeMillis(long unixNanos) {
     return time(unixNanos).substring(0, "yyyy-MM-dd HH:mm:ss.SSS".length());
   }
 
-  /** The same to the second. */
+  /** Formats a time in UTC, truncated to seconds. */
   public static String timeSeconds(long unixNanos) {
     return time(unixNanos).substring(0, "yyyy-MM-dd HH:mm:ss".length());
   }
 
-  /** A number to six digits: enough to compare by eye. */
+  /** Formats a number with six significant digits, which is enough to compare values by eye. */
   public static String number(double value) {
     if (!Double.isFinite(value)) {
       return Double.toString(value);
@@ -72,8 +72,7 @@ public final class Texts {
   }
 
   /**
-   * Text in one line: line breaks and tabs are spaces, other characters that a terminal acts on, or
-   * that turn the direction of writing, are escapes such as <code>\\u001b</code>.
+   * Makes a string safe to print on one line. Line breaks and tabs become spaces. Other control characters, including those that change the text direction, become escapes such as <code>\\u001b</code>.
    */
   public static String printable(String text) {
     StringBuilder safe = new StringBuilder(text.length());
@@ -103,14 +102,14 @@ public final class Texts {
   }
 
   /**
-   * The same JSON, with the characters escaped that JSON itself would let through to a terminal:
-   * DEL, characters that some terminals take as an escape, and ones that change the text direction.
+   * Escapes the characters that JSON allows but that are unsafe in a terminal: DEL, C1 control
+   * characters, and formatting characters such as those that change the text direction.
    */
   public static String printableJson(String json) {
     StringBuilder safe = new StringBuilder(json.length());
     for (int i = 0; i < json.length(); i++) {
       char c = json.charAt(i);
-      // Half of a character says nothing of it, and no whole one of two halves drives a terminal.
+      // Skip surrogates: no character outside the Basic Multilingual Plane controls a terminal.
       if (c >= 0x7f && !Character.isSurrogate(c) && isActive(c)) {
         safe.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
       } else {
@@ -120,12 +119,12 @@ public final class Texts {
     return safe.toString();
   }
 
-  /** {@code 1 span}, {@code 2 spans}. */
+  /** Formats a count with its noun: {@code 1 span}, {@code 2 spans}. */
   public static String count(long count, String what) {
     return count + " " + what + (count == 1 ? "" : "s");
   }
 
-  /** {@code server}, {@code client} and so on; empty for one that wasn't given. */
+  /** Returns {@code server}, {@code client} and so on, or an empty string if unspecified. */
   public static String spanKind(Span.SpanKind kind) {
     return switch (kind) {
       case SPAN_KIND_SERVER -> "server";
@@ -142,7 +141,7 @@ public final class Texts {
   }
 
   /**
-   * @param columns that a value may take; 0 where nothing bounds it
+   * @param columns the maximum width of each value, or 0 if unlimited
    */
   public static String attributes(List<KeyValue> attributes, int columns) {
     return attributes.stream()
@@ -171,7 +170,7 @@ public final class Texts {
     };
   }
 
-  /** The string value of an attribute; empty when there is none. */
+  /** Returns an attribute's formatted value, or an empty string if the attribute is absent. */
   public static String find(List<KeyValue> attributes, String key) {
     return attributes.stream()
         .filter(attribute -> attribute.getKey().equals(key))

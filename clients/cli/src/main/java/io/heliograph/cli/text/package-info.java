@@ -1,10 +1,9 @@
 /**
- * Values as text, and where text is shown: tables and charts that fit a terminal, JSON for
- * machines.
+ * Text formatting and output: tables and charts that fit a terminal, and JSON.
  *
- * <p>Starting points: {@link io.heliograph.cli.text.Texts} for values and {@link
- * io.heliograph.cli.text.Page} for what is shown of an answer. Whatever telemetry says goes through
- * {@link io.heliograph.cli.text.Texts#printable}, so that it can't drive a terminal. Nothing here
+ * <p>Start with {@link io.heliograph.cli.text.Texts} for values and {@link
+ * io.heliograph.cli.text.Page} for output. Every string from telemetry passes through {@link
+ * io.heliograph.cli.text.Texts#printable}, so that it cannot inject terminal commands. Nothing here
  * is shared between threads.
  */
 @NullMarked

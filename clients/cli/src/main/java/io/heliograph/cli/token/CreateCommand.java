@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "create", description = "Makes a token and prints its secret, this once.")
 final class CreateCommand extends ServerCommand {
 
-  /** Times are nanoseconds in 63 bits. */
+  /** Keeps the expiry time within 63 bits of nanoseconds. */
   private static final Duration LONGEST = Duration.ofDays(36_500);
 
   private final InstantSource clock;

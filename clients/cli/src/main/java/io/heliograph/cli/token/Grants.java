@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Rights, tenants and ends as people read and type them. */
+/** Formats and parses a token's permissions, tenants and expiry time. */
 final class Grants {
 
-  /** A right by its word. */
+  /** Parses a permission name. */
   static final class RightConverter implements ITypeConverter<Right> {
 
     @Override

@@ -30,7 +30,7 @@ final class RevokeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    // The server's answer and its audit log would repeat it.
+    // Do not send a secret as the ID: it would appear in the response and the audit log.
     if (id.startsWith("hg_")) {
       throw new ParameterException(
           spec.commandLine(),

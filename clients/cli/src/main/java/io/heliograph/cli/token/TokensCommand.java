@@ -23,7 +23,7 @@ public final class TokensCommand extends ServerCommand {
     this.clock = environment.clock();
   }
 
-  /** The command with those below it. */
+  /** Creates the command with its subcommands. */
   public static CommandLine of(Environment environment) {
     return new CommandLine(new TokensCommand(environment))
         .addSubcommand(new CreateCommand(environment))

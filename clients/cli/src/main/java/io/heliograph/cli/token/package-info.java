@@ -1,6 +1,7 @@
 /**
- * Tokens and who the caller is: {@link io.heliograph.cli.token.TokensCommand} and {@link
- * io.heliograph.cli.token.WhoamiCommand}. A command is confined to the thread that runs it.
+ * Commands that manage tokens and show the caller's identity: {@link
+ * io.heliograph.cli.token.TokensCommand} and {@link io.heliograph.cli.token.WhoamiCommand}. A
+ * command is confined to the thread that runs it.
  */
 @NullMarked
 package io.heliograph.cli.token;

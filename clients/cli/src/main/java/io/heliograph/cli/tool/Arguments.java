@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The arguments that a model gave to a tool. Confined to one call.
+ * The arguments of a tool call. Confined to one call.
  *
- * @param values as JSON has them
- * @param now for times given as durations before now
+ * @param values the parsed JSON values, by name
+ * @param now the reference for relative times
  */
 record Arguments(Map<String, Object> values, Instant now) {
 
   static final String MAX_BYTES = "max_bytes";
 
-  /** Empty where it isn't given. */
+  /** Returns a string argument, or an empty string if it is absent. */
   String text(String name) {
     Object value = values.getOrDefault(name, "");
     if (value instanceof String text) {
@@ -40,7 +40,7 @@ record Arguments(Map<String, Object> values, Instant now) {
         : List.of(text(name));
   }
 
-  /** From 1 to {@code most}. */
+  /** Returns an integer argument from 1 to {@code most}, or {@code usual} if it is absent. */
   int count(String name, int usual, int most) {
     Object value = values.getOrDefault(name, usual);
     if (value instanceof Number number
@@ -52,7 +52,7 @@ record Arguments(Map<String, Object> values, Instant now) {
     throw new BadArgumentException(name, value + " (expected: 1 to " + most + ")");
   }
 
-  /** Without {@code since} all that is kept. */
+  /** Returns the time range. Without {@code since}, it covers all retained data. */
   TimeRange range() {
     return TimeRange.newBuilder()
         .setStartUnixNano(text("since").isEmpty() ? 0 : time("since"))
@@ -60,7 +60,7 @@ record Arguments(Map<String, Object> values, Instant now) {
         .build();
   }
 
-  /** With both bounds; without {@code since} the last {@code usual} of the time. */
+  /** Returns a range with both bounds set. Without {@code since}, its length is {@code usual}. */
   TimeRange range(Duration usual) {
     long end = text("until").isEmpty() ? Moments.unixNanos(now) : time("until");
     long start = text("since").isEmpty() ? Math.max(1, end - usual.toNanos()) : time("since");

@@ -1,6 +1,9 @@
 package io.heliograph.cli.tool;
 
-/** An argument that makes no sense, with what was expected; the model reads it and tries again. */
+/**
+ * Thrown for an invalid tool argument. The message states the expected value, so the model can
+ * retry.
+ */
 final class BadArgumentException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The calls of a trace: spans of the same service and name below the same call are one line, and so
- * are those below them. Immutable.
+ * A trace's condensed call tree. Sibling spans with the same service and name are merged into one
+ * line, recursively. Immutable.
  */
 final class CallTree {
 
-  /** A line: spans that are the same call, by row. */
+  /** One line of the tree: the row indexes of its merged spans, and the caller's service. */
   private record Call(int depth, String service, List<Integer> spans) {}
 
   private final List<SpanTree.Row> rows;
@@ -28,8 +28,8 @@ final class CallTree {
   private final List<Integer> roots = new ArrayList<>();
 
   /**
-   * @param rows in the order of a waterfall
-   * @param startUnixNanos of the trace
+   * @param rows the spans in waterfall order
+   * @param startUnixNanos the trace's start time
    */
   CallTree(List<SpanTree.Row> rows, long startUnixNanos) {
     this.rows = rows;
@@ -56,7 +56,7 @@ final class CallTree {
     }
   }
 
-  /** The first to start is on top. */
+  /** Groups spans into calls and pushes them so that the earliest call is on top. */
   private void push(Deque<Call> open, List<Integer> spans, int depth, String caller) {
     Map<String, List<Integer>> calls = new LinkedHashMap<>();
     spans.stream()
@@ -85,7 +85,7 @@ final class CallTree {
     return Math.max(0, span(row).getEndTimeUnixNano() - start(row));
   }
 
-  /** The service is named where it is another than the caller's. */
+  /** Formats a call. The service is shown only if it differs from the caller's. */
   private String line(Call call) {
     int first = call.spans().getFirst();
     String service = rows.get(first).service();

@@ -20,7 +20,7 @@ import io.heliograph.client.HeliographClient;
 import java.time.Duration;
 import java.util.List;
 
-/** The tools that tell what there is to ask about. */
+/** The tools that list services and attributes. */
 record CatalogueTools(HeliographClient client, Links links) {
 
   private static final int MOST_VALUES = 1_000;
@@ -68,7 +68,7 @@ record CatalogueTools(HeliographClient client, Links links) {
     page.note("in the browser: " + links.services(range));
   }
 
-  /** The calls from and to a service; all where none is named. */
+  /** Filters the graph to the calls from and to a service. An empty name keeps all calls. */
   private static GetServiceGraphResponse of(String service, GetServiceGraphResponse graph) {
     if (service.isEmpty()) {
       return graph;

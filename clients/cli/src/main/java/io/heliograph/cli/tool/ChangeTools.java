@@ -21,7 +21,7 @@ import io.heliograph.client.Parts;
 import java.time.Duration;
 import java.util.List;
 
-/** The tools that find causes: changes, differences and correlations. */
+/** The tools for root cause analysis: changes, differences and correlations. */
 record ChangeTools(HeliographClient client, Links links) {
 
   private static final int MOST_ITEMS = 100;

@@ -8,7 +8,7 @@ import io.heliograph.client.HeliographClient;
 import java.time.Duration;
 import java.util.List;
 
-/** The tools that tell what the server itself has found wrong. */
+/** The tools that list and read incidents. */
 record IncidentTools(HeliographClient client, Links links) {
 
   private static final int USUAL = 20;

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Addresses of the pages in the browser that show the same as an answer. Immutable.
+ * Builds links to the UI pages that show the same data as a tool's result. Immutable.
  *
- * @param url of the server, without a path
+ * @param url the server's URL, without a path
  */
 public record Links(String url, Optional<String> tenant) {
 
@@ -21,7 +21,7 @@ public record Links(String url, Optional<String> tenant) {
   }
 
   /**
-   * @param query in the language of the search box
+   * @param query a query in the log search syntax
    */
   String logs(String query, TimeRange range) {
     Map<String, String> values = range(range);

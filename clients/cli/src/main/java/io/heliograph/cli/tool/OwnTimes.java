@@ -5,15 +5,15 @@ import io.opentelemetry.proto.trace.v1.Span;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How long spans took themselves: without the time in which they had a child under way. */
+/** Computes self time: a span's duration, excluding time with a running child. */
 final class OwnTimes {
 
   private OwnTimes() {}
 
   /**
-   * Nanoseconds by row.
+   * Returns each row's self time in nanoseconds.
    *
-   * @param rows in the order of a waterfall: each before those below it, siblings by their start
+   * @param rows the spans in waterfall order: parents before children, and siblings by start time
    */
   static long[] nanos(List<SpanTree.Row> rows) {
     long[] own = new long[rows.size()];

@@ -47,7 +47,7 @@ final class Schema {
   }
 
   /**
-   * @param usual what is looked at without {@code since}
+   * @param usual describes the default range, which applies without {@code since}
    */
   Schema range(String usual) {
     return text(

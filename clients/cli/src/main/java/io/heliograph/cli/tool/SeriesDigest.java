@@ -9,10 +9,10 @@ import io.heliograph.cli.text.Texts;
 import io.heliograph.cli.view.QueriedValues;
 import java.util.stream.Collectors;
 
-/** Series over time with few bytes: the range of their values, then the values in order. */
+/** Prints series compactly: the minimum, the maximum, then the values in time order. */
 final class SeriesDigest {
 
-  /** Of each series: enough to see when something began. */
+  /** The number of values per series, enough to see when a change began. */
   static final int VALUES = 30;
 
   private SeriesDigest() {}

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Chosen spans with everything that was sent of them. */
+/** Prints selected spans in full. */
 final class SpanDetails {
 
   private SpanDetails() {}
 
   /**
-   * @param spanIds in hexadecimal digits
-   * @throws BadArgumentException if the trace has none of them
+   * @param spanIds the span IDs in hexadecimal
+   * @throws BadArgumentException if the trace contains none of the spans
    */
   static void print(List<ResourceSpans> spans, List<String> spanIds, Page page) {
     Set<String> wanted = new HashSet<>();

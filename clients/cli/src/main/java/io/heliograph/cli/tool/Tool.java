@@ -3,23 +3,23 @@ package io.heliograph.cli.tool;
 import java.util.Map;
 
 /**
- * A question that a language model can ask. Thread-safe.
+ * A tool that a language model can call. Thread-safe.
  *
- * @param name as the model calls it
- * @param title for people
- * @param description tells the model when to ask, and what it gets
- * @param schema of the arguments, in JSON Schema
+ * @param name the name used in tool calls
+ * @param title the human-readable name
+ * @param description tells the model when to use the tool and what it returns
+ * @param schema the JSON Schema of the arguments
  */
 public record Tool(
     String name, String title, String description, Map<String, Object> schema, Work work) {
 
-  /** Asks the server and writes down its answer. */
+  /** Queries the server and writes the result to a page. */
   @FunctionalInterface
   interface Work {
 
     /**
-     * @throws BadArgumentException if the arguments make no sense
-     * @throws io.grpc.StatusRuntimeException if the server refuses
+     * @throws BadArgumentException if an argument is invalid
+     * @throws io.grpc.StatusRuntimeException if the call to the server fails
      */
     void answer(Arguments arguments, BoundedPage page);
   }

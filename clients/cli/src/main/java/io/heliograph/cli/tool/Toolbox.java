@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** All tools on one server. Thread-safe. */
+/** All tools, bound to one server. Thread-safe. */
 public final class Toolbox {
 
-  /** The instructions that a model gets before it asks anything. */
+  /** The instructions that a model receives before its first tool call. */
   public static final String INSTRUCTIONS =
       """
       Traces, logs and metrics of running systems, recorded by Heliograph. Begin with \
@@ -30,8 +30,8 @@ public final class Toolbox {
   private final List<Tool> tools;
 
   /**
-   * @param client stays the caller's
-   * @param advice what to do about a call that failed, where it knows
+   * @param client a client that the caller must close
+   * @param advice returns a suggested fix for a failed call, if one is known
    */
   public Toolbox(
       HeliographClient client,
@@ -56,20 +56,20 @@ public final class Toolbox {
     return tools;
   }
 
-  /** The tool of a name that {@link #tools} has. */
+  /** Returns the named tool, which must be one of {@link #tools}. */
   public Tool tool(String name) {
     return tools.stream().filter(tool -> tool.name().equals(name)).findFirst().orElseThrow();
   }
 
   /**
-   * A tool's answer.
+   * The result of a tool call.
    *
-   * @param isError whether it tells what was wrong with the question
+   * @param isError whether the text is an error message
    */
   public record Answer(String text, boolean isError) {}
 
   /**
-   * @param arguments by name, as JSON has them
+   * @param arguments the parsed JSON arguments, by name
    */
   public Answer call(Tool tool, Map<String, Object> arguments) {
     try {

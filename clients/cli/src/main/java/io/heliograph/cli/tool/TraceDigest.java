@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A trace in a few lines, however many spans it has. Immutable.
+ * A short summary of a trace of any size. Immutable.
  *
- * @param rows in the order of a waterfall
+ * @param rows the spans in waterfall order
  */
 record TraceDigest(List<SpanTree.Row> rows) {
 
@@ -42,7 +42,7 @@ record TraceDigest(List<SpanTree.Row> rows) {
     new CallTree(rows, start).print(page);
   }
 
-  /** The deepest first: errors begin there and are handed up. */
+  /** Prints failed spans, deepest first, because errors start there and propagate upwards. */
   private void printErrors(long start, Page page) {
     List<SpanTree.Row> errors =
         rows.stream()
@@ -63,7 +63,7 @@ record TraceDigest(List<SpanTree.Row> rows) {
     }
   }
 
-  /** The status message, then the exceptions. */
+  /** Returns the status message followed by the exceptions. */
   private static String why(Span span) {
     StringBuilder why = new StringBuilder(Texts.printable(span.getStatus().getMessage()));
     for (Span.Event event : span.getEventsList()) {

@@ -1,9 +1,10 @@
 /**
- * Questions that a language model can ask of a server, and answers that it can afford to read.
+ * Tools with which a language model queries a server. Results are size-limited to fit the model's
+ * context.
  *
- * <p>Starting points: {@link io.heliograph.cli.tool.Toolbox} has all tools; {@link
- * io.heliograph.cli.tool.BoundedPage} is what they write on. Tools are thread-safe, pages and
- * arguments belong to one call.
+ * <p>{@link io.heliograph.cli.tool.Toolbox} holds all tools, which write their results to a {@link
+ * io.heliograph.cli.tool.BoundedPage}. Tools are thread-safe. Pages and arguments are confined to
+ * one call.
  */
 @NullMarked
 package io.heliograph.cli.tool;

@@ -11,7 +11,7 @@ import io.heliograph.cli.text.Table;
 import io.heliograph.cli.text.Texts;
 import java.util.Locale;
 
-/** The changes: each number beside its earlier value. */
+/** Prints changes, with each value next to its earlier value. */
 public final class ChangesView {
 
   private final GetChangesResponse changes;
@@ -33,7 +33,7 @@ public final class ChangesView {
     FoundTraces.print("latest failed traces", changes.getFailedTracesList(), page);
   }
 
-  /** Whether there is anything to compare. */
+  /** Returns whether the response has any data to compare. */
   public static boolean isFound(GetChangesResponse changes) {
     return changes.getMetrics().getSpanCount() > 0
         || changes.getBaselineMetrics().getSpanCount() > 0

@@ -12,10 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The servers that share a log, their lease, their stores and Kafka. Immutable. */
+/** Prints a cluster's servers, lease, stores and Kafka status. Immutable. */
 public record ClusterView(ClusterStatus cluster) {
 
-  /** Offsets jump by a multiple of 2^40 where data joins a new topic: that counts no frames. */
+  /**
+   * Offsets jump by a multiple of 2^40 when data moves to a new topic. Such a jump is not a frame
+   * count.
+   */
   private static final long JUMP_FRAMES = 1L << 39;
 
   private static final List<String> SIZE_UNITS = List.of("kB", "MB", "GB", "TB");
@@ -33,7 +36,10 @@ public record ClusterView(ClusterStatus cluster) {
     page.table(stores());
   }
 
-  /** Problems that stop writing or alerts, and each server's trouble in full; not yet printable. */
+  /**
+   * Returns the problems that block writes or alerting, and each server's full error message. The
+   * caller must escape the strings.
+   */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     KafkaStatus kafka = cluster.getKafka();
@@ -86,7 +92,7 @@ public record ClusterView(ClusterStatus cluster) {
     };
   }
 
-  /** The last report of a server that is not heard is out of date. */
+  /** Returns whether a server is sending heartbeats. If not, its last status is stale. */
   private static boolean isHeard(ClusterServer server) {
     return server.getState() != ClusterServer.State.STATE_SILENT
         && server.getState() != ClusterServer.State.STATE_STOPPED;

@@ -8,10 +8,10 @@ import io.heliograph.cli.text.Table;
 import io.heliograph.cli.text.Texts;
 import java.util.Locale;
 
-/** The calls of a trace beside other traces' calls. */
+/** Prints a trace's calls next to those of other traces. */
 public final class ComparisonView {
 
-  /** Deeper calls are not indented any more, so that their names are seen. */
+  /** Limits indentation so that the names of deep calls remain visible. */
   private static final int MAX_INDENT = 12;
 
   private ComparisonView() {}
@@ -37,7 +37,7 @@ public final class ComparisonView {
     page.table(table);
   }
 
-  /** Means of several traces are no whole numbers. */
+  /** Formats a count, which may be fractional because it is a mean over several traces. */
   private static String count(double count) {
     return count == Math.rint(count)
         ? Long.toString((long) count)

@@ -17,9 +17,9 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Everything known of a trace.
+ * A trace with its correlated log records, exemplars and metrics.
  *
- * @param summary with the statistics
+ * @param summary the summary, including the query statistics
  */
 public record CorrelatedTrace(
     List<ResourceSpans> spans,
@@ -28,7 +28,7 @@ public record CorrelatedTrace(
     List<CorrelatedMetrics> metrics,
     CorrelationSummary summary) {
 
-  /** Reads an answer to its end. */
+  /** Reads a streamed response to the end. */
   public static CorrelatedTrace of(Iterator<CorrelateResponse> parts) {
     List<ResourceSpans> spans = new ArrayList<>();
     List<LogBatch> logs = new ArrayList<>();
@@ -44,7 +44,7 @@ public record CorrelatedTrace(
         case METRICS -> metrics.add(part.getMetrics());
         case SUMMARY -> summary = part.getSummary();
         case PART_NOT_SET -> {
-          // A newer server's part, which this client can't show.
+          // Ignore a message type from a newer server.
         }
       }
     }
@@ -52,10 +52,10 @@ public record CorrelatedTrace(
   }
 
   /**
-   * Prints the waterfall under its title.
+   * Prints the title and the waterfall.
    *
-   * @param traceId as it was asked for, maybe in short
-   * @param path the critical path; empty where it isn't wanted
+   * @param traceId the requested ID, which may be a short trace ID
+   * @param path the critical path; empty if not requested
    */
   public void printSpans(String traceId, List<PathSegment> path, Page page) {
     List<SpanTree.Row> rows = SpanTree.rows(spans);
@@ -83,7 +83,7 @@ public record CorrelatedTrace(
     }
     for (LogBatch batch : logs) {
       for (LogEntry entry : batch.getEntriesList()) {
-        // The trace is named above.
+        // The title already shows the trace ID.
         LogEntry shown = entry.toBuilder().clearTraceId().build();
         page.line(LogLine.of(batch, shown, page));
       }
@@ -97,14 +97,14 @@ public record CorrelatedTrace(
     }
   }
 
-  /** Prints what belongs to the spans, without them. */
+  /** Prints the correlated log records, exemplars and metrics, but not the spans. */
   public void printRelated(Page page) {
     printLogs(page);
     printExemplars(page);
     printMetrics(page);
   }
 
-  /** Of each resource that took part. */
+  /** Prints the metrics of each resource that took part in the trace. */
   private void printMetrics(Page page) {
     for (CorrelatedMetrics resource : metrics) {
       List<ResourceMetrics> series = resource.getResourceMetricsList();

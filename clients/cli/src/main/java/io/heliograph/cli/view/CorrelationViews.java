@@ -9,12 +9,12 @@ import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Texts;
 import java.util.List;
 
-/** The telemetry correlated with a log record or with series. */
+/** Prints the telemetry correlated with a log record or with series. */
 public final class CorrelationViews {
 
   private CorrelationViews() {}
 
-  /** The record stands among its neighbours, marked. */
+  /** Prints the record's trace, its span and the surrounding records, marking the record itself. */
   public static void print(CorrelateLogRecordResponse answer, Page page) {
     if (answer.hasTrace()) {
       page.title("trace");

@@ -11,7 +11,7 @@ import io.heliograph.cli.text.Texts;
 import java.util.List;
 import java.util.Locale;
 
-/** How good the detection is, and how another model compares. */
+/** Prints the quality of anomaly detection and the comparison with a candidate model. */
 public final class DetectionView {
 
   private DetectionView() {}

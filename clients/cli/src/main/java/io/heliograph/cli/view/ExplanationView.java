@@ -8,7 +8,7 @@ import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Table;
 import io.heliograph.cli.text.Texts;
 
-/** By which attributes two sets differ: the shares of their values side by side. */
+/** Prints the attributes that distinguish two sets, with each value's share in both sets. */
 public final class ExplanationView {
 
   private ExplanationView() {}
@@ -37,7 +37,7 @@ public final class ExplanationView {
             value(value),
             SpanTotals.percent(value.getSelectionCount(), answer.getSelectionCount()),
             SpanTotals.percent(value.getBaselineCount(), answer.getBaselineCount()));
-        // Said once for all its values.
+        // Show these only in the attribute's first row.
         difference = "";
         name = "";
       }
@@ -53,7 +53,7 @@ public final class ExplanationView {
     };
   }
 
-  /** As TraceQL has it. */
+  /** Returns the TraceQL scope prefix. */
   static String prefix(AttributeLevel level) {
     return switch (level) {
       case ATTRIBUTE_LEVEL_RESOURCE -> "resource.";

@@ -7,13 +7,13 @@ import io.heliograph.cli.text.Terminal;
 import io.heliograph.cli.text.Texts;
 import java.util.List;
 
-/** Traces of a search, a row each. */
+/** A table of trace search results, one row per trace. */
 public final class FoundTraces {
 
   private FoundTraces() {}
 
   public static Table table(List<TraceSummary> traces, Terminal terminal) {
-    // A narrow terminal has no room for whole dates beside a trace's ID.
+    // A narrow terminal has no room for a full date next to the trace ID.
     boolean isNarrow = terminal.isNarrow();
     boolean isOneDay = traces.stream().map(FoundTraces::day).distinct().count() == 1;
     Table table =

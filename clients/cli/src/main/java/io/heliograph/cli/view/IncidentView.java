@@ -11,7 +11,7 @@ import io.heliograph.cli.text.Texts;
 import java.util.List;
 import java.util.Locale;
 
-/** Shows open and past incidents. */
+/** Prints open and closed incidents. */
 public final class IncidentView {
 
   private static final double NANOS_PER_SECOND = 1e9;
@@ -43,7 +43,7 @@ public final class IncidentView {
         : label.getVerdict().name().replaceFirst("^VERDICT_", "").toLowerCase(Locale.ROOT);
   }
 
-  /** One incident with its findings and its history. */
+  /** Prints one incident with its findings and history. */
   public static void print(GetIncidentResponse found, Page page) {
     Incident incident = found.getIncident();
     page.title(Texts.printable(incident.getSummary()));

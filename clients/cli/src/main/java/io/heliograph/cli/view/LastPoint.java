@@ -10,7 +10,7 @@ import io.opentelemetry.proto.metrics.v1.SummaryDataPoint;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** The newest point of a series, as a table shows it. */
+/** The newest data point of a series, formatted for a table. */
 record LastPoint(List<KeyValue> attributes, int pointCount, String value, long timeUnixNanos) {
 
   private static final LastPoint NONE = new LastPoint(List.of(), 0, "", 0);

@@ -9,7 +9,7 @@ import io.heliograph.cli.text.Texts;
 import java.util.Locale;
 import java.util.Map;
 
-/** Log records, a line each. */
+/** Formats log records, one per line. */
 public final class LogLine {
 
   private static final String[] SEVERITIES = {
@@ -18,7 +18,7 @@ public final class LogLine {
 
   private LogLine() {}
 
-  /** Prints a batch in its order, each record with its ID, by which others find it. */
+  /** Prints a batch in order, ending each line with the record's ID for use in other commands. */
   public static void printWithIds(LogBatch batch, Page page) {
     for (LogEntry entry : batch.getEntriesList()) {
       String id = "  id=" + Texts.printable(entry.getId());
@@ -26,12 +26,12 @@ public final class LogLine {
     }
   }
 
-  /** Prints a batch in its order. */
+  /** Prints a batch in order. */
   public static void print(LogBatch batch, Page page) {
     batch.getEntriesList().forEach(entry -> page.line(of(batch, entry, page)));
   }
 
-  /** With time, severity, service, body, attributes and trace ID. */
+  /** Formats a record's time, severity, service, body, attributes and trace ID. */
   public static String of(LogBatch batch, LogEntry entry, Page page) {
     Terminal terminal = page.terminal();
     String service =
@@ -51,9 +51,9 @@ public final class LogLine {
   }
 
   /**
-   * A line that a LogQL query gave.
+   * Formats a line from a LogQL query.
    *
-   * @param labels of its stream
+   * @param labels the labels of the line's stream
    */
   public static String of(QueriedLine line, Map<String, String> labels, Terminal terminal) {
     String level = line.getMetadataOrDefault("detected_level", "").toUpperCase(Locale.ROOT);
@@ -66,7 +66,9 @@ public final class LogLine {
         + Texts.printable(line.getLine());
   }
 
-  /** A terminal has no room for a year and nanoseconds. */
+  /**
+   * Formats a time. On a terminal, the year and sub-millisecond digits are omitted to save space.
+   */
   private static String time(long unixNanos, Terminal terminal) {
     return terminal.columns() == 0
         ? Texts.time(unixNanos)
@@ -89,7 +91,7 @@ public final class LogLine {
         : SEVERITIES[(number + 3) / 4];
   }
 
-  /** The name of a severity range as the API counts them: unspecified, trace ... fatal. */
+  /** Returns the name of a severity range. The API numbers them unspecified, trace, ..., fatal. */
   static String severity(int range) {
     return SEVERITIES[range];
   }

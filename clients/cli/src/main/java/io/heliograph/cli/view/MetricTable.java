@@ -6,7 +6,7 @@ import io.heliograph.cli.text.Table;
 import io.heliograph.cli.text.Terminal;
 import io.heliograph.cli.text.Texts;
 
-/** The catalogue of metrics, a row each. */
+/** A table of metrics, one row per metric. */
 public final class MetricTable {
 
   private MetricTable() {}
@@ -15,7 +15,7 @@ public final class MetricTable {
     return terminal.isNarrow() ? narrow(answer) : wide(answer);
   }
 
-  /** A narrow terminal has room for names only. */
+  /** Omits the last point's time and the description, to fit a narrow terminal. */
   private static Table narrow(ListMetricsResponse answer) {
     Table table = new Table("~METRIC", "~TYPE", "~UNIT", ">SERIES");
     for (Metric metric : answer.getMetricsList()) {

@@ -5,7 +5,7 @@ import io.heliograph.api.v1.PathShare;
 import io.heliograph.cli.text.Table;
 import io.heliograph.cli.text.Texts;
 
-/** The critical path of a trace, an operation a row. */
+/** A table of a trace's critical path, one row per operation. */
 public final class PathTable {
 
   private PathTable() {}

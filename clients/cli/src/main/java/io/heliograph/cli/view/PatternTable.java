@@ -6,10 +6,10 @@ import io.heliograph.cli.text.Chart;
 import io.heliograph.cli.text.Table;
 import io.heliograph.cli.text.Texts;
 
-/** Kinds of log messages, a row each. */
+/** A table of log patterns, one row per pattern. */
 public final class PatternTable {
 
-  /** In how many buckets of time a pattern's records are counted to fit a row. */
+  /** The number of time buckets in a pattern's histogram, chosen to fit in a row. */
   public static final int BUCKETS = 16;
 
   private PatternTable() {}
@@ -30,7 +30,7 @@ public final class PatternTable {
     return table;
   }
 
-  /** The highest severity that a record of the pattern has. */
+  /** Returns the highest severity among the pattern's records. */
   static String worst(LogPattern pattern) {
     for (int range = pattern.getSeverityCountsCount() - 1; range > 0; range--) {
       if (pattern.getSeverityCounts(range) > 0) {

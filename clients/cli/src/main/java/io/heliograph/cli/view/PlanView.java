@@ -7,13 +7,13 @@ import io.heliograph.cli.text.Table;
 import io.heliograph.cli.text.Texts;
 import java.util.List;
 
-/** How a query would be answered, and queries that took long. */
+/** Prints query plans and slow queries. */
 public final class PlanView {
 
   private PlanView() {}
 
   /**
-   * @param query as it was understood
+   * @param query the query as the server parsed it
    */
   public static void print(String query, List<PlanStep> steps, Page page) {
     page.title(Texts.printable(query));

@@ -15,20 +15,20 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The values of a PromQL or LogQL expression: at one time a table, at several a chart on a terminal
- * and a row a value elsewhere.
+ * Prints the result of a PromQL or LogQL expression. An instant result is a table. A range result
+ * is a chart on a terminal, and one row per value elsewhere.
  */
 public final class QueriedValues {
 
   private static final int CHART_LINES = 8;
   private static final int MAX_CHART_COLUMNS = 100;
 
-  /** Of the other columns beside the charts of several series. */
+  /** The width reserved for the other columns in a table of charts. */
   private static final int OTHER_COLUMNS = 50;
 
   private final QueryResponse answer;
 
-  /** All times that a series has a value at, so that the charts have one axis. */
+  /** The timestamps of all series, so that the charts share one axis. */
   private final long[] times;
 
   public QueriedValues(QueryResponse answer) {
@@ -42,9 +42,9 @@ public final class QueriedValues {
   }
 
   /**
-   * How many columns a terminal has for a chart, so that a query can be asked for as many values.
+   * Returns the chart width, so that a query can request one value per column.
    *
-   * @param columns of the terminal; 0 where there is none
+   * @param columns the terminal width, or 0 if there is no terminal
    */
   public static int chartColumns(int columns) {
     return columns == 0 ? 60 : Math.clamp(columns - 20L, 20, MAX_CHART_COLUMNS);
@@ -127,7 +127,7 @@ public final class QueriedValues {
             + Texts.number(last(series)));
   }
 
-  /** A histogram counts as its mean. */
+  /** Returns the last value. A histogram is represented by its mean. */
   private static double last(QueriedSeries series) {
     if (series.getValuesCount() > 0) {
       return series.getValues(series.getValuesCount() - 1);
@@ -150,12 +150,12 @@ public final class QueriedValues {
     return values;
   }
 
-  /** When any series has a value, in order. */
+  /** Returns the sorted timestamps at which any series has a value. */
   public long[] times() {
     return times.clone();
   }
 
-  /** The series' values at all {@link #times}; NaN where it has none. */
+  /** Returns the series' values at all {@link #times}, with NaN for gaps. */
   public double[] values(QueriedSeries series) {
     Map<Long, Double> values = valuesByTime(series);
     return Arrays.stream(times)
@@ -170,7 +170,7 @@ public final class QueriedValues {
         + Texts.number(histogram.getSum());
   }
 
-  /** As PromQL writes a series. */
+  /** Formats a series' name and labels in PromQL syntax. */
   public static String name(QueriedSeries series) {
     Map<String, String> labels = new TreeMap<>(series.getLabelsMap());
     String metric = Texts.printable(labels.getOrDefault("__name__", ""));

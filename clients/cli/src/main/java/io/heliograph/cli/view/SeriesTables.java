@@ -9,7 +9,7 @@ import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Series as they were sent, and their exemplars, a row each. */
+/** Tables of OTLP series and exemplars. */
 public final class SeriesTables {
 
   private SeriesTables() {}
@@ -43,7 +43,7 @@ public final class SeriesTables {
         .flatMap(scope -> scope.getMetricsList().stream());
   }
 
-  /** A narrow terminal has no room for times. */
+  /** Creates a table. On a narrow terminal, the time and point count are omitted. */
   private static Table table(String what, Terminal terminal) {
     return terminal.isNarrow()
         ? new Table(what, "~ATTRIBUTES", ">LAST VALUE")
@@ -64,7 +64,7 @@ public final class SeriesTables {
     }
   }
 
-  /** The exemplars of one trace, which is named elsewhere. */
+  /** The exemplars of one trace, without a trace ID column. */
   static Table exemplars(List<SeriesExemplar> exemplars) {
     Table table = new Table("TIME, UTC", "~METRIC", ">VALUE", "SPAN");
     for (SeriesExemplar exemplar : exemplars) {

@@ -11,7 +11,7 @@ import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.text.Table;
 import io.heliograph.cli.text.Texts;
 
-/** Services, their operations, and who calls whom. */
+/** Tables of services, their operations, and the calls between services. */
 public final class ServiceTables {
 
   private ServiceTables() {}
@@ -28,7 +28,7 @@ public final class ServiceTables {
   }
 
   /**
-   * @param answer with one step for the whole range
+   * @param answer a response with a single step that covers the whole range
    */
   public static Table operations(GetOperationMetricsResponse answer, TimeRange range) {
     Table table = new Table("~OPERATION", "KIND", ">PER SEC", ">ERRORS", ">P50", ">P99");

@@ -8,17 +8,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says whose child each span is, as the server does: the parent is the earliest span with the ID
- * that a span names. Where tracing comes from Zipkin, a server's span has the ID of the client's
- * span that called it. Then it is below the client's, and a span that names the ID is below the
- * server's if it is of the same service, and else below the client's.
+ * Resolves span parents in the same way as the server: the parent is the earliest span with the
+ * referenced ID.
+ *
+ * <p>In Zipkin traces, a server span shares its ID with the client span that called it. The server
+ * span then becomes a child of the client span. A span that references the shared ID becomes a
+ * child of the server span if both have the same service, and of the client span otherwise.
  */
 final class SpanParents {
 
-  /** The parent of a span that has none, or none that is there. */
+  /** The parent index of a root span, or of a span whose parent is missing. */
   static final int ABSENT = -1;
 
-  /** Stands for the services that didn't answer a call. */
+  /** A key for all services other than those that served a call. */
   private static final String OTHERS = "\0";
 
   private record Answer(int caller, String service) {}
@@ -33,9 +35,9 @@ final class SpanParents {
   }
 
   /**
-   * The place of each span's parent; {@link #ABSENT} where there is none.
+   * Returns the index of each span's parent, or {@link #ABSENT} if it has none.
    *
-   * @param spans by their start
+   * @param spans the spans, sorted by start time
    */
   static int[] of(List<SpanTree.Node> spans) {
     SpanParents parents = new SpanParents(spans);
@@ -60,7 +62,7 @@ final class SpanParents {
     }
   }
 
-  /** The client's span that a server's has its ID from. */
+  /** Returns the index of the client span that shares a server span's ID, or null. */
   private @Nullable Integer caller(Span span) {
     boolean isServer = span.getKind() == Span.SpanKind.SPAN_KIND_SERVER;
     return isServer ? clients.get(span.getSpanId()) : null;

@@ -5,21 +5,21 @@ import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.text.Texts;
 import java.util.Locale;
 
-/** Rate, errors and durations of spans as text. */
+/** Formats the rate, errors and durations of spans. */
 final class SpanTotals {
 
   private final SpanMetrics metrics;
   private final TimeRange range;
 
   /**
-   * @param range that the spans are of, with both bounds
+   * @param range the time range of the spans, with both bounds set
    */
   SpanTotals(SpanMetrics metrics, TimeRange range) {
     this.metrics = metrics;
     this.range = range;
   }
 
-  /** Spans a second. */
+  /** Spans per second. */
   String rate() {
     double seconds = (range.getEndUnixNano() - range.getStartUnixNano()) / 1e9;
     return decimal(seconds > 0 ? metrics.getSpanCount() / seconds : 0);
@@ -33,7 +33,7 @@ final class SpanTotals {
     return percent(metrics.getErrorCount(), metrics.getSpanCount());
   }
 
-  /** Empty where there is nothing to have a part of. */
+  /** Formats a percentage, or returns an empty string if {@code whole} is 0. */
   static String percent(long part, long whole) {
     return whole == 0 ? "" : percent((double) part / whole);
   }

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The spans of a trace in the order of a waterfall. A span whose parent is missing is a root. */
+/** Sorts a trace's spans into waterfall order. A span whose parent is missing is a root. */
 public final class SpanTree {
 
   /**
    * A line of the waterfall.
    *
-   * @param depth below its root, from 0
+   * @param depth the depth in the tree; 0 for a root
    */
   public record Row(Span span, String service, int depth) {}
 
@@ -35,7 +35,7 @@ public final class SpanTree {
           .thenComparing(
               node -> node.span().getSpanId(), ByteString.unsignedLexicographicalComparator());
 
-  /** By their start, which is also the order below one parent. */
+  /** Sorted by start time, which is also the order of siblings. */
   private final List<Node> nodes;
 
   private final int[] parents;
@@ -106,7 +106,7 @@ public final class SpanTree {
     }
   }
 
-  /** The earliest of some spans that are each other's ancestors, to which no root leads. */
+  /** Returns the earliest span in a cycle of parent references, which no root reaches. */
   private int firstOfCircle() {
     int node = children.keySet().iterator().next();
     for (int step = 0; step < parents.length; step++) {

@@ -15,18 +15,18 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Draws spans as bars under a common time axis. Given the critical path, what the trace did not
- * wait for is drawn thin.
+ * Draws spans as bars on a common time axis. If a critical path is given, time outside it is drawn
+ * as a thin bar.
  */
 public final class Waterfall {
 
-  /** Where nothing bounds a line. */
+  /** The line width if the output is not a terminal. */
   private static final int COLUMNS = 128;
 
   private static final int MIN_BAR_COLUMNS = 16;
   private static final int MAX_BAR_COLUMNS = 60;
 
-  /** Of the frame of a bar, a duration and the word error behind it. */
+  /** The width of a bar's borders, the duration and the error marker. */
   private static final int OTHER_COLUMNS = 21;
 
   private final List<SpanTree.Row> rows;
@@ -35,8 +35,8 @@ public final class Waterfall {
   private final long durationNanos;
 
   /**
-   * @param rows at least one
-   * @param path the critical path; empty where it isn't known
+   * @param rows at least one span
+   * @param path the critical path; empty if unknown
    */
   public Waterfall(List<SpanTree.Row> rows, List<PathSegment> path) {
     this.rows = rows;
@@ -47,7 +47,7 @@ public final class Waterfall {
     this.durationNanos = Math.max(0, end - startUnixNanos);
   }
 
-  /** From the first start to the last end. */
+  /** Returns the earliest start time of any span. */
   public long startUnixNanos() {
     return startUnixNanos;
   }
@@ -56,7 +56,7 @@ public final class Waterfall {
     return durationNanos;
   }
 
-  /** Prints a line a span. */
+  /** Prints one line per span. */
   public void print(Page page) {
     Terminal terminal = page.terminal();
     int room = (terminal.columns() == 0 ? COLUMNS : terminal.columns()) - OTHER_COLUMNS;
@@ -86,9 +86,9 @@ public final class Waterfall {
   }
 
   /**
-   * Indented by depth, but never so far that nothing of a name is left.
+   * Returns the span names, indented by depth. Indentation is capped so that names stay visible.
    *
-   * @param isShort whether the service is named only where it is another than the caller's
+   * @param isShort whether to show the service only if it differs from the caller's
    */
   private List<String> names(boolean isShort, int columns) {
     List<String> names = new ArrayList<>();
@@ -117,7 +117,7 @@ public final class Waterfall {
     return new String(bar);
   }
 
-  /** However short a time is, it has a column. */
+  /** Draws an interval, at least one column wide. */
   private void draw(char[] bar, long start, long end, char mark) {
     int from = Math.min(column(start, bar.length), bar.length - 1);
     int to = Math.clamp(column(end, bar.length), from + 1, bar.length);

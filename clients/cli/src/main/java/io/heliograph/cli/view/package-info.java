@@ -1,10 +1,10 @@
 /**
- * Answers of the API as people read them, an answer a class. The terminal and the tools for
- * language models show the same.
+ * Renders API responses as human-readable text, with one class per response type. The commands and
+ * the MCP tools share these views.
  *
- * <p>Starting points: {@link io.heliograph.cli.view.CorrelatedTrace} for a trace, {@link
- * io.heliograph.cli.view.ChangesView} for an answer of several parts. Stateless or confined to the
- * thread that prints.
+ * <p>See {@link io.heliograph.cli.view.CorrelatedTrace} for a trace, and {@link
+ * io.heliograph.cli.view.ChangesView} for a response with several sections. Views are stateless or
+ * confined to the printing thread.
  */
 @NullMarked
 package io.heliograph.cli.view;
