@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Deals the spans of frames to lanes by their trace IDs. There they are added to the live ones, and
- * pages are cut of traces that are quiet.
+ * Routes the spans of each frame to lanes by trace ID. Each lane adds them to its live spans and
+ * flushes idle traces to pages.
  */
 final class SpanIntake implements PageStoreConsumer.Intake<LiveSpans> {
 
@@ -36,13 +36,13 @@ final class SpanIntake implements PageStoreConsumer.Intake<LiveSpans> {
   private final LongSupplier nanoTime;
   private final SpanDealer dealer = new SpanDealer();
 
-  /** By the index of a lane. */
+  /** Keyed by lane index. */
   private final Map<Integer, Tools> tools = new HashMap<>();
 
   private long quietCutNanos;
 
   /**
-   * @param nanoTime monotonic time, for quiet times
+   * @param nanoTime monotonic clock, used to detect idle traces
    */
   SpanIntake(TraceStoreConfig config, LongSupplier nanoTime) {
     this.config = config;
@@ -108,7 +108,7 @@ final class SpanIntake implements PageStoreConsumer.Intake<LiveSpans> {
     return nowNanos - config.quietTime().toNanos();
   }
 
-  /** Cuts quiet traces where they fill a page; looked at a few times in a quiet time. */
+  /** Flushes idle traces if they fill a page. Checks at most four times per idle timeout. */
   @Override
   public void tick(PageStore<LiveSpans> store) {
     long now = nanoTime.getAsLong();

@@ -72,13 +72,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * All spans of all tenants: {@link #consumer} takes them from the ingest log, all else finds them,
- * by trace ID and by search.
+ * Stores the spans of all tenants. {@link #consumer} ingests them from the ingest log; the other
+ * methods query them by trace ID or by search.
  *
- * <p>{@link #close} is confined to the consumer's thread, all other methods may be called by any
- * thread, many at once. A tenant that has sent nothing is answered like an empty store. A read
- * whose time or bytes run out answers with what it found and says so; one that would need more
- * memory than it may have fails with {@link io.heliograph.storage.file.CapacityExceededException}.
+ * <p>{@link #close} is confined to the consumer's thread; all other methods are thread-safe. An
+ * unknown tenant gets empty results. A read that exceeds its time or byte limit returns a partial
+ * result, flagged as incomplete. A read that exceeds its memory limit fails with {@link
+ * io.heliograph.storage.file.CapacityExceededException}.
  */
 public final class TraceStore implements AutoCloseable {
 
@@ -91,7 +91,7 @@ public final class TraceStore implements AutoCloseable {
     this.store = consumer.store();
   }
 
-  /** Opens the store in {@code directory}, made if missing, rolled back to its last checkpoint. */
+  /** Opens the store at its last checkpoint, creating {@code directory} if it is missing. */
   public static TraceStore open(
       TraceStoreConfig config, Path directory, PageStoreEnvironment environment) {
     SpanIntake intake = new SpanIntake(config, environment.nanoTime());
@@ -110,14 +110,14 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /**
-   * Reads a whole trace exactly as it was sent; identical spans come once. Spans of one resource
-   * and scope may be spread over several {@code ResourceSpans}, also within a part.
+   * Reads a whole trace exactly as it was sent, without duplicate spans. Spans of one resource and
+   * scope may be spread over several {@code ResourceSpans}, even within a part.
    */
   public TraceRead trace(String tenant, TraceId traceId, SearchBudget budget, TraceParts parts) {
     return readTrace(tenant, traceId, budget, reads -> TraceReader.all(reads, traceId, parts));
   }
 
-  /** Reads chosen spans of a trace exactly as they were sent; those not there are left out. */
+  /** Reads the given spans of a trace exactly as they were sent. Unknown span IDs are ignored. */
   public TraceRead spans(
       String tenant, TraceId traceId, Set<SpanId> spanIds, SearchBudget budget, TraceParts parts) {
     return readTrace(
@@ -125,9 +125,10 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /**
-   * Reads what a waterfall of the trace is drawn from, as docs/format/trace-skeleton.md describes.
+   * Reads the trace's skeleton, the columns needed to draw a waterfall. See
+   * docs/format/trace-skeleton.md.
    *
-   * @param parts takes the bytes, part by part; each is its own from then on. May block
+   * @param parts receives the bytes in parts and takes ownership of each buffer. May block
    */
   public TraceRead skeleton(
       String tenant,
@@ -142,9 +143,9 @@ public final class TraceStore implements AutoCloseable {
   /**
    * Reads traces as trees.
    *
-   * @param visitor takes them in the order given, skipping missing ones. Once the budget is used up
-   *     it is shown no more, nor the one that was being read. Each tree reuses the memory of the
-   *     one before; the last one's counts against the budget until that is closed
+   * @param visitor receives the trees in the given order; missing traces are skipped. When the
+   *     budget runs out, the current and remaining traces are omitted. Each tree reuses the
+   *     previous tree's memory; the last tree counts against the budget until the budget is closed
    */
   public ReadOutcome trees(
       String tenant, List<TraceId> traceIds, SearchBudget budget, Consumer<StoredTree> visitor) {
@@ -155,7 +156,7 @@ public final class TraceStore implements AutoCloseable {
    * Finds traces.
    *
    * @throws IllegalArgumentException if the filter names an unknown field or has a malformed value
-   *     or expression, or the cursor is not one of this search; the message says what was expected
+   *     or expression, or the cursor belongs to another search; the message says what was expected
    */
   public TraceSearchResult search(String tenant, TraceSearch search, SearchBudget budget) {
     return read(
@@ -165,16 +166,16 @@ public final class TraceStore implements AutoCloseable {
             SearchGaps.limit(reads, search, TraceSearcher.search(reads, search, outlines, tenant)));
   }
 
-  /** How far searches see; a search with a cursor waits for it. */
+  /** The log position up to which frames are searchable. A search with a cursor waits on it. */
   public SearchableFrames searchable() {
     return new PublishedFrames(consumer);
   }
 
   /**
-   * Finds the slowest traces with a matching span that starts in {@code range}, and little else:
-   * see {@link SlowestTraces}.
+   * Finds the slowest traces with a matching span that starts in {@code range}. Cheap but
+   * approximate: see {@link SlowestTraces}.
    *
-   * @param limit traces wanted, at least 1
+   * @param limit maximum number of traces, at least 1
    * @throws IllegalArgumentException if the filter is malformed
    */
   public TraceSearchResult slowest(
@@ -210,7 +211,7 @@ public final class TraceStore implements AutoCloseable {
   /**
    * As {@link #aggregate}, for a caller that keeps no partial results.
    *
-   * @param sink called by several threads at once, in no order
+   * @param sink called concurrently, in no particular order
    */
   public ReadOutcome scan(
       String tenant, SpanScan scan, SearchBudget budget, Consumer<SpanRows> sink) {
@@ -229,11 +230,12 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /**
-   * How many pages a search for these spans has to read, as the index says; pages with the rest of
-   * their traces are not included.
+   * Counts the pages that a search must read according to the index, excluding pages that hold only
+   * other spans of the matching traces.
    *
    * @throws IllegalArgumentException as {@link #search}
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time is used up
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time limit is
+   *     exceeded
    */
   public PageCounts countPages(String tenant, TimeRange range, Filter filter, SearchBudget budget) {
     Candidates candidates =
@@ -244,37 +246,39 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /**
-   * Answers a question from a sample of the spans.
+   * Computes a result from a sample of the spans.
    *
-   * @param question reads spans as often as it must: they don't change meanwhile
+   * @param question may read the spans repeatedly; all its reads see the same snapshot
    */
   public <T> T sample(String tenant, SearchBudget budget, Function<SpanSamples, T> question) {
     return read(tenant, budget, reads -> question.apply(new SpanSamples(reads)));
   }
 
-  /** The services that have spans starting in {@code range}, by name. */
+  /** Lists the services that have spans starting in {@code range}, sorted by name. */
   public Listing<ServiceCount> services(String tenant, TimeRange range, SearchBudget budget) {
     return read(tenant, budget, reads -> Services.list(reads, range));
   }
 
   /**
-   * The operations that have spans starting in {@code range}, by service, name and kind.
+   * Lists the operations that have spans starting in {@code range}, sorted by service, name and
+   * kind.
    *
-   * @param service whose operations; empty: of all
+   * @param service the service, or empty for all services
    */
   public Listing<OperationCount> operations(
       String tenant, Optional<String> service, TimeRange range, SearchBudget budget) {
     return read(tenant, budget, reads -> Operations.list(reads, service, range));
   }
 
-  /** How operations went in each step of a range, by descending total duration. */
+  /** Returns the RED metrics of operations per step, sorted by descending total duration. */
   public Listing<OperationSeries> operationSeries(
       String tenant, OperationSeriesRequest request, SearchBudget budget) {
     return read(tenant, budget, reads -> Operations.series(reads, request));
   }
 
   /**
-   * How some operations went in {@code range}, in no order; operations without a span are left out.
+   * Returns the RED metrics of the given operations in {@code range}, unordered. Operations without
+   * spans are omitted.
    */
   public Listing<OperationTotals> operationTotals(
       String tenant, Set<Operation> operations, TimeRange range, SearchBudget budget) {
@@ -282,8 +286,8 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /**
-   * How the operations of chosen spans went in {@code range}: all of them, each with one step, in
-   * no order.
+   * Returns the RED metrics of all operations of the selected spans in {@code range}, unordered,
+   * each as a single step.
    *
    * @throws IllegalArgumentException if the choice's filter is malformed
    */
@@ -293,9 +297,9 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /**
-   * Who called whom in {@code range}, most frequent calls first.
+   * Returns the calls between services in {@code range}, most frequent first.
    *
-   * @param limit pairs wanted
+   * @param limit maximum number of caller and callee pairs
    */
   public Listing<ServiceCall> serviceGraph(
       String tenant, TimeRange range, int limit, SearchBudget budget) {
@@ -303,7 +307,8 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /**
-   * The attribute keys of spans that match and start in {@code range}, by key and level.
+   * Lists the attribute keys of matching spans that start in {@code range}, sorted by key and
+   * level.
    *
    * @throws IllegalArgumentException if the filter is malformed
    */
@@ -328,7 +333,10 @@ public final class TraceStore implements AutoCloseable {
     }
   }
 
-  /** For a read about a range that also looks outside it for the other spans of its traces. */
+  /**
+   * Runs a read of a time range that also fetches its traces' spans from outside the range. Only
+   * gaps in the range are reported.
+   */
   private <T> T read(
       String tenant, TimeRange range, SearchBudget budget, Function<TraceReads, T> question) {
     return read(
@@ -352,7 +360,7 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /**
-   * The label values that only the spans matching a filter and starting in a range have.
+   * Finds the label values that occur only in spans that match the filter and start in the range.
    *
    * @throws IllegalArgumentException if the filter is malformed
    */
@@ -361,7 +369,7 @@ public final class TraceStore implements AutoCloseable {
     return read(tenant, budget, reads -> ExclusiveLabels.find(reads, filter, range));
   }
 
-  /** The warnings about gaps of the ingest log that a read of a range carries. */
+  /** Returns warnings for the ingest log gaps that affect a read of the range. */
   public List<String> gapWarnings(TimeRange range) {
     return consumer.gapWarnings(range);
   }
@@ -379,7 +387,7 @@ public final class TraceStore implements AutoCloseable {
     }
   }
 
-  /** How much there is of the tenant; rows are spans, and their time is when they start. */
+  /** Describes the tenant's stored data. Rows are spans, timestamped by their start. */
   public Holdings holdings(String tenant) {
     return store.holdings(tenant);
   }

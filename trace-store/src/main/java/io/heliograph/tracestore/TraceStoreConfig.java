@@ -7,12 +7,12 @@ import io.heliograph.storage.engine.shard.PageStoreConfig;
 import java.time.Duration;
 
 /**
- * How a trace store behaves.
+ * Configuration of a trace store.
  *
- * @param quietTime without a new span after which a trace is taken to be whole
- * @param pageSpans spans after which a page is full; only a trace larger than that spans pages
- * @param pages from half of its live bytes on, the quiet traces, and if that isn't enough the least
- *     recently heard of, are cut to pages
+ * @param quietTime idle timeout: a trace without a new span for this long is considered complete
+ * @param pageSpans maximum spans per page; only a larger trace is split across pages
+ * @param pages the page store's configuration. At half of its live bytes, idle traces are flushed
+ *     to pages, followed if necessary by the least recently updated traces
  */
 public record TraceStoreConfig(Duration quietTime, int pageSpans, PageStoreConfig pages) {
 
@@ -41,7 +41,7 @@ public record TraceStoreConfig(Duration quietTime, int pageSpans, PageStoreConfi
         PAGE_SPANS_MAX);
   }
 
-  /** Of spans in a shard, from which on some are cut; a large frame can pass it. */
+  /** Size of a shard's live spans that triggers a partial flush. A large frame can exceed it. */
   long liveBytes() {
     return pages.liveBytes() / 2;
   }

@@ -1,14 +1,14 @@
 /**
- * The trace store: takes span frames from the ingest log, keeps them in pages of whole traces, and
- * answers by trace ID and by search.
+ * The trace store: consumes span frames from the ingest log, stores them in pages of whole traces,
+ * and serves lookups by trace ID and searches.
  *
- * <p>Starting points: {@link io.heliograph.tracestore.TraceStore} is all that others need. Behind
- * it, in the order of the data: {@code live} holds spans that are in no page yet, {@code span} is
- * the schema of a page, {@code tree} makes a trace's tree and the skeleton that a waterfall is
- * drawn from, {@code search} reads one trace or finds many, {@code catalogue} lists services,
- * operations and attributes, how operations went, and who calls whom.
+ * <p>{@link io.heliograph.tracestore.TraceStore} is the entry point. The subpackages follow the
+ * data: {@code live} holds spans not yet written to a page, {@code page} defines the page schema,
+ * {@code tree} builds a trace's tree and its waterfall skeleton, {@code read} reads one trace,
+ * {@code search} finds traces, and {@code catalogue} lists services, operations, attributes, RED
+ * metrics and the service graph.
  *
- * <p>One thread, the log consumer's, writes; any number of threads read.
+ * <p>The log consumer and its lanes write; any number of threads read.
  */
 @NullMarked
 package io.heliograph.tracestore;

@@ -17,7 +17,7 @@ public final class AttributeKeys {
 
   private AttributeKeys() {}
 
-  /** The keys that spans matching a filter have, by key and level. */
+  /** Lists the keys of matching spans, sorted by key and level. */
   public static Listing<AttributeKey> list(TraceReads reads, TimeRange range, Filter filter) {
     KeyTypes keys = new KeyTypes(reads.budget());
     PagesInRange.forEach(

@@ -3,9 +3,9 @@ package io.heliograph.tracestore.catalogue;
 import io.heliograph.storage.filter.Value;
 
 /**
- * A value of an attribute.
+ * An attribute value and its frequency.
  *
- * @param value text, integer, double, boolean or bytes
- * @param spanCount stored spans that have it
+ * @param value a string, integer, double, boolean or bytes
+ * @param spanCount number of stored spans with the value
  */
 public record AttributeValueCount(Value value, long spanCount) {}

@@ -7,13 +7,13 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 
 /**
- * A question for the values of a field.
+ * A request for the values of a field.
  *
- * @param field an attribute, at least at one level, or an intrinsic field
- * @param range of the spans' start
- * @param filter only of spans that match
- * @param contains only values whose text contains this; empty: all
- * @param limit values wanted, most frequent first, 1 to {@value #LIMIT_MAX}
+ * @param field an attribute with at least one level, or an intrinsic field
+ * @param range range of span start times
+ * @param filter selects the spans
+ * @param contains substring that a value's string form must contain; empty for all values
+ * @param limit maximum number of values, most frequent first, 1 to {@value #LIMIT_MAX}
  */
 public record AttributeValueRequest(
     Field field, TimeRange range, Filter filter, String contains, int limit) {

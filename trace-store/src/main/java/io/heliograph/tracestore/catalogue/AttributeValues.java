@@ -24,7 +24,7 @@ import java.util.Map;
 /** Lists the values of a field, most frequent first. Confined to one thread. */
 public final class AttributeValues {
 
-  /** Bytes of memory that a value takes beside its own. */
+  /** Memory overhead per value, in bytes. */
   private static final long VALUE_BYTES = 128;
 
   private static final Comparator<AttributeValueCount> ORDER =
@@ -42,7 +42,7 @@ public final class AttributeValues {
     this.request = request;
   }
 
-  /** The values, each with the spans that have it, at one of the levels if it is an attribute's. */
+  /** Lists the values with their span counts. An attribute is counted at each of its levels. */
   public static Listing<AttributeValueCount> list(TraceReads reads, AttributeValueRequest request) {
     AttributeValues values = new AttributeValues(reads, request);
     PagesInRange.forEach(
@@ -97,7 +97,7 @@ public final class AttributeValues {
     }
   }
 
-  /** Values are ordered and searched by this text. */
+  /** The string form by which values are sorted and searched. */
   private static String text(Value value) {
     return switch (value) {
       case Value.Text(Bytes utf8) -> utf8.utf8();

@@ -4,9 +4,9 @@ import io.heliograph.tracestore.read.ReadOutcome;
 import java.util.List;
 
 /**
- * A list taken from the catalogue.
+ * The result of a catalogue query.
  *
- * @param <T> what is listed
+ * @param <T> the entry type
  */
 public record Listing<T>(List<T> entries, ReadOutcome outcome) {
 

@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.catalogue;
 
 /**
- * The stored spans of one service, name and kind.
+ * Span counts of one operation (service, name and kind).
  *
  * @param name the spans' name
  * @param kind OTLP's number of the span kind, as sent

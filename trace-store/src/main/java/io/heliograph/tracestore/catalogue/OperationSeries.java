@@ -4,11 +4,11 @@ import io.heliograph.tracestore.red.Red;
 import java.util.List;
 
 /**
- * The stored spans of one service, name and kind, step by step.
+ * The RED metrics of one operation (service, name and kind), per step.
  *
  * @param name the spans' name
  * @param kind OTLP's number of the span kind, as sent
- * @param steps the steps with spans, in order
+ * @param steps the non-empty steps, in order
  */
 public record OperationSeries(String service, String name, int kind, List<Step> steps) {
 
@@ -17,9 +17,9 @@ public record OperationSeries(String service, String name, int kind, List<Step> 
   }
 
   /**
-   * The spans that start in a step.
+   * The RED metrics of the spans that start in a step.
    *
-   * @param startUnixNanos when the step begins
+   * @param startUnixNanos start of the step
    */
   public record Step(long startUnixNanos, Red red) {}
 

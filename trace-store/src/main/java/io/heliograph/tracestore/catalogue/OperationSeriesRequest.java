@@ -6,12 +6,12 @@ import io.heliograph.tracestore.red.Steps;
 import java.util.Optional;
 
 /**
- * A question for the rate, errors and durations of operations.
+ * A request for the rate, errors and durations of operations.
  *
- * @param service whose operations; empty: of all
- * @param steps of the spans' start
- * @param limit operations wanted, 1 to {@value #LIMIT_MAX}: the ones with the greatest total
- *     duration
+ * @param service the service, or empty for all services
+ * @param steps the steps, by span start time
+ * @param limit maximum number of operations, 1 to {@value #LIMIT_MAX}; those with the greatest
+ *     total duration are returned
  */
 public record OperationSeriesRequest(Optional<String> service, Steps steps, int limit) {
 

@@ -2,5 +2,5 @@ package io.heliograph.tracestore.catalogue;
 
 import io.heliograph.tracestore.red.Red;
 
-/** The stored spans of an operation in a range of time. */
+/** The RED metrics of an operation over a time range. */
 public record OperationTotals(Operation operation, Red red) {}

@@ -30,15 +30,14 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Sums up spans by service, name and kind, in steps of time. Confined to one thread.
+ * Aggregates spans by service, name, kind and time step. Confined to one thread.
  *
- * <p>A page whose spans all start in one step answers with the sums that were made when it was
- * written; of a page that a step's bound cuts, the spans are looked at. So the answer is exact for
- * every range and step.
+ * <p>If all spans of a page start in one step, the page's precomputed sums are used. A page that
+ * crosses a step boundary is read span by span. Results are therefore exact for any range and step.
  */
 public final class Operations {
 
-  /** Bytes of memory that an operation takes beside its sums. */
+  /** Memory overhead per operation in bytes, excluding its sums. */
   private static final long OPERATION_BYTES = 256;
 
   private final TraceReads reads;
@@ -49,7 +48,7 @@ public final class Operations {
   private final Map<Operation, SortedMap<Integer, Red>> operations = new HashMap<>();
 
   /**
-   * @param filter on single spans, bound
+   * @param filter a bound filter on individual spans
    */
   private Operations(TraceReads reads, Predicate<Operation> isWanted, Filter filter, Steps steps) {
     this.reads = reads;
@@ -83,7 +82,7 @@ public final class Operations {
     return new Candidates.Term(SpanFields.SERVICE_TERMS, name);
   }
 
-  /** How some operations went, in no order; operations without a span are left out. */
+  /** Returns the RED metrics of the given operations, unordered. Omits those without spans. */
   public static Listing<OperationTotals> totals(
       TraceReads reads, Set<Operation> wanted, TimeRange range) {
     List<Candidates> services =
@@ -97,7 +96,7 @@ public final class Operations {
     return new Listing<>(totals, reads.outcome());
   }
 
-  /** The operations of a service, or of all, by service, name and kind. */
+  /** Lists the operations of one service or all services, sorted by service, name and kind. */
   public static Listing<OperationCount> list(
       TraceReads reads, Optional<String> service, TimeRange range) {
     List<OperationCount> counts =
@@ -117,13 +116,13 @@ public final class Operations {
         series.service(), series.name(), series.kind(), red.spanCount(), red.errorCount());
   }
 
-  /** The operations of the chosen spans, each with one step, in no order. */
+  /** Returns the operations of the selected spans, unordered, each as a single step. */
   public static Listing<OperationSeries> totals(
       TraceReads reads, SpanChoice choice, TimeRange range) {
     return new Listing<>(read(reads, choice, new Steps(range, 0)).series(), reads.outcome());
   }
 
-  /** The operations that took most time, and how they went. */
+  /** Returns the series of the operations with the greatest total duration. */
   public static Listing<OperationSeries> series(TraceReads reads, OperationSeriesRequest request) {
     List<OperationSeries> series =
         read(reads, SpanChoice.ofService(request.service()), request.steps()).series().stream()

@@ -15,15 +15,15 @@ import io.heliograph.tracestore.span.SpanFilter;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Walks the pages with spans that match a filter and start in a range. */
+/** Iterates over the pages with spans that match a filter and start in a range. */
 final class PagesInRange {
 
-  /** Takes a page and its matching spans. */
+  /** Receives a page and its matching spans. */
   @FunctionalInterface
   interface Visitor {
 
     /**
-     * @param isWhole whether that is all of them
+     * @param isWhole true if all spans of the page are known to match
      */
     void page(SpanPage page, RowSet spans, boolean isWhole);
   }
@@ -31,9 +31,9 @@ final class PagesInRange {
   private PagesInRange() {}
 
   /**
-   * Shows the pages.
+   * Passes each such page to the visitor.
    *
-   * @param needed of a page, or it isn't shown
+   * @param needed an additional index condition that a page must meet
    * @throws IllegalArgumentException if the filter is malformed
    */
   static void forEach(

@@ -6,6 +6,6 @@ import io.heliograph.tracestore.red.Red;
 /**
  * The calls from one node of the service graph to another.
  *
- * @param red as the caller saw them; of messages received, as the consumer did
+ * @param red measured at the caller, or at the consumer for received messages
  */
 public record ServiceCall(GraphNode from, GraphNode to, Red red) {}

@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.catalogue;
 
 /**
- * A service and its stored spans.
+ * Span counts of a service.
  *
  * @param name value of {@code service.name}; {@code unknown_service} where none was sent
  * @param errorCount spans with status error

@@ -18,16 +18,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Sums up the calls between services. Confined to one thread.
+ * Aggregates the calls between services. Confined to one thread.
  *
- * <p>Where the span that answered is in another page than the caller's, as in a trace that came
- * late, the page knows only the name that the caller gave, such as an address. Such a call is
- * counted for the service that answered most calls of this caller under that name; if there is none
- * for the service of that name; else for the name.
+ * <p>If the callee's span is in a different page than the caller's, as with late spans, the page
+ * has only the peer name that the caller reported, such as an address. Such a call is attributed to
+ * the service that handled most of this caller's calls to that name, otherwise to the service with
+ * that name, otherwise to the name itself.
  */
 public final class ServiceGraph {
 
-  /** Bytes of memory that a pair takes beside its sums. */
+  /** Memory overhead per pair in bytes, excluding its sums. */
   private static final long PAIR_BYTES = 512;
 
   private record Call(Bytes from, Bytes to, Bytes peer) {}
@@ -83,7 +83,7 @@ public final class ServiceGraph {
         });
   }
 
-  /** Remembers the services, and who answers under which name. */
+  /** Records the call's services, and the most frequent callee for each caller and peer name. */
   private void learn(Call call) {
     learn(call.from());
     if (call.to().length() > 0) {

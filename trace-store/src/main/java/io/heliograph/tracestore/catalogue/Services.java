@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts spans by service, from the index's tallies of pages. Live pages, and pages that a bound of
- * the range cuts, are read instead. Confined to one thread.
+ * Counts spans per service from the page counts in the index. Live pages, and pages that are only
+ * partly in the range, are read instead. Confined to one thread.
  */
 public final class Services {
 
-  /** Bytes of memory that a service takes. */
+  /** Memory per service, in bytes. */
   private static final long SERVICE_BYTES = 256;
 
   private final TraceReads reads;
@@ -29,7 +29,7 @@ public final class Services {
     this.range = range;
   }
 
-  /** The services by name. */
+  /** Lists the services, sorted by name. */
   public static Listing<ServiceCount> list(TraceReads reads, TimeRange range) {
     Services found = new Services(reads, range);
     reads.run(() -> reads.forEachUntallied(range, found::include, found::read));

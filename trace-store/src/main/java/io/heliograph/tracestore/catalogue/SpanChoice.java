@@ -4,16 +4,16 @@ import io.heliograph.storage.filter.Filter;
 import java.util.Optional;
 
 /**
- * Which spans are summed up.
+ * Selects the spans to aggregate.
  *
- * @param service whose spans; empty: of all
- * @param name of the spans; empty: any
- * @param filter that each span must match as well. The sums that pages have know services and names
- *     only, so with a filter the spans themselves are looked at
+ * @param service the service, or empty for all services
+ * @param name the span name, or empty for all names
+ * @param filter an additional condition on each span. Precomputed sums are keyed only by operation,
+ *     so a filter requires reading the spans
  */
 public record SpanChoice(Optional<String> service, Optional<String> name, Filter filter) {
 
-  /** The spans of a service, or all. */
+  /** Selects the spans of one service, or all spans if the service is empty. */
   static SpanChoice ofService(Optional<String> service) {
     return new SpanChoice(service, Optional.empty(), Filter.ALL);
   }

@@ -1,12 +1,12 @@
 /**
  * Aggregates over all spans of a time range: services, operations, attribute keys and values with
- * counts, rate, errors and durations step by step, and the service graph.
+ * counts, RED metrics (rate, errors, duration) per step, and the service graph.
  *
- * <p>Sums of operations and calls are kept in each page when it is written, so they are replayed,
- * sealed and deleted with it; pages that a time range cuts are counted row by row. Spans by service
- * are in the page index, too.
+ * <p>Each page stores precomputed sums per operation and call, so the sums are replayed, sealed and
+ * deleted with the page. Pages that are only partly in the time range are counted row by row. The
+ * page index also has span counts per service.
  *
- * <p>A listing belongs to the thread that makes it.
+ * <p>A listing is confined to the thread that computes it.
  */
 @NullMarked
 package io.heliograph.tracestore.catalogue;

@@ -5,13 +5,13 @@ import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 
 /**
- * Memory outside the heap for live spans. They outlast young collections, and searches hold them
- * for seconds after they were cut: in the heap they would fill its old part several times a minute,
- * and each time everything would stop until that is collected. Thread-safe.
+ * A pool of off-heap memory for live spans. Live spans survive young collections, and searches
+ * retain them for seconds after a flush. On the heap they would fill the old generation several
+ * times per minute, causing a stop-the-world pause each time. Thread-safe.
  */
 public final class ChunkPool {
 
-  /** The chunks that may be live at a time; so many are kept when no span is in them. */
+  /** Number of chunks that the live spans may fill, and maximum number of free chunks retained. */
   private static final int CHUNKS = 128;
 
   private static final int CHUNK_BYTES_MIN = 512;
@@ -21,7 +21,7 @@ public final class ChunkPool {
   private final int chunkBytes;
 
   /**
-   * @param liveBytes of spans that may be live at a time, about
+   * @param liveBytes approximate maximum size of the live spans
    */
   public ChunkPool(long liveBytes) {
     this.chunkBytes = Math.clamp(liveBytes / CHUNKS, CHUNK_BYTES_MIN, CHUNK_BYTES_MAX);
@@ -32,15 +32,15 @@ public final class ChunkPool {
     return chunkBytes;
   }
 
-  /** A chunk with anything in it. */
+  /** Returns a chunk with undefined contents. */
   ByteBuffer take() {
     ByteBuffer chunk = free.poll();
     return chunk == null ? ByteBuffer.allocateDirect(chunkBytes) : chunk;
   }
 
-  /** Takes back a chunk that nobody reads any more. */
+  /** Returns a chunk to the pool. The chunk must have no readers left. */
   void give(ByteBuffer chunk) {
-    // One too many is freed when the collector finds it.
+    // If the pool is full, the garbage collector frees the chunk.
     boolean ignored = free.offer(chunk);
   }
 }

@@ -15,9 +15,9 @@ import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.SpanId;
 
 /**
- * Some live spans that came one after the other, as a page. Spans are kept encoded; the columns are
- * made when a search first looks at them, by the thread that does, and kept for the next one: most
- * live spans are cut before anybody asks. Thread-safe.
+ * Consecutive live spans, presented as a page. Spans stay encoded until a search first needs the
+ * columns, because most live spans are flushed before any query reads them. The searching thread
+ * builds the columns, and later searches reuse them. Thread-safe.
  */
 public final class LiveBlock implements LiveSource {
 
@@ -30,9 +30,9 @@ public final class LiveBlock implements LiveSource {
   private final Supplier<LivePage> page = Suppliers.memoize(this::buildPage);
 
   /**
-   * @param from first row, of which there is at least one
-   * @param to the one after the last
-   * @param spans while it is retained, the table's spans are there
+   * @param from first row, inclusive; a block has at least one row
+   * @param to last row, exclusive
+   * @param spans keeps the table's span bytes valid while retained
    */
   LiveBlock(LiveTable.View table, int from, int to, PageSummary summary, Leases spans) {
     this.table = table;
@@ -47,19 +47,19 @@ public final class LiveBlock implements LiveSource {
     return summary;
   }
 
-  /** {@inheritDoc} Answered without making columns. */
+  /** {@inheritDoc} Does not build the columns. */
   @Override
   public boolean canMatch(Candidates candidates) {
     return summary.canMatch(candidates, this::canHave);
   }
 
-  /** Only traces have been looked at. */
+  /** Only trace ID terms are checked; any other term may match. */
   private boolean canHave(Candidates.Term term) {
     return !term.field().equals(SpanFields.TRACE_TERMS)
         || traces.get().get(SpanId.valueAt(term.term().unsafeArray(), 0)) != LongMap.ABSENT;
   }
 
-  /** By the last 8 bytes of their IDs, which are what a term has. */
+  /** Keyed by the last 8 bytes of the trace ID, like the index terms. */
   private LongMap hashTraces() {
     LongMap found = new LongMap(to - from);
     for (int row = from; row < to; row++) {

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Divides the live rows into blocks for searches: full ones, which last until the next cut, and one
- * for the rest. Confined to the consumer thread; the lists given out are immutable.
+ * Divides the live rows into blocks for searches: full blocks, which last until the next flush, and
+ * one block for the remainder. Confined to the shard's lane; the returned lists are immutable.
  */
 final class LiveBlocks {
 
-  /** Rows of a block: a search has to look anew at fewer rows than this since the one before. */
+  /** Rows per block. A search rebuilds the columns of fewer than this many existing rows. */
   static final int BLOCK_ROWS = 2_048;
 
   private final SpanSpread spread = new SpanSpread();
@@ -20,9 +20,9 @@ final class LiveBlocks {
   private int rowCount;
 
   /**
-   * The rows of the table as blocks.
+   * Returns the rows of the table as blocks.
    *
-   * @param spans of the table
+   * @param spans the leases on the table's span bytes
    */
   List<LiveBlock> of(LiveTable table, Leases spans) {
     if (table.size() > rowCount) {

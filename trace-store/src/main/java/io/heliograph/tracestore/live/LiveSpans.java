@@ -9,12 +9,12 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The live spans of a shard: the page engine cuts them at checkpoints, and the store before that,
- * quiet traces first. Confined to the shard's lane.
+ * The live spans of a shard. The page engine flushes all of them at checkpoints. In between, the
+ * store flushes some, idle traces first. Confined to the shard's lane.
  */
 public final class LiveSpans implements ShardRows {
 
-  /** A span is kept encoded, and a search may make columns of it that are about as large. */
+  /** Counts the encoded span and the columns, of similar size, that a search may build from it. */
   private static final int COPIES = 2;
 
   private final PageCutter cutter;
@@ -28,8 +28,8 @@ public final class LiveSpans implements ShardRows {
   private long encodedBytes;
 
   /**
-   * @param cutter makes the pages; may be shared by shards of one lane
-   * @param chunks may be shared by all
+   * @param cutter builds the pages; may be shared by shards of one lane
+   * @param chunks may be shared by all shards
    */
   public LiveSpans(PageCutter cutter, ChunkPool chunks) {
     this.cutter = cutter;
@@ -37,7 +37,7 @@ public final class LiveSpans implements ShardRows {
     this.arena = new SpanArena(chunks);
   }
 
-  /** Takes spans of a frame, received at {@code nowNanos}. */
+  /** Adds spans of a frame received at {@code nowNanos}. */
   public void add(SpanDealer.Spans spans, long nowNanos) {
     spans.rows().forEach(this::keep);
     traces.include(table.view(), nowNanos);
@@ -81,17 +81,17 @@ public final class LiveSpans implements ShardRows {
     encodedBytes = 0;
   }
 
-  /** Spans of traces not heard of since {@code sinceNanos}. */
+  /** Counts the spans of traces idle since {@code sinceNanos}. */
   public int quietSize(long sinceNanos) {
     return traces.spanCount(traces.quiet(sinceNanos));
   }
 
-  /** Gives the traces not heard of since {@code sinceNanos} to {@code sink} and forgets them. */
+  /** Flushes the traces idle since {@code sinceNanos} to {@code sink} and removes them. */
   public void cutQuiet(long sinceNanos, PageSink sink) {
     cut(traces.quiet(sinceNanos), sink);
   }
 
-  /** The same, and then the least recently heard of until half of the bytes are gone. */
+  /** Flushes idle traces, then the least recently updated, until half of the bytes are freed. */
   public void cutHalf(long sinceNanos, PageSink sink) {
     BitSet chosen = traces.quiet(sinceNanos);
     traces.chooseOldest(chosen, encodedBytes / 2);
@@ -115,7 +115,7 @@ public final class LiveSpans implements ShardRows {
     traces.takeHeard(tracesBefore);
   }
 
-  /** Copied, for the bytes around it are not needed any more. */
+  /** Copies the span, so that the rest of its source buffer can be freed. */
   private void keep(LiveTable.Row row) {
     int offset = arena.reserve(row.length());
     arena.chunk().put(offset, row.source(), row.offset(), row.length());

@@ -7,13 +7,13 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Spans as rows: where the encoded span is, and what is needed to group and find it. Rows are only
- * appended, so that a {@link View} of the first of them stays as it is. Confined to the consumer
- * thread.
+ * Live spans as rows: the location of each encoded span, and the fields needed to group and find
+ * it. The table is append-only, so a {@link View} of its first rows never changes. Confined to the
+ * shard's lane.
  */
 final class LiveTable {
 
-  /** Bytes that a row takes beside its span. */
+  /** Bytes per row, excluding the encoded span. */
   static final int ROW_BYTES = 4 * Integer.BYTES + 5 * Long.BYTES + 2 * Integer.BYTES;
 
   private static final int INITIAL = 256;
@@ -21,11 +21,11 @@ final class LiveTable {
   /**
    * A row to be added.
    *
-   * @param source has the encoded span
-   * @param resource as {@link io.heliograph.storage.origin.OriginEntry} has it, shared
-   * @param scope as {@link io.heliograph.storage.origin.OriginEntry} has it, shared
+   * @param source contains the encoded span
+   * @param resource encoded as an {@link io.heliograph.storage.origin.OriginEntry}; shared
+   * @param scope encoded as an {@link io.heliograph.storage.origin.OriginEntry}; shared
    */
-  // Rows are taken apart at once and never compared.
+  // Rows are unpacked immediately and never compared.
   @SuppressWarnings("ArrayRecordComponent")
   record Row(
       TraceId traceId,
@@ -84,12 +84,12 @@ final class LiveTable {
     return size;
   }
 
-  /** The rows so far. */
+  /** Returns a view of the current rows. */
   View view() {
     return new View(this);
   }
 
-  /** Rows as of some moment. Immutable. */
+  /** A snapshot of the rows. Immutable. */
   static final class View {
     private final long[] traceHighs;
     private final long[] traceLows;

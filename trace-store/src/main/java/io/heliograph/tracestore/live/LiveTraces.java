@@ -7,18 +7,18 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Which traces the live spans belong to, and when each was last heard of. Traces are numbered in
- * the order in which they came. Confined to the consumer thread.
+ * Tracks the trace of each live span, and when each trace last received a span. Traces are numbered
+ * in arrival order. Confined to the shard's lane.
  */
 final class LiveTraces {
 
-  /** Bytes that a trace takes at most, its share of the table included. */
+  /** Maximum bytes per trace, including its share of the hash table. */
   static final int TRACE_BYTES = 8 * Long.BYTES;
 
   private static final int INITIAL = 256;
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
-  /** Up to this size rows are sorted by insertion. */
+  /** Insertion sort is used for up to this many rows. */
   private static final int SMALL = 24;
 
   private final SlotTable numbers = new SlotTable();
@@ -34,7 +34,7 @@ final class LiveTraces {
 
   private int rowCount;
 
-  /** Takes the rows of {@code view} that are new, received at {@code nowNanos}. */
+  /** Adds the new rows of {@code view}, received at {@code nowNanos}. */
   void include(LiveTable.View view, long nowNanos) {
     if (view.size() > traceOfRow.length) {
       traceOfRow = Arrays.copyOf(traceOfRow, Math.max(view.size(), 2 * traceOfRow.length));
@@ -48,14 +48,14 @@ final class LiveTraces {
     }
   }
 
-  /** Takes over from {@code before}, which has all traces, when each was last heard of. */
+  /** Copies each trace's last update time from {@code before}, which must contain all traces. */
   void takeHeard(LiveTraces before) {
     for (int trace = 0; trace < size; trace++) {
       heard[trace] = before.heard[before.number(new TraceId(highs[trace], lows[trace]))];
     }
   }
 
-  /** The number of a trace, appended if new. */
+  /** Returns the number of a trace, adding the trace if it is new. */
   private int number(TraceId id) {
     int hash = hash(id.high(), id.low());
     for (int slot = numbers.first(hash); numbers.isTaken(slot); slot = numbers.next(slot)) {
@@ -97,7 +97,7 @@ final class LiveTraces {
     return size;
   }
 
-  /** The traces of which nothing was heard since {@code sinceNanos}. */
+  /** Returns the traces that have received no span since {@code sinceNanos}. */
   BitSet quiet(long sinceNanos) {
     BitSet quiet = new BitSet(size);
     for (int trace = 0; trace < size; trace++) {
@@ -108,7 +108,7 @@ final class LiveTraces {
     return quiet;
   }
 
-  /** Adds traces to {@code chosen}, first those not heard of longest, until it has these bytes. */
+  /** Adds the least recently updated traces to {@code chosen} until it reaches the given size. */
   void chooseOldest(BitSet chosen, long wantedBytes) {
     long have = bytes(chosen);
     int[] byAge = IndexSort.sorted(size, (left, right) -> Long.signum(heard[left] - heard[right]));
@@ -120,12 +120,12 @@ final class LiveTraces {
     }
   }
 
-  /** Bytes of the encoded spans of some traces. */
+  /** Total size of the encoded spans of the given traces. */
   long bytes(BitSet traces) {
     return traces.stream().mapToLong(trace -> bytes[trace]).sum();
   }
 
-  /** Spans of some traces. */
+  /** Counts the spans of the given traces. */
   int spanCount(BitSet traces) {
     int count = 0;
     for (int row = 0; row < rowCount; row++) {
@@ -138,7 +138,7 @@ final class LiveTraces {
     return traceOfRow[row];
   }
 
-  /** The rows of some traces: traces by their earliest start, rows of a trace by start. */
+  /** Returns the chosen traces' rows, sorted by trace start and within a trace by span start. */
   int[] rowsByTrace(BitSet chosen, LiveTable.View view) {
     int[] begins = begins(chosen);
     int[] ends = begins.clone();
@@ -155,7 +155,7 @@ final class LiveTraces {
     return rows;
   }
 
-  /** Where each trace's rows begin when traces are in the order of their starts; last, the end. */
+  /** Returns each trace's first row index with traces sorted by start, followed by the total. */
   private int[] begins(BitSet chosen) {
     int[] counts = new int[size];
     for (int row = 0; row < rowCount; row++) {

@@ -5,19 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Distinct resources or scopes of live spans, each kept once. Confined to its lane. */
+/** Deduplicates the resources or scopes of live spans. Confined to its lane. */
 final class OriginDictionary {
 
   private final BytesDictionary distinct = new BytesDictionary();
   private final List<byte[]> entries = new ArrayList<>();
 
-  /** The origin last looked up, and its entry: spans come in runs of the same origin. */
+  /** The last origin looked up. Cached with its entry, as consecutive spans often share one. */
   private byte @Nullable [] asked;
 
   private byte[] found = new byte[0];
 
-  /** The entry equal to {@code origin}; neither may be changed. */
-  @SuppressWarnings("ReferenceEquality") // Only the same array spares the look-up.
+  /** Returns the entry equal to {@code origin}. Neither array may be modified. */
+  @SuppressWarnings("ReferenceEquality") // Only the identical array skips the lookup.
   byte[] entry(byte[] origin) {
     if (origin != asked) {
       int number = distinct.add(origin, 0, origin.length);
@@ -30,7 +30,7 @@ final class OriginDictionary {
     return found;
   }
 
-  /** Bytes of memory that the entries take. */
+  /** Memory used by the entries, in bytes. */
   long sizeBytes() {
     return 2L * distinct.sizeBytes();
   }

@@ -6,12 +6,12 @@ import io.heliograph.tracestore.page.SpanPageBuilder;
 import java.util.BitSet;
 
 /**
- * Makes pages of live traces. Pages hold whole traces but for those larger than a page. Confined to
- * one lane.
+ * Builds pages from live traces. A trace is split only if it exceeds a page's span or byte limit.
+ * Confined to one lane.
  */
 public final class PageCutter implements AutoCloseable {
 
-  /** Bytes of encoded spans after which a page is full, however few they are. */
+  /** Size of encoded spans at which a page is full, regardless of their number. */
   private static final long PAGE_BYTES_MAX = 8L << 20;
 
   private final SpanPageBuilder page = new SpanPageBuilder(PageOptions.LIVE);
@@ -21,13 +21,13 @@ public final class PageCutter implements AutoCloseable {
   private long pageCount;
 
   /**
-   * @param pageSpans spans after which a page is full
+   * @param pageSpans maximum spans per page
    */
   public PageCutter(int pageSpans) {
     this.pageSpans = pageSpans;
   }
 
-  /** Pages made so far. */
+  /** Number of pages built so far. */
   public long pageCount() {
     return pageCount;
   }

@@ -6,25 +6,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Has room for encoded spans, many in a chunk. They are written once and then don't change until
- * the last lease is released; others may be in the same chunks after that. Confined to the consumer
- * thread, but for the leases.
+ * Allocates space for encoded spans in chunks. A span is written once and stays unchanged until the
+ * last lease is released, after which its chunk may be reused. Confined to the shard's lane, except
+ * for the leases.
  */
 final class SpanArena {
 
-  /** Few spans take little. */
+  /** Chunks start small, so that a shard with few spans uses little memory. */
   private static final int CHUNK_BYTES_MIN = 512;
 
   private final ChunkPool pool;
 
-  /** The chunks that are the pool's. */
+  /** The chunks borrowed from the pool. */
   private final List<ByteBuffer> pooled = new ArrayList<>();
 
   private final Leases leases = new Leases(this::end);
   private ByteBuffer chunk = ByteBuffer.allocate(0);
   private int used;
 
-  /** Born with a lease of the caller's. */
+  /** Creates an arena with one lease, which the caller owns. */
   SpanArena(ChunkPool pool) {
     this.pool = pool;
   }
@@ -38,7 +38,7 @@ final class SpanArena {
     pooled.forEach(pool::give);
   }
 
-  /** Makes room for a span in {@link #chunk()}, and returns where. */
+  /** Allocates space for a span in {@link #chunk()} and returns its offset. */
   int reserve(int length) {
     if (length > chunk.capacity() - used) {
       chunk = next(length);
@@ -58,7 +58,7 @@ final class SpanArena {
     return next;
   }
 
-  /** The chunk that the last span is in. */
+  /** The chunk of the most recent allocation. */
   ByteBuffer chunk() {
     return chunk;
   }

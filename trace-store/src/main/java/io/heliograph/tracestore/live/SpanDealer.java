@@ -15,8 +15,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Deals the spans of a frame to lanes, by their trace IDs. Nothing of a span is copied: the payload
- * must stay as it is until the lanes have them. Confined to the consumer thread.
+ * Routes the spans of a frame to lanes by trace ID. Spans are not copied, so the payload must not
+ * change until the lanes have added them. Confined to the consumer thread.
  */
 public final class SpanDealer implements TraceVisitor {
 
@@ -50,11 +50,11 @@ public final class SpanDealer implements TraceVisitor {
   private long logOffset;
 
   /**
-   * Deals the frame at {@code logOffset}.
+   * Routes the spans of the frame at {@code logOffset}.
    *
-   * @param array that has its payload
-   * @param reading shows its spans to this
-   * @return what each lane gets of them, by its index
+   * @param array the frame's payload
+   * @param reading parses the frame, with this object as the visitor
+   * @return the spans for each lane, by lane index
    */
   public List<Spans> deal(byte[] array, long logOffset, int laneCount, Runnable reading) {
     List<Spans> dealt = new ArrayList<>(laneCount);
@@ -65,7 +65,7 @@ public final class SpanDealer implements TraceVisitor {
     lanes = dealt;
     payload = ByteBuffer.wrap(array);
     reading.run();
-    // A payload may be large, and the next one long in coming.
+    // Release the payload: it may be large, and the next frame may not arrive for a long time.
     lanes = List.of();
     payload = NO_PAYLOAD;
     return dealt;

@@ -9,7 +9,7 @@ final class SpanReader {
   private final SpanView span = new SpanView();
   private byte[] message = new byte[1_024];
 
-  /** An encoded span, valid until the next one is read. */
+  /** Reads an encoded span. The view is valid until the next call. */
   SpanView read(ByteBuffer source, int offset, int length) {
     if (length > message.length) {
       message = new byte[Math.max(length, 2 * message.length)];

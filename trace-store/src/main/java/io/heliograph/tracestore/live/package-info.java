@@ -1,11 +1,12 @@
 /**
- * Spans that are in no page yet: kept as they came, grouped by trace, searchable at once.
+ * Live spans: spans not yet written to a page. They are kept in their OTLP encoding, grouped by
+ * trace, and are searchable immediately.
  *
- * <p>Starting points: {@link io.heliograph.tracestore.live.LiveSpans} is a shard's part of the page
- * engine, {@link io.heliograph.tracestore.live.LiveBlock} is the searches' view of it.
+ * <p>Entry points: {@link io.heliograph.tracestore.live.LiveSpans} holds a shard's live spans for
+ * the page engine, and {@link io.heliograph.tracestore.live.LiveBlock} exposes them to searches.
  *
- * <p>One thread, the log consumer's, adds and cuts. Blocks are immutable and may be read by any
- * thread; a block's data for searches is built by the first search that needs it.
+ * <p>Only the shard's lane adds and flushes spans. Blocks are immutable and may be read by any
+ * thread. The first search that needs a block's columns builds them.
  */
 @NullMarked
 package io.heliograph.tracestore.live;

@@ -6,16 +6,16 @@ import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
 
 /**
- * When a trace began and ended, as far as its spans were looked at.
+ * The time range covered by the spans of a trace seen so far.
  *
- * @param startUnixNanos least start
- * @param endUnixNanos greatest end, at least the start
+ * @param startUnixNanos earliest start
+ * @param endUnixNanos latest end, not before the start
  */
 public record Envelope(long startUnixNanos, long endUnixNanos) {
 
   public static final Envelope NONE = new Envelope(Long.MAX_VALUE, Long.MIN_VALUE);
 
-  /** Of the visible spans of some rows; {@link #NONE} if there is none. */
+  /** Returns the envelope of the visible spans in the rows, or {@link #NONE} if there are none. */
   public static Envelope of(SpanPage page, RowRange rows, RowSet visible) {
     LongColumn starts = page.starts();
     LongColumn durations = page.durations();
@@ -30,7 +30,7 @@ public record Envelope(long startUnixNanos, long endUnixNanos) {
     return new Envelope(start, end);
   }
 
-  /** The end of a span; its start where the duration is negative. */
+  /** Returns the end of a span, or its start if the duration is negative. */
   public static long end(long start, long duration) {
     return Math.max(start, start + duration);
   }

@@ -6,24 +6,24 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Finds the traces that new pages share with each other or with known pages, and tells the outlines
- * of both. A hash join whose table is of the new pages: the known ones, which are many more, are
- * only walked. Confined to one thread.
+ * Finds the traces that new pages share with each other or with known pages, and marks them as
+ * split in the outlines. This is a hash join: the new pages are the build side, and the far more
+ * numerous known pages are the probe side. Confined to one thread.
  */
 final class FragmentJoin {
 
-  /** Memory that a trace of a new page takes meanwhile, at most. */
+  /** Maximum memory per trace of a new page during the join, in bytes. */
   static final int TRACE_BYTES = 80;
 
-  /** Of the filter, for each trace, at least. */
+  /** Minimum number of filter bits per trace. */
   private static final int FILTER_BITS = 32;
 
-  /** A bit for each hash of the table: nearly all others need no look at the table. */
+  /** A one-hash Bloom filter of the table. It avoids the lookup for nearly all absent hashes. */
   private final long[] filter;
 
   private final LongMap numbers;
 
-  /** By the number of a hash: the envelope of its fragments, and whether they are several. */
+  /** Indexed by hash number: the envelope of the trace's fragments, and whether it is split. */
   private final long[] starts;
 
   private final long[] ends;
@@ -37,7 +37,7 @@ final class FragmentJoin {
   }
 
   /**
-   * @param known were joined with each other before
+   * @param known outlines that are already joined with each other
    */
   static void join(List<PageOutline> added, List<PageOutline> known) {
     if (added.isEmpty()) {
@@ -69,7 +69,7 @@ final class FragmentJoin {
     }
   }
 
-  /** Includes the page's fragments of traces in the table; false if it has none. */
+  /** Merges the page's fragments of traces in the table. Returns false if there are none. */
   private boolean probe(PageOutline page) {
     boolean isConcerned = false;
     for (int trace = 0; trace < page.traceCount(); trace++) {
@@ -101,7 +101,7 @@ final class FragmentJoin {
     return (filter[word(hash)] & (1L << hash)) == 0 ? LongMap.ABSENT : numbers.get(hash);
   }
 
-  /** The lowest six bits of a hash choose the bit in it. */
+  /** Returns the index of a hash's filter word. The lowest six bits select the bit in the word. */
   private int word(long hash) {
     return (int) (hash >>> 6) & (filter.length - 1);
   }

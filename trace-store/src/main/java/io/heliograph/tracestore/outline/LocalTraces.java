@@ -23,10 +23,10 @@ public final class LocalTraces {
 
   public static final LocalTraces UNKNOWN = new LocalTraces(Map.of());
 
-  /** Outlining so many rows costs less than looking up the traces of one row. */
+  /** Building outlines for this many rows costs less than looking up the traces of one row. */
   private static final int ROWS_PER_SCANNED_ROW_MAX = 16;
 
-  /** Of the budget. Outlines that are finished within it are cached for the next query. */
+  /** Fraction of the budget for outlines. Finished outlines are cached for the next query. */
   private static final double SHARE = 0.4;
 
   private final Map<PageKey, PageOutline> outlines;
@@ -35,7 +35,7 @@ public final class LocalTraces {
     this.outlines = outlines;
   }
 
-  /** False if pages would have to be downloaded to find out. */
+  /** Returns false if building the outlines would require downloading evicted pages. */
   public static boolean canBeKnown(TraceReads reads) {
     return !EvictionProbe.findsAny(reads);
   }
@@ -56,13 +56,13 @@ public final class LocalTraces {
         .orElse(UNKNOWN);
   }
 
-  /** Tests the traces of a page by their numbers. */
+  /** Returns a test of whether a trace, given by its number in the page, is local. */
   public IntPredicate in(ScannedPage page) {
     PageOutline outline = outlines.get(page.key());
     return trace -> outline != null && !outline.isSplit(trace);
   }
 
-  /** Chooses no page, and notes whether it was offered an evicted partition. */
+  /** Selects no pages, and records whether the scan includes an evicted partition. */
   private static final class EvictionProbe implements PageChoice {
 
     private boolean isFound;

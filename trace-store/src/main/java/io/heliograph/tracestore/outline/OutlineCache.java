@@ -5,11 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Caches the outlines of each tenant's pages for searches by duration and scans of whole traces.
+ * Caches the outlines of each tenant's pages for duration searches and scans of whole traces.
  *
  * <p>A search reserves the memory of the outlines that it uses. Between searches they are only
- * softly reachable, so that the heap takes them back before anything else lacks memory.
- * Thread-safe.
+ * softly reachable, so the garbage collector reclaims them under memory pressure. Thread-safe.
  */
 public final class OutlineCache {
 

@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Brings cached outlines up to a snapshot: drops the outlines of pages that are gone, and makes and
- * joins outlines for new pages. Confined to the thread that searches.
+ * Updates cached outlines to match a snapshot: drops the outlines of removed pages, and builds and
+ * joins outlines for new pages. Confined to the searching thread.
  */
 final class OutlineUpdate {
 
-  /** Traces that are joined at once: each join walks all outlines before it. */
+  /** Traces per join. Joins are batched because each one scans all earlier outlines. */
   private static final int JOIN_TRACES = 1 << 17;
 
   private record Outlined(ScannedPage page, PageOutline outline) {}
@@ -29,14 +29,14 @@ final class OutlineUpdate {
   private final Reservation memory;
   private final Reservation joinMemory;
 
-  /** The snapshot's pages that are joined with each other. */
+  /** The outlines of the snapshot's pages that are already joined with each other. */
   private final Map<PageKey, PageOutline> joined = new HashMap<>();
 
   private final List<PageOutline> joinedInOrder = new ArrayList<>();
   private final List<Outlined> added = new ArrayList<>();
   private long addedTraces;
 
-  /** Of the snapshot, and of the pages that have an outline. */
+  /** Spans in all scanned pages. The fields below count only pages that have an outline. */
   private long spansOfAll;
 
   private long spans;
@@ -53,7 +53,7 @@ final class OutlineUpdate {
   /**
    * See {@link TenantOutlines#of}.
    *
-   * @param kept joined with each other, before and after, whether this fails or not
+   * @param kept the cached outlines; they remain joined with each other even if the update fails
    */
   static Map<PageKey, PageOutline> run(
       TraceReads reads, TimeRange range, Map<PageKey, PageOutline> kept) {
@@ -121,9 +121,7 @@ final class OutlineUpdate {
     sizeBytes += PageOutline.PAGE_BYTES + (long) PageOutline.TRACE_BYTES * outline.traceCount();
   }
 
-  /**
-   * For all pages as soon as enough are known to tell: outlines that won't fit are given up early.
-   */
+  /** Reserves memory, extrapolating to all pages once enough traces are known, to fail early. */
   private void reserve() {
     memory.growTo(
         traces < JOIN_TRACES ? sizeBytes : (long) ((double) spansOfAll / spans * sizeBytes));

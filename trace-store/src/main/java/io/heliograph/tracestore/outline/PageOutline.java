@@ -8,35 +8,35 @@ import io.heliograph.tracestore.span.TraceId;
 import java.security.SecureRandom;
 
 /**
- * How long each trace of a page can have lasted, in ten bytes a trace. Traces are numbered as in
- * {@link TraceRows}.
+ * Upper bounds on the durations of a page's traces, in ten bytes per trace. Traces are numbered as
+ * in {@link TraceRows}.
  *
- * <p>All that it says errs on one side: a trace lasted no longer than its bound, and one that has
- * spans in a page which this one was {@linkplain FragmentJoin joined} with is split. That stays
- * true when spans are deleted, or hidden from a search.
+ * <p>The outline is conservative: no trace is longer than its bound, and every trace with spans in
+ * a {@linkplain FragmentJoin joined} page is marked as split. Both remain true when spans are
+ * deleted or hidden from a search.
  *
- * <p>One thread at a time may {@link #split}, while any reads: bounds only grow, and whichever a
- * reader sees holds for the pages that were joined before it began.
+ * <p>One thread at a time may call {@link #split} while others read. Bounds only grow, and any
+ * bound that a reader sees is valid for the pages joined before the read began.
  */
 public final class PageOutline {
 
-  /** Memory of a trace, and of a page with its key. */
+  /** Memory per trace in bytes. The next constant is the memory per page, including its key. */
   static final int TRACE_BYTES = Long.BYTES + Character.BYTES;
 
   static final int PAGE_BYTES = 200;
 
-  /** Of a start or an end, in steps from the page's first start to its last end. */
+  /** Bits per start or end time, quantized between the page's first start and last end. */
   private static final int TIME_BITS = 12;
 
   private static final long TIME_MASK = (1 << TIME_BITS) - 1;
 
-  /** Random, so that nobody can send traces that are all taken for one. */
+  /** Random, so that a client cannot choose trace IDs that collide. */
   private static final long SEED = new SecureRandom().nextLong();
 
-  /** By trace: 40 bits of a hash of its ID, its start and its end in the page. */
+  /** Per trace: a 40-bit hash of its ID, then its start and end within the page. */
   private final long[] traces;
 
-  /** By trace: 0, or the upper half of a float that is above the duration of all its fragments. */
+  /** Per trace: 0 if not split, else the upper 16 bits of a float that bounds its duration. */
   private final char[] splitBounds;
 
   private final long originUnixNanos;
@@ -44,7 +44,7 @@ public final class PageOutline {
   /** Unsigned. */
   private final long widthNanos;
 
-  /** A step of time is two to the power of this many nanoseconds. */
+  /** Times are quantized to units of two to the power of this many nanoseconds. */
   private final int stepBits;
 
   private volatile long boundNanos;
@@ -57,7 +57,7 @@ public final class PageOutline {
     stepBits = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(widthNanos) - TIME_BITS);
   }
 
-  /** Of all spans of a page, as if there were no other one. */
+  /** Builds the outline of a page, ignoring other pages. */
   static PageOutline of(SpanPage page) {
     TraceRows rows = page.traces();
     long[] starts = page.starts().toArray();
@@ -101,7 +101,7 @@ public final class PageOutline {
     return (unixNanos - originUnixNanos) >>> stepBits;
   }
 
-  /** Never negative: the most that there is where the difference overflows. */
+  /** Returns the non-negative difference, saturating on overflow. */
   private static long between(long startUnixNanos, long endUnixNanos) {
     long nanos = endUnixNanos - startUnixNanos;
     return nanos < 0 ? Long.MAX_VALUE : nanos;
@@ -111,23 +111,23 @@ public final class PageOutline {
     return traces.length;
   }
 
-  /** The same for a trace in all pages, and rarely for two traces. */
+  /** Returns a hash of the trace ID that is the same in all pages and rarely collides. */
   long hash(int trace) {
     return traces[trace] >>> (2 * TIME_BITS);
   }
 
-  /** No span of the trace in this page starts earlier. */
+  /** Lower bound on the start of the trace's spans in this page. */
   long startUnixNanos(int trace) {
     return originUnixNanos + (((traces[trace] >>> TIME_BITS) & TIME_MASK) << stepBits);
   }
 
-  /** No span of the trace in this page ends later. */
+  /** Upper bound on the end of the trace's spans in this page. */
   long endUnixNanos(int trace) {
     long nanos = ((traces[trace] & TIME_MASK) << stepBits) | ((1L << stepBits) - 1);
     return originUnixNanos + (Long.compareUnsigned(nanos, widthNanos) < 0 ? nanos : widthNanos);
   }
 
-  /** Notes that the trace has other fragments, and that all of them are between these times. */
+  /** Marks the trace as split, with all its fragments between the given times. */
   void split(int trace, long startUnixNanos, long endUnixNanos) {
     long nanos = between(startUnixNanos, endUnixNanos);
     int above = (Float.floatToIntBits((float) nanos) >>> Character.SIZE) + 1;
@@ -140,7 +140,7 @@ public final class PageOutline {
     return splitBounds[trace] != 0;
   }
 
-  /** The trace as a whole lasted no longer. */
+  /** Upper bound on the duration of the whole trace. */
   public long boundNanos(int trace) {
     int split = splitBounds[trace];
     return split == 0
@@ -148,7 +148,7 @@ public final class PageOutline {
         : (long) Float.intBitsToFloat(split << Character.SIZE);
   }
 
-  /** No trace with a span in this page lasted longer as a whole. */
+  /** Upper bound on the duration of any whole trace with a span in this page. */
   public long boundNanos() {
     return boundNanos;
   }

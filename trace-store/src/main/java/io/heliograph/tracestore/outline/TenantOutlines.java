@@ -11,27 +11,28 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The outlines of a tenant's written pages, as the last search for long traces left them. A search
- * reads only the pages that have come since; searches take turns at that, for they would read the
- * same ones. Thread-safe.
+ * The cached outlines of a tenant's written pages. A search reads only the pages added since the
+ * last update. Updates are serialized, because concurrent searches would read the same pages.
+ * Thread-safe.
  */
 public final class TenantOutlines {
 
-  /** After which a search that waits for its turn looks whether it has time left. */
+  /** Interval at which a search that waits for the lock checks its time limit. */
   private static final Duration WAIT = Duration.ofMillis(20);
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** Each was joined with each other one. Guarded by {@link #lock}. */
+  /** All outlines are joined with each other. Guarded by {@link #lock}. */
   private final Map<PageKey, PageOutline> kept = new HashMap<>();
 
   /**
-   * The outlines of the pages {@linkplain TraceReads#scanAround around} a range but the damaged
-   * ones, joined with each other. Their memory is reserved from the read's budget. If that fails,
-   * the next search goes on where this one ended.
+   * Returns the joined outlines of the pages {@linkplain TraceReads#scanAround around} a range,
+   * excluding corrupt pages. Their memory is reserved from the read's budget. After a failure, the
+   * next search resumes where this one stopped.
    *
-   * @throws SearchBudgetExceededException if the budget is used up
-   * @throws io.heliograph.storage.file.CapacityExceededException if there is no memory for them
+   * @throws SearchBudgetExceededException if the budget is exhausted
+   * @throws io.heliograph.storage.file.CapacityExceededException if the outlines exceed the memory
+   *     limit
    */
   public Map<PageKey, PageOutline> of(TraceReads reads, TimeRange range) {
     while (!Uninterruptibles.tryLockUninterruptibly(lock, WAIT)) {

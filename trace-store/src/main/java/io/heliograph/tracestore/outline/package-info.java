@@ -1,11 +1,11 @@
 /**
- * Upper bounds of the durations of traces, page by page.
+ * Upper bounds on trace durations, per page.
  *
- * <p>Nothing on disk says how long a trace lasted. The first search by duration that matches many
- * traces makes a {@link io.heliograph.tracestore.outline.PageOutline} of every page, and later ones
- * only of new pages. {@link io.heliograph.tracestore.outline.OutlineCache} keeps them between
- * searches, which take turns at updating them. Outlines also say which traces lie in one page, see
- * {@link io.heliograph.tracestore.outline.LocalTraces}.
+ * <p>Trace durations are not stored on disk. The first duration search that matches many traces
+ * builds a {@link io.heliograph.tracestore.outline.PageOutline} for every page; later searches
+ * build outlines only for new pages. {@link io.heliograph.tracestore.outline.OutlineCache} caches
+ * them, and one search at a time updates them. Outlines also identify the traces that lie within a
+ * single page: see {@link io.heliograph.tracestore.outline.LocalTraces}.
  */
 @NullMarked
 package io.heliograph.tracestore.outline;

@@ -16,19 +16,20 @@ import io.heliograph.tracestore.red.TraceCalls;
 import java.util.Optional;
 
 /**
- * Adds up the calls of a page by who called whom: from the sums that the page has of all its calls,
- * or call by call. Both come to the same.
+ * Aggregates a page's calls by caller and callee, either from the page's precomputed sums or call
+ * by call. Both give the same result.
  */
 public final class CallSums {
 
-  /** Says where a call is added; the same one may be asked for more than once. */
+  /** Supplies the accumulator for a call. May be called repeatedly with the same arguments. */
   @FunctionalInterface
   public interface Sums {
 
     /**
-     * @param from caller, as {@link io.heliograph.tracestore.red.GraphNode} reads it
-     * @param to who answered; empty if that isn't known
-     * @param peer whom the caller named; empty if it named nobody or that is known as {@code to}
+     * @param from the caller, encoded as a {@link io.heliograph.tracestore.red.GraphNode}
+     * @param to the callee; empty if unknown
+     * @param peer the peer name that the caller reported; empty if there is none or it is already
+     *     {@code to}
      */
     Red of(Bytes from, Bytes to, Bytes peer);
   }
@@ -49,7 +50,7 @@ public final class CallSums {
     }
   }
 
-  /** Adds the calls that some spans make. */
+  /** Adds the calls made by the given spans. */
   public static void add(SpanPage page, RowSet spans, Sums sums) {
     TraceCalls calls = new TraceCalls();
     BytesDictionary nodes = new BytesDictionary();
@@ -77,7 +78,7 @@ public final class CallSums {
     return node == TraceCalls.NONE ? NOBODY : nodes.entry(node);
   }
 
-  /** The columns that calls are found with. */
+  /** The columns needed to find calls. */
   private static final class Spans {
     private final BytesDictionary nodes;
     private final BytesColumn services;

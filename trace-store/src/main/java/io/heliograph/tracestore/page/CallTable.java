@@ -13,7 +13,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** Sums up the calls of a page by who called whom. Confined to the thread of its page builder. */
+/** Aggregates a page's calls by caller and callee. Confined to the thread of its page builder. */
 final class CallTable {
 
   private static final int KEY_BYTES = 3 * Integer.BYTES;
@@ -33,10 +33,10 @@ final class CallTable {
 
   private final BytesDictionary nodes = new BytesDictionary();
 
-  /** The node of each service of the page, plus 1; 0 while it has none. */
+  /** The node number plus 1 of each service of the page; 0 if not yet assigned. */
   private int[] serviceNodes = new int[16];
 
-  /** Calls by number: the nodes from, to and peer. */
+  /** Numbers the distinct calls. A key consists of the caller, callee and peer nodes. */
   private final BytesDictionary calls = new BytesDictionary();
 
   private final byte[] key = new byte[KEY_BYTES];
@@ -50,7 +50,7 @@ final class CallTable {
   }
 
   /**
-   * Adds a span of the trace that has begun.
+   * Adds a span of the current trace.
    *
    * @param service number of its service's name in {@code services}
    */
@@ -81,7 +81,7 @@ final class CallTable {
     return serviceNodes[service] - 1;
   }
 
-  /** The number of a service in {@code nodes}. */
+  /** Adds a service to {@code nodes} if it is new, and returns its number. */
   static int addService(byte[] name, int offset, int length, BytesDictionary nodes) {
     byte[] node = new byte[1 + length];
     node[0] = GraphNode.Type.SERVICE.code();
@@ -92,7 +92,7 @@ final class CallTable {
   /**
    * Ends the trace.
    *
-   * @param parents of each of its spans the number of its parent, negative if it isn't in the page
+   * @param parents the number of each span's parent; negative if the parent is not in the page
    */
   void endTrace(int[] parents) {
     trace.end(parents, this::count);

@@ -31,7 +31,7 @@ final class EventEncoder {
   /**
    * Writes the events of a span.
    *
-   * @param spanStart what their times are counted from
+   * @param spanStart the time to which event times are relative
    */
   void write(int row, long spanStart) {
     RowRange range = children.of(row);

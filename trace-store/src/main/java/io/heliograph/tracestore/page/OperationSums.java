@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Adds up the spans of a page by service, name and kind: from the sums that the page has of all its
- * spans, or span by span. Both come to the same.
+ * Aggregates a page's spans by service, name and kind, either from the page's precomputed sums or
+ * span by span. Both give the same result.
  */
 public final class OperationSums {
 
-  /** Says where an operation's spans are added; the same one may be asked for more than once. */
+  /** Supplies the accumulator for an operation. May be called repeatedly for the same one. */
   @FunctionalInterface
   public interface Sums {
 
@@ -24,7 +24,7 @@ public final class OperationSums {
      * @param service entry of {@code services}
      * @param name entry of {@code names}
      * @param kind OTLP's number of the spans' kind
-     * @return nothing if the operation isn't wanted
+     * @return empty to skip the operation
      */
     Optional<Red> of(
         BytesColumn services, int service, BytesColumn names, int name, int kind, int step);
@@ -34,7 +34,7 @@ public final class OperationSums {
 
   private OperationSums() {}
 
-  /** Adds all spans, which start in {@code step}. */
+  /** Adds all spans of the page, which must all start in {@code step}. */
   public static void addAll(SpanPage page, int step, Sums sums) {
     BytesColumn services = page.reader().bytes(SpanColumns.OPERATION_SERVICE);
     LongColumn kinds = page.reader().longs(SpanColumns.OPERATION_KIND);

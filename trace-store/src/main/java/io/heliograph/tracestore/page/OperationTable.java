@@ -10,9 +10,9 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Sums up the spans of a page by service, name and kind. The name is told by the row of a span that
- * has it: to write the names again would take about as much room as the sums. Confined to the
- * thread of its page builder.
+ * Aggregates a page's spans by service, name and kind. Each operation refers to its name by the row
+ * of one of its spans, because repeating the names would take about as much space as the sums.
+ * Confined to the thread of its page builder.
  */
 final class OperationTable {
 
@@ -25,7 +25,7 @@ final class OperationTable {
   private final LongColumnBuilder rows;
   private final RedTable sums;
 
-  /** Operations by number: the number of the service's name, of the span's name, the kind. */
+  /** Numbers the distinct operations. A key consists of service number, name number and kind. */
   private final BytesDictionary operations = new BytesDictionary();
 
   private final byte[] key = new byte[KEY_BYTES];
@@ -59,7 +59,7 @@ final class OperationTable {
   /**
    * Writes the sums.
    *
-   * @param names what services are numbered by
+   * @param names the dictionary of service names
    */
   void finish(BytesDictionary names) {
     for (int operation = 0; operation < operations.size(); operation++) {

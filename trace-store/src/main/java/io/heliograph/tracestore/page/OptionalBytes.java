@@ -6,8 +6,8 @@ import io.heliograph.storage.page.PageBuilder;
 import io.heliograph.wire.Slice;
 
 /**
- * A column of byte strings that is absent from a page as long as every value is empty. Confined to
- * the thread of its page builder.
+ * A column of byte strings that is omitted from the page if all values are empty. Confined to the
+ * thread of its page builder.
  */
 final class OptionalBytes {
 
@@ -19,7 +19,7 @@ final class OptionalBytes {
     this.column = page.adaptive(key);
   }
 
-  /** Sets the value of {@code row}; rows come in order and those passed over are empty. */
+  /** Sets the value of {@code row}. Rows must be ascending; skipped rows are empty. */
   void set(int row, Slice value) {
     if (!value.isEmpty()) {
       fill(row);
@@ -27,7 +27,7 @@ final class OptionalBytes {
     }
   }
 
-  /** Fills up to {@code rowCount} if there is any value. */
+  /** Pads the column to {@code rowCount} rows unless it has no values. */
   void finish(int rowCount) {
     if (column.count() > 0) {
       fill(rowCount);

@@ -6,8 +6,8 @@ import io.heliograph.storage.page.LongColumnBuilder;
 import io.heliograph.storage.page.PageBuilder;
 
 /**
- * A column that is absent from a page as long as every value is 0. Confined to the thread of its
- * page builder.
+ * A column that is omitted from the page if all values are 0. Confined to the thread of its page
+ * builder.
  */
 final class OptionalLongs {
 
@@ -17,7 +17,7 @@ final class OptionalLongs {
     this.column = page.longs(key);
   }
 
-  /** Sets the value of {@code row}; rows come in order and those passed over have 0. */
+  /** Sets the value of {@code row}. Rows must be ascending; skipped rows are 0. */
   void set(int row, long value) {
     if (value != 0) {
       fill(row);
@@ -25,7 +25,7 @@ final class OptionalLongs {
     }
   }
 
-  /** Fills up to {@code rowCount} if there is any value. */
+  /** Pads the column to {@code rowCount} rows unless it has no values. */
   void finish(int rowCount) {
     if (column.count() > 0) {
       fill(rowCount);

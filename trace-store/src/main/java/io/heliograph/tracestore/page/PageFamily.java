@@ -8,15 +8,15 @@ import io.heliograph.tracestore.tree.SpanParents;
 import java.util.Arrays;
 
 /**
- * The spans of a trace in a page that count, as {@link SpanParents} asks for them. Confined to the
- * thread of the page reader.
+ * Adapts a trace's visible spans in a page for {@link SpanParents}. Confined to the thread of the
+ * page reader.
  */
 final class PageFamily implements SpanParents.Spans {
 
   private final SpanPage page;
   private final RowRange trace;
 
-  /** The spans that count, by their places among the trace's rows. */
+  /** The visible spans, as indexes into the trace's rows. */
   private final int[] members;
 
   private final long[] spanIds;
@@ -34,8 +34,8 @@ final class PageFamily implements SpanParents.Spans {
   }
 
   /**
-   * The parent of each of a trace's rows, by their places; {@link SpanParents#ABSENT} for rows that
-   * have none here or are not visible.
+   * Returns the parent of each of a trace's rows, as an index into those rows. The entry is {@link
+   * SpanParents#ABSENT} if the row is not visible or has no parent in this page.
    */
   static int[] parents(SpanPage page, RowRange trace, RowSet visible) {
     int[] parents = new int[trace.size()];
@@ -51,10 +51,10 @@ final class PageFamily implements SpanParents.Spans {
   }
 
   /**
-   * The parents of all rows of a page. The stored ones are right for a trace whose spans are all
-   * visible and have distinct IDs.
+   * Returns the parents of all rows of a page. Stored parents are already correct for traces whose
+   * spans are all visible and have distinct IDs.
    *
-   * @param stored by row; corrected in place and returned
+   * @param stored the stored parent of each row; corrected in place and returned
    */
   static int[] parentRows(SpanPage page, int[] stored, RowSet visible) {
     RowSet hidden = RowSet.none(visible.size());

@@ -15,12 +15,12 @@ import java.util.Arrays;
 import java.util.function.IntToLongFunction;
 
 /**
- * The parents of a page's spans.
+ * Encodes the parents of a page's spans.
  *
- * <p>A parent is nearly always a span of the same trace in the same page, a few rows away: its
- * distance takes a byte where its ID, which is random, takes eight. So each span has a number: 0,
- * no parent was sent; 1, the parent's ID is the next one of a second column; 2 and above, the
- * parent is in the row that is {@code zigzag(number - 2)} above. Confined to the thread of its page
+ * <p>A parent is nearly always a few rows away in the same page. Its distance takes one byte,
+ * whereas its random ID takes eight. Each span therefore has a code: 0 means that no parent was
+ * sent; 1 means that the parent's ID is the next value of a second column; 2 and above mean that
+ * the parent is {@code zigzag(number - 2)} rows earlier. Confined to the thread of its page
  * builder.
  */
 final class ParentColumns implements SpanParents.Spans {
@@ -29,7 +29,7 @@ final class ParentColumns implements SpanParents.Spans {
   private static final int ELSEWHERE = 1;
   private static final int NEAR = 2;
 
-  /** Traces up to this size are searched span by span. */
+  /** Traces with up to this many spans use a linear search. */
   private static final int SMALL_TRACE = 16;
 
   private final LongColumnBuilder codes;
@@ -49,10 +49,10 @@ final class ParentColumns implements SpanParents.Spans {
   }
 
   /**
-   * Adds a span of the trace that has begun.
+   * Adds a span of the current trace.
    *
-   * @param parentId as sent: empty, or a span ID's length
-   * @param service number that its service has in the page
+   * @param parentId as sent: either empty or a full span ID
+   * @param service the number of the span's service in the page
    */
   void add(long spanId, Slice parentId, int kind, int service) {
     if (size == spanIds.length) {
@@ -72,10 +72,10 @@ final class ParentColumns implements SpanParents.Spans {
   }
 
   /**
-   * Ends a trace: all of its spans that this page has are there.
+   * Ends the trace, after all its spans in this page have been added.
    *
-   * @return the number of each span's parent among them, as {@link SpanParents} finds it; negative
-   *     if it isn't there. Valid until the next span is added
+   * @return the index of each span's parent, resolved by {@link SpanParents}; negative if the
+   *     parent is absent. Valid until the next span is added
    */
   int[] endTrace() {
     boolean hasRepeatedIds = size <= SMALL_TRACE ? encodeSmall() : encodeLarge();
@@ -154,7 +154,7 @@ final class ParentColumns implements SpanParents.Spans {
     return services[span];
   }
 
-  /** They come so. */
+  /** Spans are added in order of start time. */
   @Override
   public int byStart(int place) {
     return place;
@@ -173,7 +173,7 @@ final class ParentColumns implements SpanParents.Spans {
     private final RunningSum elsewhere;
 
     /**
-     * @param spanIds of the page's rows
+     * @param spanIds returns the span ID of a row
      */
     Reader(PageReader page, IntToLongFunction spanIds) {
       this.codes = page.longs(SpanColumns.PARENT);
@@ -182,13 +182,14 @@ final class ParentColumns implements SpanParents.Spans {
       this.elsewhere = new RunningSum(row -> codes.at(row) == ELSEWHERE ? 1 : 0);
     }
 
-    /** Whether an ID was sent, be it zeros. */
+    /** Whether a parent ID was sent, even if it is all zeros. */
     boolean isSent(int row) {
       return codes.at(row) != NONE;
     }
 
     /**
-     * By row: the first row of its trace that has its parent's ID, or {@link SpanParents#ABSENT}.
+     * Returns, for each row, the first row of its trace with its parent's ID, or {@link
+     * SpanParents#ABSENT}.
      */
     int[] rows() {
       int[] rows = codes.toInts();
@@ -198,7 +199,7 @@ final class ParentColumns implements SpanParents.Spans {
       return rows;
     }
 
-    /** The parent's ID; 0 where none was sent, and where zeros were sent. */
+    /** Returns the parent's ID, or 0 if it was absent or all zeros. */
     long id(int row) {
       long code = codes.at(row);
       if (code >= NEAR) {
@@ -208,9 +209,9 @@ final class ParentColumns implements SpanParents.Spans {
     }
 
     /**
-     * Writes the parents' IDs of some rows, all of a trace, into an array; the same as {@link #id}.
+     * Bulk version of {@link #id}: copies the parent IDs of all rows of a trace into an array.
      *
-     * @param idsOfRows has the span IDs of those rows, at the same place
+     * @param idsOfRows the span IDs of those rows, at the same indexes
      */
     void read(RowRange rows, long[] idsOfRows, long[] target, int at) {
       int next = elsewhere.before(rows.from());

@@ -3,9 +3,8 @@ package io.heliograph.tracestore.page;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Adds up what the rows before a row have: where the row's own values begin in a column that only
- * some rows have values in. It moves from the row asked last, so rows are best asked about in
- * order. Confined to one thread.
+ * Computes prefix sums of per-row counts, to locate a row's values in a sparse column. Each call
+ * moves from the previously requested row, so sequential access is fastest. Confined to one thread.
  */
 final class RunningSum {
 

@@ -12,15 +12,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tallies spans by service and by whether their status is error: a key is the service's name and a
- * byte, 1 for errors, else 0. The keys reach the disk.
+ * Counts spans by service and error status. A key is the service name followed by one byte: 1 for
+ * errors, otherwise 0. The keys are part of the on-disk format.
  */
 public final class ServiceTally {
 
   private static final byte OK = 0;
   private static final byte ERROR = 1;
 
-  /** Spans by the entries of a column of services. */
+  /** Span counts, indexed by entry of the service column. */
   private final long[] spans;
 
   private final long[] errors;
@@ -32,7 +32,7 @@ public final class ServiceTally {
     this.errors = new long[services.entryCount()];
   }
 
-  /** All spans of a page, from its sums. */
+  /** Counts all spans of a page, using its precomputed sums. */
   public static Tally of(SpanPage page) {
     BytesColumn services = page.reader().bytes(SpanColumns.OPERATION_SERVICE);
     LongColumn spans = page.reader().longs(SpanColumns.OPERATION.spans());
@@ -44,7 +44,7 @@ public final class ServiceTally {
     return tally.finish();
   }
 
-  /** The spans that start in a range. */
+  /** Counts the spans that start in a range. */
   public static Tally of(SpanPage page, TimeRange range) {
     BytesColumn services = page.services();
     LongColumn resources = page.resources();
@@ -84,23 +84,23 @@ public final class ServiceTally {
     }
   }
 
-  /** The name of the service that a key is of. */
+  /** Returns the service name of a key. */
   public static String service(Bytes key) {
     return Bytes.copyOf(key.unsafeArray(), 0, key.length() - 1).utf8();
   }
 
-  /** Whether a key can be of spans whose resources name no service. */
+  /** Whether a key may count spans whose resource has no service name. */
   public static boolean mayBeUnnamed(Bytes key) {
     byte[] unknown = SpanOrigins.UNKNOWN_SERVICE;
     return Arrays.equals(key.unsafeArray(), 0, key.length() - 1, unknown, 0, unknown.length);
   }
 
-  /** Whether a key is of spans with status error. */
+  /** Whether a key counts spans with status error. */
   public static boolean isError(Bytes key) {
     return key.at(key.length() - 1) == ERROR;
   }
 
-  /** The services of spans, for their usage. Immutable. */
+  /** Attributes spans to services for storage usage reports. Immutable. */
   public static final class Usage implements PageUsageReader.Services {
 
     @Override

@@ -13,7 +13,7 @@ final class SharedSpanIds {
   /** Odd, and random so that a client cannot choose IDs that collide. */
   private static final long MULTIPLIER = new SecureRandom().nextLong() | 1;
 
-  /** So many that collisions, and the mispredicted branches that they cause, are rare. */
+  /** Keeps the table sparse, so that collisions and their branch mispredictions are rare. */
   private static final int SLOTS_PER_SPAN = 16;
 
   private static final int SPARSE_SLOTS_MAX = 1 << 16;

@@ -4,19 +4,19 @@ import io.heliograph.storage.page.ColumnKey;
 import io.heliograph.tracestore.red.RedColumns;
 
 /**
- * The columns of a page of spans; attributes, resources and scopes have their own.
- * docs/format/span-page.md says what each holds.
+ * The columns of a span page, other than those of attributes, resources and scopes. See
+ * docs/format/span-page.md.
  *
- * <p>A page has six tables: traces, spans (its rows), events and links (children of spans, in their
- * order), operations and calls (sums). A column that says "optional" is absent where all its values
- * are 0 or empty.
+ * <p>A page has six tables: traces, spans (the page's rows), events and links (children of spans,
+ * in span order), and operations and calls (precomputed sums). An optional column is omitted if all
+ * its values are 0 or empty.
  */
 final class SpanColumns {
 
   /** Per trace: its ID. */
   static final ColumnKey TRACE_ID = ColumnKey.intrinsic("trace.id");
 
-  /** Per trace: how many of the next spans are its. */
+  /** Per trace: its number of spans, which are consecutive rows. */
   static final ColumnKey TRACE_SPANS = ColumnKey.intrinsic("trace.spans");
 
   static final ColumnKey SPAN_ID = ColumnKey.intrinsic("span.id");
@@ -30,21 +30,21 @@ final class SpanColumns {
   /** Unix nanoseconds. */
   static final ColumnKey START = ColumnKey.intrinsic("start");
 
-  /** End - start in nanoseconds, which wraps round as the sender's clock may have. */
+  /** End minus start in nanoseconds. Wraps on overflow, so any end time is preserved. */
   static final ColumnKey DURATION = ColumnKey.intrinsic("duration");
 
   static final ColumnKey NAME = ColumnKey.intrinsic("name");
 
-  /** OTLP's number, whatever was sent. */
+  /** The OTLP enum number as sent, even if unknown. */
   static final ColumnKey KIND = ColumnKey.intrinsic("kind");
 
-  /** OTLP's number, whatever was sent. */
+  /** The OTLP enum number as sent, even if unknown. */
   static final ColumnKey STATUS = ColumnKey.intrinsic("status");
 
   /** Optional. */
   static final ColumnKey STATUS_MESSAGE = ColumnKey.intrinsic("status.message");
 
-  /** Optional: 1 for a span whose status was sent with nothing in it. */
+  /** Optional: 1 for a span whose status was present but empty. */
   static final ColumnKey STATUS_BARE = ColumnKey.intrinsic("status.bare");
 
   /** Optional. */
@@ -65,7 +65,7 @@ final class SpanColumns {
   /** Per resource: the service's name. */
   static final ColumnKey RESOURCE_SERVICE = ColumnKey.intrinsic("resource.service");
 
-  /** Offset in the ingest log of the frame that brought the span. */
+  /** Ingest log offset of the frame that contained the span. */
   static final ColumnKey LOG_OFFSET = ColumnKey.intrinsic("log.offset");
 
   /** Optional. */
@@ -106,13 +106,13 @@ final class SpanColumns {
   /** Per operation. */
   static final RedColumns OPERATION = RedColumns.of("operation");
 
-  /** Per call: who called, as {@link io.heliograph.tracestore.red.GraphNode} reads it. */
+  /** Per call: the caller, encoded as a {@link io.heliograph.tracestore.red.GraphNode}. */
   static final ColumnKey CALL_FROM = ColumnKey.intrinsic("call.from");
 
-  /** Per call: who answered; empty if that isn't known. */
+  /** Per call: the callee; empty if unknown. */
   static final ColumnKey CALL_TO = ColumnKey.intrinsic("call.to");
 
-  /** Per call: whom the caller named; empty if nobody. */
+  /** Per call: the peer name that the caller reported; empty if none. */
   static final ColumnKey CALL_PEER = ColumnKey.intrinsic("call.peer");
 
   /** Per call. */

@@ -11,10 +11,7 @@ import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireWriter;
 
-/**
- * Writes spans of a page as OTLP, with everything that was sent. Confined to the thread of the page
- * reader.
- */
+/** Writes spans of a page as OTLP, without loss. Confined to the thread of the page reader. */
 public final class SpanEncoder {
 
   private final SpanPage span;
@@ -58,7 +55,7 @@ public final class SpanEncoder {
     links = new LinkEncoder(page, out);
   }
 
-  /** Writes the span of a row, which is one of the trace, as a field {@code tag}. */
+  /** Writes the span in a row of the given trace as field {@code tag}. */
   public void write(byte[] traceId, int row, int tag) {
     long start = starts.at(row);
     out.begin(tag);
@@ -101,7 +98,7 @@ public final class SpanEncoder {
     }
   }
 
-  /** Where the children of rows are in the children's table. */
+  /** Locates a span's rows in a child table (events or links). */
   static final class Children {
     private final LongColumn counts;
     private final RunningSum sum;

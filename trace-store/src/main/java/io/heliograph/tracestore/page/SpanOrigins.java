@@ -22,7 +22,7 @@ import java.util.IdentityHashMap;
  */
 final class SpanOrigins {
 
-  /** The service of a resource that doesn't name one. */
+  /** The service name used if a resource has none. */
   static final byte[] UNKNOWN_SERVICE = "unknown_service".getBytes(UTF_8);
 
   private static final byte[] SERVICE_NAME = "service.name".getBytes(UTF_8);
@@ -33,8 +33,8 @@ final class SpanOrigins {
   private final ResourceView view = new ResourceView();
 
   /*
-   * The rows of the arrays that were added. Most spans of a resource come with the same array, and
-   * its some hundred bytes cost more to hash than all else of a span.
+   * Caches rows by array identity. Most spans of a resource share one array, and hashing its
+   * several hundred bytes would cost more than the rest of the span.
    */
   private final IdentityHashMap<byte[], Integer> resourceRows = new IdentityHashMap<>();
   private final IdentityHashMap<byte[], Integer> scopeRows = new IdentityHashMap<>();
@@ -52,8 +52,8 @@ final class SpanOrigins {
   /**
    * Adds the resource and scope of the next span.
    *
-   * @param resource as {@link OriginEntry} has it; never changed before the page is cleared
-   * @param scope the same
+   * @param resource encoded as an {@link OriginEntry}; must not change until the page is cleared
+   * @param scope likewise
    * @return number of the resource's service in {@link #services()}
    */
   int add(byte[] resource, byte[] scope) {

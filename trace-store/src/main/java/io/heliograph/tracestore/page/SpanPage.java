@@ -16,8 +16,8 @@ import io.heliograph.tracestore.tree.SpanParents;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page of spans being read. Columns are decoded when first asked for. Confined to the thread of
- * the page reader.
+ * Reads a page of spans. Columns are decoded on first use. Confined to the thread of the page
+ * reader.
  */
 public final class SpanPage {
 
@@ -44,7 +44,7 @@ public final class SpanPage {
     return page.readAhead();
   }
 
-  /** Which rows belong to which trace. */
+  /** The mapping between traces and rows. */
   public TraceRows traces() {
     if (traces == null) {
       traces = TraceRows.of(page);
@@ -52,7 +52,7 @@ public final class SpanPage {
     return traces;
   }
 
-  /** The span ID of a row, as {@link SpanId} has it. */
+  /** The span ID of a row, in the numeric form of {@link SpanId}. */
   public long spanId(int row) {
     if (spanIds == null) {
       spanIds = page.bytes(SpanColumns.SPAN_ID);
@@ -60,7 +60,7 @@ public final class SpanPage {
     return SpanId.valueAt(spanIds.data(), spanIds.start(row));
   }
 
-  /** Writes the span IDs of some rows into an array. */
+  /** Copies the span IDs of the given rows into an array. */
   public void readSpanIds(RowRange rows, long[] target, int at) {
     for (int row = rows.from(); row < rows.to(); row++) {
       target[at + row - rows.from()] = spanId(row);
@@ -68,10 +68,9 @@ public final class SpanPage {
   }
 
   /**
-   * Writes the parents' span IDs of some rows into an array, all of one trace; 0 where there is
-   * none.
+   * Copies the parent span IDs of a trace's rows into an array; 0 means no parent.
    *
-   * @param spanIds has the rows' own span IDs, at the same index
+   * @param spanIds the rows' own span IDs, at the same indexes
    */
   public void readParentSpanIds(RowRange rows, long[] spanIds, long[] target, int at) {
     parents().read(rows, spanIds, target, at);
@@ -83,20 +82,20 @@ public final class SpanPage {
   }
 
   /**
-   * The parents of a trace's spans in the page, as {@link SpanParents} finds them: of each of its
-   * rows the place of its parent among them, negative if it has none there.
+   * Returns the parent of each of a trace's rows, resolved by {@link SpanParents}, as an index into
+   * those rows. The index is negative if the parent is not among them.
    *
-   * @param visible the spans that there are; others have no parent and are none
+   * @param visible the spans to consider; other spans neither have nor are parents
    */
   int[] parentsWithin(RowRange trace, RowSet visible) {
     return PageFamily.parents(this, trace, visible);
   }
 
   /**
-   * The row of each row's parent, as {@link SpanParents} finds it; negative if it has none in the
-   * page.
+   * Returns each row's parent row, resolved by {@link SpanParents}; negative if the parent is not
+   * in the page.
    *
-   * @param visible the spans that exist; others have no parent and are no parents
+   * @param visible the spans to consider; other spans neither have nor are parents
    */
   public int[] parentRows(RowSet visible) {
     return PageFamily.parentRows(this, parents().rows(), visible);
@@ -110,7 +109,7 @@ public final class SpanPage {
     return tracesWithSharedIds.contains(trace);
   }
 
-  /** Whether a parent's span ID was sent, be it zeros. */
+  /** Whether a parent span ID was sent, even if it is all zeros. */
   boolean isParentSent(int row) {
     return parents().isSent(row);
   }
@@ -127,7 +126,7 @@ public final class SpanPage {
     return page.longs(SpanColumns.START);
   }
 
-  /** Nanoseconds; negative where the sender's clock stepped back. */
+  /** Nanoseconds; negative if the client's clock stepped back. */
   public LongColumn durations() {
     return page.longs(SpanColumns.DURATION);
   }
@@ -136,12 +135,12 @@ public final class SpanPage {
     return page.bytes(SpanColumns.NAME);
   }
 
-  /** OTLP's numbers. */
+  /** OTLP enum numbers. */
   public LongColumn kinds() {
     return page.longs(SpanColumns.KIND);
   }
 
-  /** OTLP's numbers. */
+  /** OTLP enum numbers. */
   public LongColumn statuses() {
     return page.longs(SpanColumns.STATUS);
   }
@@ -166,7 +165,7 @@ public final class SpanPage {
     return page.longs(OriginColumns.RESOURCE);
   }
 
-  /** The service's name of every resource. */
+  /** The service name of every resource. */
   public BytesColumn services() {
     return page.bytes(SpanColumns.RESOURCE_SERVICE);
   }
@@ -176,12 +175,12 @@ public final class SpanPage {
     return page.longs(OriginColumns.SCOPE);
   }
 
-  /** Makes the messages of {@link #resources()} and {@link #scopes()}. */
+  /** Returns an encoder for the OTLP messages of {@link #resources()} and {@link #scopes()}. */
   public OriginEncoder origins() {
     return new OriginEncoder(page);
   }
 
-  /** The attributes of a level's table: rows, resources, events ... */
+  /** The attributes at a level, such as span, resource or event. */
   public AttributeColumns attributes(Level level) {
     return AttributeColumns.of(page, level);
   }
@@ -189,7 +188,7 @@ public final class SpanPage {
   /**
    * The owners and weights of the rows of a level's table.
    *
-   * @param weights of the spans, and one that is 0
+   * @param weights one weight per span, followed by a 0
    */
   public LevelItems items(Level level, long[] weights) {
     return switch (level) {
@@ -201,22 +200,22 @@ public final class SpanPage {
     };
   }
 
-  /** Offset in the ingest log of the frame that brought each row. */
+  /** Ingest log offset of the frame that contained each row. */
   public LongColumn logOffsets() {
     return page.longs(SpanColumns.LOG_OFFSET);
   }
 
-  /** The first row of a trace, and the one after its last; empty if the page has none of it. */
+  /** Returns the rows of a trace; empty if the page has none. */
   public RowRange rowsOf(TraceId traceId) {
     int trace = traces().find(traceId);
     return trace < 0 ? RowRange.NONE : traces().rows(trace);
   }
 
   /**
-   * Neighbouring rows of a page.
+   * Consecutive rows of a page.
    *
-   * @param from the first one
-   * @param to the one after the last
+   * @param from first row, inclusive
+   * @param to last row, exclusive
    */
   public record RowRange(int from, int to) {
     public static final RowRange NONE = new RowRange(0, 0);

@@ -19,14 +19,14 @@ import io.heliograph.wire.trace.SpanView;
 import java.nio.ByteBuffer;
 
 /**
- * Makes pages of spans that come trace by trace.
+ * Builds span pages, trace by trace.
  *
- * <p>For each trace its spans are added and the trace ended; a trace may go on in the next page.
- * Then the page is finished, read, and cleared. Confined to one thread.
+ * <p>Add the spans of a trace, then end the trace. A trace may continue in the next page. After the
+ * last trace, finish the page, read it and clear it. Confined to one thread.
  */
 public final class SpanPageBuilder implements AutoCloseable {
 
-  /** OTLP's number of the status error. */
+  /** The OTLP status code for errors. */
   public static final int STATUS_ERROR = 2;
 
   private final PageBuilder page;
@@ -85,12 +85,13 @@ public final class SpanPageBuilder implements AutoCloseable {
   }
 
   /**
-   * Adds a span of the trace that has begun, or begins one. A trace's spans come in order of start.
+   * Adds a span to the current trace, or starts a new trace. A trace's spans must be added in order
+   * of start time.
    *
-   * @param resource as {@link OriginEntry} has it; cheapest if spans of one share the array, which
-   *     must not change before the page is cleared
-   * @param scope the same
-   * @param logOffset offset of the frame that brought the span
+   * @param resource encoded as an {@link OriginEntry}; must not change until the page is cleared.
+   *     Reusing the same array for a resource is fastest
+   * @param scope likewise
+   * @param logOffset offset of the frame that contained the span
    */
   public void add(SpanView span, byte[] resource, byte[] scope, long logOffset) {
     int row = page.rowCount();
@@ -135,7 +136,7 @@ public final class SpanPageBuilder implements AutoCloseable {
     attributes.addRow(span.attributes());
   }
 
-  /** Ends the trace of the spans added since the last one. */
+  /** Ends the current trace, which consists of the spans added since the previous call. */
   public void endTrace(TraceId traceId) {
     traceIds.add(traceId.toBytes());
     traceSpans.add(page.rowCount() - traceBegin);
@@ -147,12 +148,12 @@ public final class SpanPageBuilder implements AutoCloseable {
     return page.rowCount();
   }
 
-  /** Memory that the spans take, roughly. Walks all columns. */
+  /** Approximate memory used by the spans. Iterates over all columns. */
   public long sizeBytes() {
     return page.sizeBytes();
   }
 
-  /** Completes the page: all its traces were ended. To be called once, before it is read. */
+  /** Completes the page. Call once, after ending the last trace and before reading the page. */
   public void finish() {
     int rows = page.rowCount();
     assert traceBegin == rows : "spans of no trace: " + (rows - traceBegin);
@@ -195,7 +196,7 @@ public final class SpanPageBuilder implements AutoCloseable {
     return terms;
   }
 
-  /** Their last bytes, as {@link TraceId#shortBytes()} has them. */
+  /** Indexes the last bytes of each trace ID, as in {@link TraceId#shortBytes()}. */
   private void addTraceIds(BytesDictionary ids) {
     PageTerms.TermSet set = terms.field(SpanFields.TRACE_TERMS);
     int before = TraceId.BYTES - TraceId.SHORT_BYTES;
@@ -222,17 +223,17 @@ public final class SpanPageBuilder implements AutoCloseable {
     }
   }
 
-  /** The summary of the finished page, which has a span. */
+  /** The summary of the finished page, which must not be empty. */
   public PageSummary summary() {
     return spread.summary();
   }
 
-  /** The finished page's spans by service. */
+  /** The finished page's span counts per service. */
   public Tally tally() {
     return ServiceTally.of(new SpanPage(page.snapshot()));
   }
 
-  /** Forgets the spans. */
+  /** Removes all spans. */
   public void clear() {
     page.clear();
     spread.clear();

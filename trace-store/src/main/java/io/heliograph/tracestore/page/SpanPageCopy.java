@@ -11,7 +11,7 @@ import io.heliograph.wire.WireCursor;
 import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.trace.SpanView;
 
-/** Copies spans of a page to another one, each as it was sent. Confined to one thread. */
+/** Copies spans from one page to another, without loss. Confined to one thread. */
 public final class SpanPageCopy {
 
   private final SpanPage page;
@@ -23,7 +23,7 @@ public final class SpanPageCopy {
   private final OriginEncoder origins;
 
   /**
-   * @param copy takes the spans; its owner ends the traces and the page
+   * @param copy receives the spans; the caller ends the traces and finishes the page
    */
   public SpanPageCopy(SpanPage page, SpanPageBuilder copy) {
     this.page = page;
@@ -33,10 +33,10 @@ public final class SpanPageCopy {
   }
 
   /**
-   * Makes a page of some spans of another one, traces in the same order.
+   * Builds a new page from the kept spans of a page, preserving the order of traces.
    *
    * @param kept at least one row
-   * @param sink takes the new page
+   * @param sink receives the new page
    */
   public static void write(SpanPage page, RowSet kept, PageSink sink) {
     try (SpanPageBuilder builder = new SpanPageBuilder(PageOptions.LIVE)) {

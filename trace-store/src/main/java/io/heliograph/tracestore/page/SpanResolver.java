@@ -22,7 +22,7 @@ import io.heliograph.tracestore.span.TraceId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where the fields of spans are in a page. Confined to the thread of the page reader. */
+/** Resolves span fields to the columns of a page. Confined to the thread of the page reader. */
 public final class SpanResolver implements ColumnResolver {
 
   private final SpanPage span;
@@ -59,7 +59,7 @@ public final class SpanResolver implements ColumnResolver {
     return found;
   }
 
-  /** From rows of a level's table to spans. */
+  /** Maps the rows of a level's table to spans. */
   public ValueRows rowsOf(Level level) {
     return switch (level) {
       case ITEM -> ValueRows.identity();
@@ -101,7 +101,7 @@ public final class SpanResolver implements ColumnResolver {
     return column.count() == 0 ? List.of() : List.of(new Values.Text(column, rows));
   }
 
-  /** Text that is empty where none was sent: nothing is there then to compare with. */
+  /** Resolves a string column whose empty values mean that the field is absent. */
   private List<Values> textIfSent(ColumnKey key, ValueRows rows) {
     BytesColumn column = page.bytes(key);
     ValueRows sent = ValueRows.identity(value -> !column.isEmpty(value));
@@ -123,7 +123,7 @@ public final class SpanResolver implements ColumnResolver {
     }
   }
 
-  /** Parents are stored as distances, so their IDs are made a column for this one filter. */
+  /** Parents are stored as row distances, so this builds a temporary column of their IDs. */
   private List<Values> parentIds() {
     RowSet children = RowSet.none(page.rowCount());
     try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {

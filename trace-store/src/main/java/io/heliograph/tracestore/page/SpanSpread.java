@@ -5,7 +5,7 @@ import io.heliograph.storage.index.PageSummary;
 import io.heliograph.tracestore.span.SpanFields;
 import java.util.List;
 
-/** The ranges that some spans cover. Confined to one thread. */
+/** Tracks the ranges of start time, duration and log offset of spans. Confined to one thread. */
 public final class SpanSpread {
 
   private int spanCount;
@@ -30,7 +30,7 @@ public final class SpanSpread {
     offsetMax = Math.max(offsetMax, logOffset);
   }
 
-  /** The spans, of which there is at least one, as a page. */
+  /** Returns the ranges as a page summary. Requires at least one span. */
   public PageSummary summary() {
     PageRange duration = new PageRange(SpanFields.DURATION_RANGE, durationMin, durationMax);
     return new PageSummary(spanCount, startMin, startMax, offsetMin, offsetMax, List.of(duration));

@@ -6,7 +6,7 @@ import io.heliograph.storage.summary.Identifiers;
 import io.heliograph.tracestore.span.SpanFields;
 import java.util.function.Consumer;
 
-/** The trace IDs of a page, as the index has them. Stateless. */
+/** Lists the trace IDs of a page as index terms. Stateless. */
 public final class TraceIdentifiers implements Identifiers {
 
   public static final TraceIdentifiers INSTANCE = new TraceIdentifiers();

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * The traces of a page, each with its rows, which are neighbours. As {@link ValueRows} it leads
- * from a value for each trace to the rows. Immutable.
+ * The traces of a page, each with its consecutive rows. As {@link ValueRows}, it maps per-trace
+ * values to rows. Immutable.
  */
 public final class TraceRows implements ValueRows {
 
@@ -58,7 +58,7 @@ public final class TraceRows implements ValueRows {
     return -1;
   }
 
-  /** Shows the traces that are among {@code wanted}, with their rows. */
+  /** Passes each trace in {@code wanted} to the visitor, with its rows. */
   public void forEachOf(Set<TraceId> wanted, BiConsumer<TraceId, RowRange> visitor) {
     for (int trace = 0; trace < count(); trace++) {
       TraceId traceId = id(trace);

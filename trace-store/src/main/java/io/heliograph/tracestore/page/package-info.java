@@ -1,10 +1,11 @@
 /**
- * A page of spans: its columns, its index terms, and the way back to OTLP bytes.
+ * Span pages: their columns, their index terms, and conversion back to OTLP.
  *
- * <p>Starting points: {@link io.heliograph.tracestore.page.SpanPageBuilder} writes, {@link
- * io.heliograph.tracestore.page.SpanPage} reads. docs/format/span-page.md describes the columns.
+ * <p>Entry points: {@link io.heliograph.tracestore.page.SpanPageBuilder} writes a page and {@link
+ * io.heliograph.tracestore.page.SpanPage} reads it. docs/format/span-page.md describes the columns.
  *
- * <p>Writing belongs to the thread that makes pages, reading to the thread of the page reader.
+ * <p>Writers are confined to the thread that builds the page, and readers to the thread of the page
+ * reader.
  */
 @NullMarked
 package io.heliograph.tracestore.page;

@@ -5,20 +5,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decodes the pages of a trace on another thread while its spans are written.
+ * Decodes the pages of a trace on another thread while its spans are being written.
  *
- * <p>A few spans need nearly all of a page's columns, and decoding those is most of the read. The
- * reader never waits for the other thread: it decodes itself what isn't there yet. Confined to the
- * thread that reads, except for {@link #decode}.
+ * <p>Even a few spans need nearly all columns of a page, and decoding dominates the read. The
+ * reader never waits for the other thread: it decodes any missing column itself. Confined to the
+ * reading thread, except for {@link #decode}.
  */
 final class DecodingAhead implements AutoCloseable {
 
-  /** Of a trace in more pages none is decoded ahead: they would all be in memory at once. */
+  /** Traces in more pages are not decoded ahead, as all pages would be in memory at once. */
   private static final int PAGES_MAX = 4;
 
   private final List<ColumnsAhead> pages = new ArrayList<>();
 
-  /** The other thread's task, held as long as it is wanted. */
+  /** The background task. This field keeps it reachable while it is needed. */
   private final Runnable part = this::decode;
 
   private volatile boolean isOver;
@@ -38,7 +38,7 @@ final class DecodingAhead implements AutoCloseable {
     return ahead;
   }
 
-  /** The last page first, towards the reader. */
+  /** Decodes the pages in reverse order, opposite to the reader. */
   private void decode() {
     for (ColumnsAhead page : pages.reversed()) {
       boolean hasMore = true;

@@ -11,12 +11,12 @@ import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireWriter;
 
 /**
- * Writes spans of a trace that are in one page as parts, spans of a resource and scope together as
- * they were sent. Confined to the thread that reads.
+ * Writes a trace's spans from one page as parts, grouped by resource and scope. Confined to the
+ * reading thread.
  */
 final class PageParts {
 
-  /** Bytes after which a part is given out. */
+  /** Size at which a part is emitted. */
   private static final int PART_BYTES = 1 << 20;
 
   private static final int NONE = -1;

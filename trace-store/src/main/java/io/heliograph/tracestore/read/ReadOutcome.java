@@ -4,10 +4,10 @@ import io.heliograph.storage.budget.SearchStatistics;
 import java.util.List;
 
 /**
- * Whether an answer is whole, and what it cost.
+ * The completeness and cost of a read.
  *
- * @param warnings for people, one sentence for each thing that should have been looked at and was
- *     not: a budget ran out, a partition is damaged
+ * @param warnings one user-facing sentence for each reason that data was skipped, such as an
+ *     exhausted budget or a corrupt partition
  */
 public record ReadOutcome(List<String> warnings, SearchStatistics statistics) {
 

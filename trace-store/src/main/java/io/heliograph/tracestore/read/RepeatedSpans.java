@@ -13,17 +13,17 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Recognises spans of a trace that were stored more than once, as by a client that sent a request
- * again. Only spans that share their ID with another are looked at: they are the same if everything
- * in them is, resource and scope included. Confined to the thread that reads.
+ * Detects duplicate spans in a trace, such as those from a retried request. Only spans that share
+ * an ID are compared. They are duplicates if all their contents are equal, including resource and
+ * scope. Confined to the reading thread.
  */
 public final class RepeatedSpans {
 
-  /* Random, so that nobody can send spans that are taken for equal ones. */
+  /* Random, so that a client cannot craft distinct spans that collide. */
   private static final long HIGH_SEED = new SecureRandom().nextLong();
   private static final long LOW_SEED = new SecureRandom().nextLong();
 
-  /** A hash of a whole span, wide enough to take equal ones for equal spans. */
+  /** A hash of a whole span, wide enough that equal hashes are treated as equal spans. */
   private record Content(long high, long low) {}
 
   private final byte[] traceId;
@@ -35,17 +35,17 @@ public final class RepeatedSpans {
     this.traceId = traceId.toBytes().toArray();
   }
 
-  /** Several spans have this ID. */
+  /** Registers an ID that several spans share. */
   public void expect(long spanId) {
     spanIds.add(spanId);
   }
 
-  /** Which spans of a page are new, asked once for each in turn. */
+  /** Returns a filter that rejects a page's duplicate spans. Test each row only once. */
   public Filter in(SpanPage page) {
     return spanIds.isEmpty() ? row -> true : new PageContents(page);
   }
 
-  /** Decides on the rows of a page. */
+  /** Filters the rows of a page. */
   @FunctionalInterface
   public interface Filter {
     /** Whether the row's span was not seen before. */

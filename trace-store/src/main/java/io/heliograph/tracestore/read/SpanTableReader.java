@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Writes spans of pages into tables, and numbers their names and services. Confined to the thread
- * that reads.
+ * Copies spans from pages into tables, and numbers their names and services. Confined to the
+ * reading thread.
  */
 final class SpanTableReader {
 
-  /** OTLP's flags for a parent that is known to be in another process. */
+  /** The OTLP flags for a parent that is known to be remote. */
   private static final int REMOTE_PARENT = 0x300;
 
   private final BytesDictionary names = new BytesDictionary();
@@ -40,7 +40,7 @@ final class SpanTableReader {
     return IntStream.range(0, dictionary.size()).mapToObj(dictionary::entry).toList();
   }
 
-  /** Adds some rows, column by column: the processor is much faster at that than at rows. */
+  /** Adds rows column by column, which is much faster than row by row. */
   void add(SpanPage page, RowRange rows, SpanTable spans) {
     int first = spans.add(rows.size());
     page.readSpanIds(rows, spans.spanIds(), first);
@@ -71,7 +71,7 @@ final class SpanTableReader {
     }
   }
 
-  /** The flags that the span alone decides. */
+  /** Sets the flags that depend only on the span itself. */
   private void addFlags(SpanPage page, RowRange rows, short[] target, int first) {
     long[] kinds = read(page.kinds(), rows);
     for (int i = 0; i < rows.size(); i++) {
@@ -93,7 +93,7 @@ final class SpanTableReader {
     flagCounted(page.linkCounts(), SpanFlags.HAS_LINKS, rows, target, first);
   }
 
-  /** Sets a flag where a column of counts, which may be empty, isn't 0. */
+  /** Sets a flag on the rows whose count is not 0. The column may be empty. */
   private void flagCounted(LongColumn column, int flag, RowRange rows, short[] target, int first) {
     if (column.count() > 0) {
       long[] counts = read(column, rows);
@@ -109,7 +109,7 @@ final class SpanTableReader {
     return read;
   }
 
-  /** The array for a column's values; the next column needs it again. */
+  /** Returns a scratch array, which is reused for the next column. */
   private long[] values(RowRange rows) {
     if (values.length < rows.size()) {
       values = new long[rows.size()];

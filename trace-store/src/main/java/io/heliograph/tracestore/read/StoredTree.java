@@ -6,10 +6,10 @@ import io.heliograph.tracestore.tree.TraceTree;
 import java.util.List;
 
 /**
- * A trace as a tree of its spans, identical ones once.
+ * A trace as a tree of its spans, without duplicates.
  *
- * @param services the services' names by their numbers in the tree
- * @param names the operations' names by their numbers in the tree
+ * @param services service names, indexed by the tree's service numbers
+ * @param names operation names, indexed by the tree's name numbers
  */
 public record StoredTree(TraceId traceId, TraceTree tree, List<Bytes> services, List<Bytes> names) {
 

@@ -15,15 +15,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All pages that have spans of a trace. Beyond the first few, their columns are decoded one page at
- * a time, so that a trace may be larger than memory. Confined to the thread that reads.
+ * All pages that contain spans of a trace. After the first few, pages are decoded one at a time, so
+ * a trace may be larger than memory. Confined to the reading thread.
  */
 final class TraceFragments {
 
-  /** Some spans of the trace, neighbours in a page. */
+  /** Consecutive spans of the trace in one page. */
   record Fragment(ScannedPage page, RowRange rows) {}
 
-  /** Fragments whose pages stay open until they are read. */
+  /** Maximum number of pages that stay open until they are read. */
   private static final int PAGES_KEPT = 8;
 
   private final TraceReads reads;
@@ -34,7 +34,7 @@ final class TraceFragments {
   private long sizeBytes;
   private @Nullable RepeatedSpans repeated;
 
-  /** The pages of the first fragments: mostly of all. */
+  /** The open pages of the first fragments, which usually are all fragments. */
   private final List<SpanPage> opened = new ArrayList<>();
 
   private TraceFragments(TraceReads reads, TraceId traceId, Reservation memory) {
@@ -46,7 +46,7 @@ final class TraceFragments {
   /**
    * Finds the pages.
    *
-   * @param memory for finding repeated spans; free again when {@link #repeated} was asked
+   * @param memory used to detect duplicate spans; reusable once {@link #repeated} has been called
    */
   static TraceFragments find(TraceReads reads, TraceId traceId, Reservation memory) {
     TraceFragments found = new TraceFragments(reads, traceId, memory);
@@ -90,18 +90,18 @@ final class TraceFragments {
     return fragments;
   }
 
-  /** Opens a fragment's page, or finds it open. */
+  /** Opens a fragment's page unless it is already open. */
   SpanPage open(Fragment fragment) {
     int place = fragments.indexOf(fragment);
     return place < opened.size() ? opened.get(place) : new SpanPage(fragment.page().open());
   }
 
-  /** Spans found, repeated ones included. */
+  /** Number of spans found, including duplicates. */
   int spanCount() {
     return spanCount;
   }
 
-  /** Tells spans that were seen already from new ones. */
+  /** Returns the duplicate detector for this trace. */
   RepeatedSpans repeated() {
     RepeatedSpans known = repeated;
     if (known == null) {

@@ -1,13 +1,13 @@
 package io.heliograph.tracestore.read;
 
-/** Takes a trace's spans part by part. May block: the reader waits, holding no lock. */
+/** Receives a trace's spans in parts. May block: the reader waits without holding a lock. */
 @FunctionalInterface
 public interface TraceParts {
 
   /**
-   * Takes whole {@code ResourceSpans}, each encoded as field 1 of a message: {@code TracesData}, or
-   * any other that has them there. Concatenated parts are one such message. The array may be read
-   * until the call returns.
+   * Receives whole {@code ResourceSpans}, each encoded as field 1 of a message such as {@code
+   * TracesData}. The concatenated parts form one such message. The array is valid only during the
+   * call.
    */
   void part(byte[] source, int offset, int length);
 }

@@ -1,8 +1,8 @@
 package io.heliograph.tracestore.read;
 
 /**
- * How a trace was read.
+ * The result of reading a trace.
  *
- * @param spanCount spans given out, identical ones once; 0 if the store has none of the trace
+ * @param spanCount number of spans returned, excluding duplicates; 0 if the trace was not found
  */
 public record TraceRead(long spanCount, ReadOutcome outcome) {}

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads the spans of a trace as OTLP. Confined to the thread that reads. */
+/** Reads the spans of a trace as OTLP. Confined to the reading thread. */
 public final class TraceReader {
 
   private final TraceReads reads;
@@ -29,7 +29,7 @@ public final class TraceReader {
     return new TraceReader(reads, traceId, parts).read(Optional.empty());
   }
 
-  /** Reads chosen spans of a trace. */
+  /** Reads the given spans of a trace. */
   public static TraceRead some(
       TraceReads reads, TraceId traceId, Set<SpanId> spanIds, TraceParts parts) {
     Set<Long> wanted = spanIds.stream().map(SpanId::value).collect(Collectors.toSet());

@@ -32,21 +32,21 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * One read: its snapshot, its budget and its warnings. Confined to the thread that reads; the
- * caller closes snapshot and budget.
+ * The context of one read: its snapshot, budget and warnings. Confined to the reading thread. The
+ * caller closes the snapshot and the budget.
  */
 public final class TraceReads {
 
-  /** Traces looked at together: looking for one costs hardly less than looking for some. */
+  /** Traces per lookup. Looking up a batch costs little more than looking up one trace. */
   public static final int BATCH = 64;
 
-  /** Pages that a read keeps decoded because it may come back to them. */
+  /** Maximum number of decoded pages that a read caches. */
   private static final int PAGES_KEPT = 16;
 
-  /** Around a range, within which evicted spans count for the durations of its traces. */
+  /** Margin around a time range within which evicted spans count towards trace durations. */
   private static final Duration HISTORY_MARGIN = Duration.ofMinutes(10);
 
-  /** Of evicted partitions beyond that, up to which they all count. */
+  /** Evicted partitions outside the margin also count if their total size is at most this. */
   private static final long HISTORY_BYTES_MAX = 16L << 20;
 
   private final SearchSnapshot snapshot;
@@ -79,27 +79,27 @@ public final class TraceReads {
     return budget;
   }
 
-  /** Shows every candidate page to {@code visitor}, in no useful order. */
+  /** Passes every candidate page to {@code visitor}, in no particular order. */
   public void forEachPage(Candidates candidates, TimeRange range, Consumer<ScannedPage> visitor) {
     forEachPage(scan(candidates, range, ScanOrder.OLDEST_FIRST), visitor);
   }
 
-  /** Shows the pages that can have spans of some traces. */
+  /** Visits the pages that may contain spans of the given traces. */
   public void forEachPageOf(
       Collection<TraceId> traceIds, TimeRange range, Consumer<ScannedPage> visitor) {
     forEachPage(SpanFields.traces(List.copyOf(traceIds)), range, visitor);
   }
 
-  /** Starts a walk over the candidate pages. */
+  /** Starts a scan of the candidate pages. */
   public PageScan scan(Candidates candidates, TimeRange range, ScanOrder order) {
     return snapshot.scan(candidates, range, order, budget);
   }
 
   /**
-   * Evaluates all pages of a scan, several at once.
+   * Evaluates all pages of a scan in parallel.
    *
-   * @param evaluation empty if nothing of the page matters; called by several threads at once
-   * @param sink takes the results in the order of the scan, on this thread
+   * @param evaluation returns empty to skip a page; called concurrently
+   * @param sink receives the results in scan order, on the calling thread
    */
   public <T> void evaluateAll(
       PageScan scan, Function<ScannedPage, Optional<T>> evaluation, Consumer<T> sink) {
@@ -110,8 +110,8 @@ public final class TraceReads {
   }
 
   /**
-   * Shows the pages to {@code visitor} whose spans can't be counted without being read, and gives
-   * the tallies of all other spans in the range to {@code tallies}.
+   * Passes the index's span counts for the range to {@code tallies}, and the pages that must be
+   * read to be counted to {@code visitor}.
    */
   public void forEachUntallied(
       TimeRange range, Consumer<Tally> tallies, Consumer<ScannedPage> visitor) {
@@ -126,8 +126,8 @@ public final class TraceReads {
   }
 
   /**
-   * Starts a walk over the pages that can have a span of some trace with a span in a range: all,
-   * but for a history that would have to be downloaded.
+   * Starts a scan of the pages that may contain spans of traces in the range. That is all pages,
+   * except for distant evicted partitions that are too large to download.
    */
   public PageScan scanAround(TimeRange range) {
     long margin = HISTORY_MARGIN.toNanos();
@@ -139,34 +139,35 @@ public final class TraceReads {
         wider, HISTORY_BYTES_MAX, "traces are ranked by duration without the spans", budget);
   }
 
-  /** Opens a page, or finds it open. */
+  /** Opens a page unless it is already cached. */
   public SpanPage open(ScannedPage page) {
     return pages.computeIfAbsent(page, scanned -> new SpanPage(scanned.open()));
   }
 
-  /** Takes a page that was opened elsewhere. */
+  /** Caches a page that was opened elsewhere. */
   public void keep(ScannedPage page, SpanPage opened) {
     pages.put(page, opened);
   }
 
   /**
-   * Reserves memory for the answer.
+   * Reserves memory for the result.
    *
-   * @throws io.heliograph.storage.file.CapacityExceededException if the read may have no more
+   * @throws io.heliograph.storage.file.CapacityExceededException if the read exceeds its memory
+   *     limit
    */
   public void reserve(long bytes) {
     budget.reserve(bytes);
   }
 
-  /** The answer lacks a trace that has more spans than there is memory for. Any thread. */
+  /** Records a warning that a trace was omitted for lack of memory. Thread-safe. */
   private void leftOut(TraceId traceId) {
     warnings.add(
         "trace %s left out: its spans need more memory than a search has".formatted(traceId));
   }
 
   /**
-   * Reads traces together, or one by one if there is not enough memory for all. One that needs too
-   * much alone is left out.
+   * Reads traces as a batch, or one by one if the batch exceeds the memory limit. A trace that
+   * exceeds the limit on its own is omitted with a warning.
    *
    * @param part returns false if there is not enough memory
    */
@@ -182,8 +183,8 @@ public final class TraceReads {
   }
 
   /**
-   * Runs a part of the read that may use up the budget or come upon damage; its results until then
-   * count.
+   * Runs a phase of the read. An exhausted budget or corrupt data ends the phase with a warning,
+   * and its partial results are kept.
    */
   public void run(Runnable part) {
     try {
@@ -197,9 +198,10 @@ public final class TraceReads {
   }
 
   /**
-   * The same for a part that leaves something of the budget to those after it.
+   * Runs a phase with part of the budget, leaving the rest for later phases.
    *
-   * @param share of the read's budget that may be spent when the part ends, 0 to 1
+   * @param share cumulative fraction of the read's budget that may be spent by the end of the
+   *     phase, 0 to 1
    */
   public void run(double share, Runnable part) {
     budget.allow(share * allowed);
@@ -208,10 +210,11 @@ public final class TraceReads {
   }
 
   /**
-   * Tries a part that the read can do without; empty if it needs more than its share, or more
-   * memory than there is. The answer is none the less complete for that.
+   * Runs an optional phase. Returns empty if it exceeds its budget share or the memory limit, which
+   * does not make the result incomplete.
    *
-   * @param share of the read's budget that may be spent when the part ends, 0 to 1
+   * @param share cumulative fraction of the read's budget that may be spent by the end of the
+   *     phase, 0 to 1
    */
   public <T> Optional<T> attempt(double share, Supplier<T> part) {
     budget.allow(share * allowed);
@@ -225,12 +228,12 @@ public final class TraceReads {
   }
 
   /**
-   * Runs a part that takes items in batches, which is cheapest. When the budget runs out in the
-   * middle of one, the rest may still be enough for some of the others one by one.
+   * Processes items in batches, which is cheapest. If the budget for batches runs out, continues
+   * item by item, because the remaining budget may still cover some of them.
    *
-   * @param share of the read's budget that batches may spend, 0 to 1
-   * @param last the same of single items
-   * @param part takes some of the items; is given them again if it didn't end
+   * @param share cumulative fraction of the read's budget for batches, 0 to 1
+   * @param last cumulative fraction for single items
+   * @param part processes some items; receives them again if it did not complete
    */
   public <T> void run(double share, double last, List<T> items, Consumer<List<T>> part) {
     AtomicInteger done = new AtomicInteger();
@@ -247,19 +250,19 @@ public final class TraceReads {
     }
   }
 
-  /** Whether a part of the read ended because it had used up its budget. */
+  /** Whether a phase of the read exhausted its budget. */
   public boolean isOver() {
     return isOver;
   }
 
-  /** Why the answer is incomplete, as far as is known; empty if it isn't. */
+  /** The known reasons why the result is incomplete; empty if it is complete. */
   List<String> warnings() {
     Set<String> all = new LinkedHashSet<>(snapshot.missing());
     all.addAll(warnings);
     return List.copyOf(all);
   }
 
-  /** How the read went so far. */
+  /** The read's warnings and statistics so far. */
   public ReadOutcome outcome() {
     return new ReadOutcome(warnings(), budget.statistics());
   }

@@ -16,8 +16,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Reads traces as trees. A tree may be used only until the next is read, which takes over its
- * memory. Confined to the thread that reads.
+ * Reads traces as trees. A tree is valid only until the next one is read, which reuses its memory.
+ * Confined to the reading thread.
  */
 public final class TreeReader {
 
@@ -30,8 +30,8 @@ public final class TreeReader {
   }
 
   /**
-   * Shows traces in the order given, skipping missing ones. Once the budget is used up no more are
-   * shown, nor is the one that was being read.
+   * Visits traces in the given order, skipping missing ones. When the budget runs out, the current
+   * and remaining traces are omitted.
    */
   public static ReadOutcome show(
       TraceReads reads, List<TraceId> traceIds, Consumer<StoredTree> visitor) {
@@ -47,9 +47,10 @@ public final class TreeReader {
   }
 
   /**
-   * Reads a trace as the columns that a waterfall is drawn from.
+   * Reads the columns needed to draw a trace's waterfall.
    *
-   * @param parts takes the skeleton's bytes, none if there is no span; see {@link TraceSkeleton}
+   * @param parts receives the skeleton's bytes, or nothing if there are no spans; see {@link
+   *     TraceSkeleton}
    */
   public static TraceRead skeleton(
       TraceReads reads, TraceId traceId, boolean withSpanIds, Consumer<ByteBuffer> parts) {
@@ -65,7 +66,7 @@ public final class TreeReader {
     return new TraceRead(trace.tree().spanCount(), reads.outcome());
   }
 
-  /** Reads as much of a trace as the budget is enough for; empty if there is no span. */
+  /** Reads as much of a trace as the budget allows; empty if there are no spans. */
   private Optional<StoredTree> read(TraceId traceId) {
     TraceFragments fragments = TraceFragments.find(reads, traceId, memory);
     memory.growTo(fragments.spanCount() * (long) (SpanTable.rowBytes() + TraceTree.spanBytes()));
@@ -86,7 +87,7 @@ public final class TreeReader {
     return Optional.of(new StoredTree(traceId, tree, columns.services(), columns.names()));
   }
 
-  /** Reads all of them again: it is rare that a span is stored twice. */
+  /** Rereads all spans to remove duplicates. This is acceptable because duplicates are rare. */
   private SpanTable distinctSpans(TraceFragments fragments, SpanTableReader columns) {
     memory.growTo(
         fragments.spanCount() * (long) (2 * SpanTable.rowBytes() + TraceTree.spanBytes()));
@@ -104,7 +105,7 @@ public final class TreeReader {
     return spans;
   }
 
-  /** A page that can't be read to its end leaves no rows in the table. */
+  /** Reads each fragment. If a page fails midway, its rows are removed from the table. */
   private void forEachPage(
       TraceFragments fragments, SpanTable spans, BiConsumer<SpanPage, RowRange> reader) {
     reads.run(() -> {

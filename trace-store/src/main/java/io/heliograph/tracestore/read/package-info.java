@@ -1,11 +1,13 @@
 /**
- * A read of the trace store, and all spans of one trace as OTLP, as a tree or as a skeleton.
+ * The context of a trace store read, and readers that return one trace as OTLP, a tree or a
+ * skeleton.
  *
- * <p>Starting points: {@link io.heliograph.tracestore.read.TraceReads} has the snapshot, budget and
- * warnings of any read; {@link io.heliograph.tracestore.read.TraceReader} and {@link
- * io.heliograph.tracestore.read.TreeReader} read a trace from all its fragments, live and in pages.
+ * <p>Entry points: {@link io.heliograph.tracestore.read.TraceReads} holds the snapshot, budget and
+ * warnings of a read. {@link io.heliograph.tracestore.read.TraceReader} and {@link
+ * io.heliograph.tracestore.read.TreeReader} assemble a trace from its fragments, both live and in
+ * pages.
  *
- * <p>A read is confined to the thread that makes it.
+ * <p>A read is confined to the calling thread.
  */
 @NullMarked
 package io.heliograph.tracestore.read;

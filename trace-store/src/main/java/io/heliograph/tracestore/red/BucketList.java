@@ -4,13 +4,13 @@ import io.heliograph.storage.page.BytesColumnBuilder;
 import java.util.Arrays;
 
 /**
- * The buckets of spans' durations, ascending within a group, as bytes: each how far it is above the
- * one before, the first above 0. Mostly that is 0 or little more, which compresses to a bit or two.
- * 255 means that the next byte is added. Confined to one thread.
+ * Delta-encodes the duration buckets of spans as bytes. Buckets ascend within a group, and the
+ * first delta is relative to 0. Most deltas are 0 or small and compress to one or two bits. A byte
+ * of 255 means that the next byte is added to it. Confined to one thread.
  */
 final class BucketList {
 
-  /** The stored number of spans without a duration. */
+  /** The stored bucket number for spans with a zero or negative duration. */
   static final short ZERO = 0;
 
   private static final int SHIFT = 1 - DurationBuckets.MIN;
@@ -31,7 +31,7 @@ final class BucketList {
     return stored - SHIFT;
   }
 
-  /** Adds a group's stored numbers, which are in order. */
+  /** Adds a group's stored bucket numbers, which must be sorted. */
   void add(short[] sorted, int from, int to) {
     int before = 0;
     for (int i = from; i < to; i++) {
@@ -56,7 +56,7 @@ final class BucketList {
     int ignored = column.add(gaps, 0, size);
   }
 
-  /** Reads what was written. */
+  /** Decodes a bucket list. */
   static final class Reader {
     private final byte[] gaps;
     private int at;
@@ -66,7 +66,7 @@ final class BucketList {
       this.at = from;
     }
 
-    /** How far the next number is above the one before. */
+    /** Returns the next delta. */
     int nextGap() {
       int gap = 0;
       int part;

@@ -1,19 +1,19 @@
 package io.heliograph.tracestore.red;
 
 /**
- * Buckets of durations, eight to each doubling, as in OTLP's exponential histogram of scale 3.
- * Bucket {@code i} has the durations in (2^(i/8), 2^((i+1)/8)] nanoseconds. A bucket's
- * representative value is at most 4.4 % away from any duration in it.
+ * Duration buckets, eight per power of two, as in an OTLP exponential histogram of scale 3. Bucket
+ * {@code i} holds the durations in (2^(i/8), 2^((i+1)/8)] nanoseconds. A bucket's representative
+ * value is within 4.4% of any duration in it.
  */
 public final class DurationBuckets {
 
-  /** OTLP's scale: 2^3 buckets to a doubling. */
+  /** The OTLP scale: 2^3 buckets per power of two. */
   public static final int SCALE = 3;
 
-  /** The bucket of 1 ns, the least there is. */
+  /** The lowest bucket, which holds 1 ns. */
   public static final int MIN = -1;
 
-  /** Where a doubling that begins at 2^62 is divided. */
+  /** The bucket boundaries between 2^62 and 2^63. */
   private static final long[] BOUNDS = bounds();
 
   private DurationBuckets() {}
@@ -38,7 +38,7 @@ public final class DurationBuckets {
     return isUpperBound ? bucket - 1 : bucket;
   }
 
-  /** The duration in nanoseconds that stands for all in a bucket. */
+  /** Returns a bucket's representative duration in nanoseconds. */
   public static long nanos(int bucket) {
     double lower = StrictMath.pow(2, bucket / 8.0);
     double upper = StrictMath.pow(2, (bucket + 1) / 8.0);

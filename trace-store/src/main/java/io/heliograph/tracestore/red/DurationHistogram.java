@@ -3,7 +3,7 @@ package io.heliograph.tracestore.red;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
-/** How long spans took, in {@link DurationBuckets}. Confined to one thread. */
+/** A histogram of span durations over {@link DurationBuckets}. Confined to one thread. */
 public final class DurationHistogram {
 
   private final LongConsumer memory;
@@ -12,13 +12,13 @@ public final class DurationHistogram {
   private long[] counts = new long[0];
 
   /**
-   * @param memory is told of bytes before the histogram grows by them
+   * @param memory called with the number of bytes before each allocation
    */
   DurationHistogram(LongConsumer memory) {
     this.memory = memory;
   }
 
-  /** Spans without a duration, or with a negative one. */
+  /** Number of spans with a zero or negative duration. */
   public long zeroCount() {
     return zeroCount;
   }
@@ -28,7 +28,7 @@ public final class DurationHistogram {
     return offset;
   }
 
-  /** Spans in each bucket from {@link #offset} on. */
+  /** Span counts per bucket, starting at {@link #offset}. */
   public long[] counts() {
     return counts.clone();
   }
@@ -63,8 +63,8 @@ public final class DurationHistogram {
   }
 
   /**
-   * The share of the spans that took less time than one of them, 0 to 1. Of the others in its
-   * bucket half are taken for shorter ones.
+   * Returns the fraction of spans that are shorter than a given span of this histogram, 0 to 1.
+   * Half of the other spans in its bucket count as shorter.
    *
    * @param nanos the span's duration
    */
@@ -80,8 +80,7 @@ public final class DurationHistogram {
   }
 
   /**
-   * A duration that a share of the spans did not exceed, in nanoseconds, at most 4.4 % off; 0
-   * without spans.
+   * Returns a duration quantile in nanoseconds, accurate to 4.4%, or 0 if there are no spans.
    *
    * @param share 0 to 1, such as 0.99
    */

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.heliograph.storage.page.Bytes;
 import java.util.Comparator;
 
-/** Who calls, or is called. Immutable. */
+/** A node of the service graph: a caller or a callee. Immutable. */
 public record GraphNode(Type type, String name) implements Comparable<GraphNode> {
 
   private static final Comparator<GraphNode> ORDER =
@@ -13,12 +13,12 @@ public record GraphNode(Type type, String name) implements Comparable<GraphNode>
 
   /** The type of a node. */
   public enum Type {
-    /** Sends spans of its own. */
+    /** A service that exports its own spans. */
     SERVICE('s'),
     DATABASE('d'),
     /** A queue or topic. */
     MESSAGING('m'),
-    /** Known from its callers only. */
+    /** A peer known only from its callers' spans. */
     EXTERNAL('x');
 
     private final byte code;
@@ -27,7 +27,7 @@ public record GraphNode(Type type, String name) implements Comparable<GraphNode>
       this.code = (byte) code;
     }
 
-    /** Its code in a page. */
+    /** The type's code in a page. */
     public byte code() {
       return code;
     }
@@ -42,7 +42,7 @@ public record GraphNode(Type type, String name) implements Comparable<GraphNode>
     }
   }
 
-  /** Reads a node as pages have it: the type's code, then the name. */
+  /** Decodes a node as stored in pages: the type's code, then the name. */
   public static GraphNode of(Bytes stored) {
     byte[] bytes = stored.toArray();
     return new GraphNode(Type.of(bytes[0]), new String(bytes, 1, bytes.length - 1, UTF_8));

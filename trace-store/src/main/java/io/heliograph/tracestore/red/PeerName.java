@@ -10,15 +10,15 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.trace.PeerKeys;
 
 /**
- * Finds out from a span's attributes whom it says that it talks to. Is shown the attributes, and
- * then asked. Confined to one thread.
+ * Derives the name of a span's peer from its attributes. Visit the attributes first, then read the
+ * result. Confined to one thread.
  */
 public final class PeerName implements AttributeVisitor {
 
-  /** The number of a node that is not there. */
+  /** The node number that means no node. */
   static final int NONE = -1;
 
-  /** The name with the byte of its type before it. */
+  /** The type's code followed by the name. */
   private byte[] node = new byte[64];
 
   private int length;
@@ -69,7 +69,10 @@ public final class PeerName implements AttributeVisitor {
     return type == GraphNode.Type.MESSAGING;
   }
 
-  /** The number of the peer in {@code nodes}, added if new; {@link #NONE} if none was named. */
+  /**
+   * Returns the peer's number in {@code nodes}, adding it if new, or {@link #NONE} if the span
+   * names no peer.
+   */
   public int addTo(BytesDictionary nodes) {
     if (length == 0) {
       return NONE;

@@ -3,12 +3,12 @@ package io.heliograph.tracestore.red;
 import java.util.function.LongConsumer;
 
 /**
- * How many spans, how many of them with status error, and how long they took. Negative durations
- * count as 0. Confined to one thread while it grows.
+ * RED metrics of a set of spans: span count, error count and durations. Negative durations count as
+ * 0. Confined to one thread while it is being updated.
  */
 public final class Red {
 
-  /** Bytes of memory without the buckets. */
+  /** Memory use in bytes, excluding the buckets. */
   private static final long BYTES = 128;
 
   private final DurationHistogram durations;
@@ -17,7 +17,7 @@ public final class Red {
   private long durationNanos;
 
   /**
-   * @param memory is told of bytes before they are taken
+   * @param memory called with the number of bytes before each allocation
    */
   public Red(LongConsumer memory) {
     memory.accept(BYTES);
@@ -51,7 +51,7 @@ public final class Red {
     }
   }
 
-  /** Adds spans whose buckets are added by the methods below. */
+  /** Adds to the totals only. The caller adds the buckets with the methods below. */
   public void include(long spans, long errors, long nanos) {
     spanCount += spans;
     errorCount += errors;

@@ -3,13 +3,13 @@ package io.heliograph.tracestore.red;
 import io.heliograph.storage.page.ColumnKey;
 
 /**
- * The columns of a table of a page whose rows are groups of spans.
+ * The columns of a page table with one row per group of spans.
  *
- * @param spans per group: its spans
- * @param errors per group: its spans with status error
- * @param duration per group: sum of the durations in nanoseconds, negative ones as 0
- * @param buckets one value: of the groups one after the other the bucket of each span in ascending
- *     order, as {@link BucketList} writes them
+ * @param spans per group: the span count
+ * @param errors per group: the number of spans with status error
+ * @param duration per group: total duration in nanoseconds, counting negative durations as 0
+ * @param buckets a single value: the duration bucket of every span, group by group, encoded by
+ *     {@link BucketList}
  */
 public record RedColumns(ColumnKey spans, ColumnKey errors, ColumnKey duration, ColumnKey buckets) {
 

@@ -5,7 +5,7 @@ import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageReader;
 import java.util.Optional;
 
-/** Reads the groups of a {@link RedTable} one after the other. Confined to one thread. */
+/** Reads the groups of a {@link RedTable} sequentially. Confined to one thread. */
 public final class RedRows {
 
   private final LongColumn spans;
@@ -22,7 +22,7 @@ public final class RedRows {
     buckets = new BucketList.Reader(list.data(), list.count() == 0 ? 0 : list.start(0));
   }
 
-  /** Adds the next group to {@code sum}, or passes it over. */
+  /** Adds the next group to {@code sum}, or skips the group if the sum is absent. */
   public void next(Optional<Red> sum) {
     sum.ifPresent(red -> red.include(spans.at(group), errors.at(group), durations.at(group)));
     int stored = 0;

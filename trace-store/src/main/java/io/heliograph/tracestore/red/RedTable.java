@@ -6,8 +6,8 @@ import io.heliograph.storage.page.PageBuilder;
 import java.util.Arrays;
 
 /**
- * Sums up groups of a page's spans. The sums live and die with the page, so that nothing has to be
- * kept right beside it. Confined to the thread of its page builder.
+ * Aggregates groups of a page's spans. The sums are stored in the page, so no separate state has to
+ * be kept consistent with it. Confined to the thread of its page builder.
  */
 public final class RedTable {
 
@@ -35,7 +35,7 @@ public final class RedTable {
     page.onClear(this::clear);
   }
 
-  /** Counts a span of a group; groups are numbered from 0 in the order in which they come. */
+  /** Counts a span. Groups must be numbered from 0 in order of first appearance. */
   public void count(int group, boolean isError, long nanos) {
     if (group == groupCount) {
       addGroup();
@@ -80,7 +80,7 @@ public final class RedTable {
   /**
    * The buckets of each group's spans, group by group.
    *
-   * @param ends is filled with where each group's end
+   * @param ends receives the end index of each group
    */
   private short[] bucketsByGroup(int[] ends) {
     for (int group = 1; group < groupCount; group++) {

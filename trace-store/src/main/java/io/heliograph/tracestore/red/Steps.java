@@ -5,9 +5,10 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.heliograph.storage.search.TimeRange;
 
 /**
- * A time range divided from its start on; the last step may be shorter. Immutable.
+ * A time range divided into equal steps from its start; the last step may be shorter. Immutable.
  *
- * @param stepNanos length of a step; 0: the range is one step, and may have no bounds
+ * @param stepNanos length of a step; 0 makes the whole range, which may then be unbounded, a single
+ *     step
  */
 public record Steps(TimeRange range, long stepNanos) {
 
@@ -28,7 +29,7 @@ public record Steps(TimeRange range, long stepNanos) {
     }
   }
 
-  /** The step that a time is in, from 0, or {@link #NONE}. */
+  /** Returns the zero-based step that contains a time, or {@link #NONE}. */
   public int of(long unixNanos) {
     if (!range.contains(unixNanos)) {
       return NONE;
@@ -36,7 +37,7 @@ public record Steps(TimeRange range, long stepNanos) {
     return stepNanos == 0 ? 0 : (int) ((unixNanos - range.startUnixNanos()) / stepNanos);
   }
 
-  /** When a step begins. */
+  /** Returns the start of a step. */
   public long startUnixNanos(int step) {
     return range.startUnixNanos() + step * stepNanos;
   }

@@ -3,36 +3,36 @@ package io.heliograph.tracestore.red;
 import java.util.Arrays;
 
 /**
- * Finds the calls between services among those spans of a trace that are in one page. Nodes are
- * numbers of the caller's choice. Confined to one thread.
+ * Finds the calls between services among a trace's spans in one page. The user of this class
+ * assigns the node numbers. Confined to one thread.
  *
- * <p>A call is counted once, by the span that makes it: a client or producer. Who answered is the
- * service of the span below it; where that one is in another page, there is the name that the
- * caller gave. Messages are two calls, to the destination and from it, since the spans of the
- * consumer need not be in the same trace. A span of another service below one that is no client
- * counts as a call by itself.
+ * <p>A call is counted once, at the client or producer span that makes it. The callee is the
+ * service of that span's child. If the child is in another page, only the peer name that the caller
+ * reported is known. A message counts as two calls, to and from its destination, because the
+ * consumer's spans may be in another trace. If a parent is not a client or producer, a child from
+ * another service counts as a call itself.
  */
 public final class TraceCalls {
 
   /** No node. */
   public static final int NONE = PeerName.NONE;
 
-  /** OTLP's numbers of span kinds. */
+  /** OTLP span kind numbers. */
   private static final int SERVER = 2;
 
   private static final int CLIENT = 3;
   private static final int PRODUCER = 4;
   private static final int CONSUMER = 5;
 
-  /** Takes a call. */
+  /** Receives a call. */
   @FunctionalInterface
   public interface Visitor {
 
     /**
-     * @param span that counts: its time, duration and status are the call's
-     * @param to who answered, or {@link #NONE}
-     * @param peer whom the caller named where that may be another name of {@code to}, or {@link
-     *     #NONE}
+     * @param span the span that provides the call's time, duration and status
+     * @param to the callee, or {@link #NONE}
+     * @param peer the peer name that the caller reported, if it may be an alias of {@code to};
+     *     otherwise {@link #NONE}
      */
     void call(int span, int from, int to, int peer);
   }
@@ -52,8 +52,8 @@ public final class TraceCalls {
   /**
    * Adds a span.
    *
-   * @param peer node that it names, or {@link #NONE}
-   * @param isMessaging whether that is a destination of messages
+   * @param peer the node that the span names as its peer, or {@link #NONE}
+   * @param isMessaging whether the peer is a messaging destination
    */
   public void add(int service, int kind, int peer, boolean isMessaging) {
     if (size == services.length) {
@@ -72,9 +72,9 @@ public final class TraceCalls {
   }
 
   /**
-   * Shows the calls among the spans added, and forgets these.
+   * Passes the calls among the added spans to the visitor, then clears the spans.
    *
-   * @param parents of each span the number of its parent, negative if it isn't there
+   * @param parents the number of each span's parent; negative if the parent is absent
    */
   public void end(int[] parents, Visitor visitor) {
     for (int span = 0; span < size; span++) {

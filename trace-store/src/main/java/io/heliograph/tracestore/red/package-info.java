@@ -1,9 +1,9 @@
 /**
- * Rate, errors and durations (RED) of spans, and of the calls between services, as sums that can be
- * added up, and as the columns that a page keeps them in.
+ * Rate, errors and duration (RED) of spans and of calls between services, as mergeable sums and as
+ * page columns.
  *
- * <p>Starting points: {@link io.heliograph.tracestore.red.Red}, {@link
- * io.heliograph.tracestore.red.DurationHistogram}. Everything that grows is confined to one thread.
+ * <p>Entry points: {@link io.heliograph.tracestore.red.Red}, {@link
+ * io.heliograph.tracestore.red.DurationHistogram}. Mutable objects are confined to one thread.
  */
 @NullMarked
 package io.heliograph.tracestore.red;

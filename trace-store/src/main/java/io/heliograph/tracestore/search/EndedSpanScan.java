@@ -7,7 +7,7 @@ import io.heliograph.tracestore.read.ReadOutcome;
 /**
  * A scan of the spans that end in a range, and of late spans that an earlier scan could not see.
  *
- * @param filter holds for each span that matters. More may be shown
+ * @param filter must match every relevant span. The scan may also return other spans
  */
 public record EndedSpanScan(TimeRange ends, Late late, Filter filter, SpanScan.Extent extent) {
 
@@ -15,7 +15,7 @@ public record EndedSpanScan(TimeRange ends, Late late, Filter filter, SpanScan.E
    * Selects spans that ended before the range, but arrived after an earlier scan.
    *
    * @param logOffset {@link Outcome#logOffset} of the earlier scan
-   * @param nanosMax how long before the range they may have ended
+   * @param nanosMax maximum time between a span's end and the start of the range
    */
   public record Late(long logOffset, long nanosMax) {
 
@@ -25,7 +25,8 @@ public record EndedSpanScan(TimeRange ends, Late late, Filter filter, SpanScan.E
   /**
    * The outcome of a scan.
    *
-   * @param logOffset of the first frame that the scan could not see; the log has one partition
+   * @param logOffset offset of the first frame that the scan could not see; the log has one
+   *     partition
    */
   public record Outcome(ReadOutcome read, long logOffset) {}
 
@@ -33,7 +34,7 @@ public record EndedSpanScan(TimeRange ends, Late late, Filter filter, SpanScan.E
     return ends.startUnixNanos() - late.nanosMax;
   }
 
-  /** Whether a span that ends at this time or earlier, from this frame or earlier, can match. */
+  /** Whether any span with at most this end time and log offset can match. */
   boolean reaches(long endUnixNanos, long logOffset) {
     return endUnixNanos >= ends.startUnixNanos()
         || (endUnixNanos >= earliestEndUnixNanos() && logOffset >= late.logOffset);

@@ -22,11 +22,11 @@ import java.util.function.Consumer;
 
 /**
  * Finds spans by their end time. Pages are indexed by start time and duration, so there is one scan
- * per class of durations: the further back it looks, the longer a span must be.
+ * per duration class: the further back a scan looks, the longer a span must be.
  */
 public final class EndedSpanScanner {
 
-  /** The upper bounds of the classes. A span that is longer than the last may not be found. */
+  /** Upper bounds of the duration classes. Spans longer than the last bound may be missed. */
   private static final List<Duration> LOOKBACKS =
       List.of(Duration.ofMinutes(1), Duration.ofHours(1), Duration.ofDays(1), Duration.ofDays(7));
 

@@ -31,17 +31,17 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Finds the label values that only the spans of a deletion have, so that no span accounts for them
- * afterwards. Confined to the thread that reads.
+ * Finds the label values that occur only in the spans selected by a deletion, so that no span has
+ * them afterwards. Confined to the reading thread.
  */
 public final class ExclusiveLabels {
 
-  /** Bounds the filter that deletes their series, which must fit a frame of the ingest log. */
+  /** Bounds the filter that deletes the labels' series, which must fit in an ingest log frame. */
   private static final long LABEL_BYTES_MAX = 512 << 10;
 
   private static final int LABEL_OVERHEAD_BYTES = 16;
 
-  /** Of the budget; the rest is for looking for the values in other spans. */
+  /** Fraction of the budget for collecting values. The rest is for checking other spans. */
   private static final double COLLECTING_SHARE = 0.5;
 
   private static final Field NAME = Field.intrinsic("name");

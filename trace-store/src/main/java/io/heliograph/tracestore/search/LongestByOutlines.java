@@ -24,30 +24,31 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds the traces that lasted longest, reading only pages that can have one of them. Confined to
- * the thread that searches, except for {@link #read}.
+ * Finds the longest traces, reading only the pages that may contain one. Confined to the searching
+ * thread, except for {@link #read}.
  *
- * <p>Pages are visited by the bound of their {@link PageOutline}, the greatest first; one whose
- * bound is below the worst of enough traces ends the search. A trace that is not split is measured
- * in its page. The fragments of a split one, and what the search's conditions ask, are read only
- * when no page that is left can have a longer trace, and only if it can still be among the best.
+ * <p>Pages are visited in descending order of their {@link PageOutline} bound. The search ends once
+ * the ranking is full and the next bound is below its shortest trace. A trace that is not split is
+ * measured in its page. Reading a split trace's fragments and checking the search's conditions are
+ * deferred until no remaining page can have a longer trace, and skipped if the trace can no longer
+ * enter the ranking.
  */
 final class LongestByOutlines {
 
-  /** Bytes of memory that a pending trace takes until the search is over. */
+  /** Memory in bytes reserved per pending trace until the search ends. */
   private static final long TRACE_BYTES = 160;
 
-  /** Of the budget, for looking at pages; the rest is for what was found there. */
+  /** Fraction of the budget for scanning pages. The rest is for processing the traces found. */
   private static final double WALK_SHARE = 0.8;
 
   private static final double SETTLE_SHARE = 0.85;
 
   private record Ranked(ScannedPage page, PageOutline outline, long boundNanos) {}
 
-  /** A matching trace, with its duration or, if it is split, a bound of that. */
+  /** A matching trace with its duration, or with an upper bound if the trace is split. */
   private record Met(TraceHit hit, boolean isSplit) {}
 
-  /** The traces of the page at a place in the ranking. */
+  /** The matching traces of the page at an index of the page ranking. */
   private record Read(int place, List<Met> traces) {}
 
   private final TraceReads reads;
@@ -59,7 +60,7 @@ final class LongestByOutlines {
       new TreeSet<>(Comparator.comparing(Met::hit, TraceHit.ORDER));
 
   /**
-   * @param outlines of all pages of the snapshot but the damaged ones
+   * @param outlines the outlines of the snapshot's pages, excluding corrupt pages
    */
   LongestByOutlines(
       TraceReads reads, MatchedRows rows, TraceRanking best, Map<PageKey, PageOutline> outlines) {
@@ -69,10 +70,10 @@ final class LongestByOutlines {
     this.outlines = outlines;
   }
 
-  /** Ends when it is done, or most of the budget is used up: the rest is for the summaries. */
+  /** Runs until done or until most of the budget is spent, leaving the rest for the summaries. */
   void find() {
     reads.run(WALK_SHARE, this::walk);
-    // Some may have been met when the budget ran out. The rest of it may be enough for one.
+    // Traces may be pending if the budget ran out. Use the remainder to resolve them one by one.
     reads.run(SETTLE_SHARE, () -> settle(Long.MIN_VALUE, 1));
   }
 
@@ -85,7 +86,7 @@ final class LongestByOutlines {
       next.get().traces().forEach(this::meet);
       int done = next.get().place() + 1;
       long leftNanos = done < ranking.size() ? ranking.get(done).boundNanos() : Long.MIN_VALUE;
-      // Ever more rarely, as traces are looked up more cheaply together.
+      // Resolve at growing intervals, because batched lookups are cheaper.
       if (done >= settleAt) {
         settle(leftNanos, TraceReads.BATCH);
         settleAt = done + Math.min(done, TraceReads.BATCH);
@@ -121,7 +122,7 @@ final class LongestByOutlines {
                     .map(place -> new Read(place, read(ranking.get(place)))));
   }
 
-  /** The matching traces of a page that can be among the best. Thread-safe. */
+  /** Returns a page's matching traces that may enter the ranking. Thread-safe. */
   private List<Met> read(Ranked ranked) {
     long wanted = best.leastKey();
     PageOutline outline = ranked.outline();
@@ -158,9 +159,9 @@ final class LongestByOutlines {
   }
 
   /**
-   * Decides on the pending traces that can have lasted so long.
+   * Resolves the pending traces whose duration may reach the given minimum.
    *
-   * @param batch traces to look at together
+   * @param batch number of traces per lookup
    */
   private void settle(long leastNanos, int batch) {
     for (List<Met> due = due(leastNanos, batch); !due.isEmpty(); due = due(leastNanos, batch)) {
@@ -174,7 +175,7 @@ final class LongestByOutlines {
     return pending.stream().limit(batch).filter(met -> met.hit().sortKey() >= least).toList();
   }
 
-  /** The traces with their durations, for which split ones are looked up. */
+  /** Returns the traces with their exact durations, looking up the fragments of split traces. */
   private List<TraceHit> measured(List<Met> traces) {
     List<TraceHit> hits = new ArrayList<>();
     Set<TraceId> split = new HashSet<>();

@@ -21,23 +21,22 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Finds the traces that lasted longest. Confined to the thread that searches, except for {@link
- * #fragments}.
+ * Finds the longest traces. Confined to the searching thread, except for {@link #fragments}.
  *
- * <p>A fragment says nothing of how long its trace lasted, for the rest may be anywhere. Where few
- * traces match, they are collected, and their fragments looked up. Where many do, the outlines of
- * all pages say which are worth reading: see {@link LongestByOutlines}. Without the memory or the
- * time for those, all matching traces are collected, and measured by walking all pages.
+ * <p>A fragment does not determine its trace's duration, because other fragments may be in any
+ * page. If few traces match, they are collected and their fragments are looked up. If many match,
+ * page outlines select the pages to read: see {@link LongestByOutlines}. If memory or time does not
+ * suffice for the outlines, all matching traces are collected and measured by scanning all pages.
  */
 final class LongestTraces {
 
-  /** Traces up to which they are looked up. */
+  /** Maximum number of matching traces to look up by ID. */
   private static final int LOOK_UP_MAX = 1_024;
 
-  /** Bytes of memory that a trace takes until the search is over. */
+  /** Memory in bytes reserved per trace until the search ends. */
   private static final long TRACE_BYTES = 208;
 
-  /** Of the budget, for each step to end within; the rest is for the summaries. */
+  /** Cumulative fractions of the budget for each phase. The rest is for the summaries. */
   private static final double OUTLINE_SHARE = 0.4;
 
   private static final double COLLECT_SHARE = 0.6;
@@ -59,7 +58,7 @@ final class LongestTraces {
     this.outlines = outlines;
   }
 
-  /** Ends when it is done, or most of the budget is used up: the rest is for the summaries. */
+  /** Runs until done or until most of the budget is spent, leaving the rest for the summaries. */
   void find() {
     reads.run(COLLECT_SHARE, () -> collect(LOOK_UP_MAX));
     if (traces.size() > LOOK_UP_MAX) {
@@ -114,7 +113,7 @@ final class LongestTraces {
     return reads.scan(fragments, TimeRange.ALL, ScanOrder.OLDEST_FIRST);
   }
 
-  /** The traces' envelopes in a page. Thread-safe, for the traces are known by then. */
+  /** Returns the traces' envelopes in a page. Thread-safe, because collection has finished. */
   private Optional<Map<TraceId, Envelope>> fragments(ScannedPage scanned) {
     Map<TraceId, Envelope> inPage = new HashMap<>();
     rows.widen(scanned, new SpanPage(scanned.open()), traces.keySet(), inPage);
@@ -128,7 +127,7 @@ final class LongestTraces {
     traces.merge(traceId, inPage, Envelope::union);
   }
 
-  /** Offers the next longest unless there are enough for which the search's conditions hold. */
+  /** Offers the next longest traces unless the ranking is already full. */
   private void offer(List<TraceHit> hits) {
     if (!best.isFull()) {
       best.offer(hits);

@@ -28,8 +28,8 @@ import java.util.WeakHashMap;
 import java.util.function.IntConsumer;
 
 /**
- * Which spans of a page a search may see, and which of those match. Confined to the thread that
- * searches, except for {@link #evaluate}.
+ * Determines which spans of a page are visible to a search, and which of them match. Confined to
+ * the searching thread, except for {@link #evaluate}.
  */
 final class MatchedRows {
 
@@ -39,7 +39,7 @@ final class MatchedRows {
   private final TimeRange range;
   private final LogEnds pinned;
 
-  /** Of the pages that are still open: the spans that match. */
+  /** Caches the matching spans of pages that are still open. */
   private final Map<SpanPage, RowSet> known = new WeakHashMap<>();
 
   /**
@@ -52,7 +52,7 @@ final class MatchedRows {
   }
 
   /**
-   * @param pinned the frames that the search may see
+   * @param pinned the end of the frames that are visible to the search
    */
   MatchedRows(TraceReads reads, Filter filter, TimeRange range, LogEnds pinned) {
     Filter bound = SpanFilter.bind(filter);
@@ -63,20 +63,20 @@ final class MatchedRows {
     this.pinned = pinned;
   }
 
-  /** In which matching spans start. */
+  /** The range of start times of matching spans. */
   TimeRange range() {
     return range;
   }
 
-  /** Starts a walk over the pages that can have a match. */
+  /** Starts a scan of the pages that may contain a match. */
   PageScan scan(ScanOrder order) {
     return reads.scan(candidates, range, order);
   }
 
-  /** A page that is open for good, with the spans of it that match. */
+  /** An open page with its visible and matching spans. */
   record MatchedPage(ScannedPage scanned, SpanPage page, RowSet visible, RowSet matched) {
 
-    /** Shows the numbers of the traces with a matching span; reads no times. */
+    /** Visits the numbers of the traces with a matching span. Reads no time columns. */
     void forEachTrace(IntConsumer visitor) {
       TraceRows traces = page.traces();
       int row = matched.next(0);
@@ -93,7 +93,7 @@ final class MatchedRows {
       return page.traces().id(trace);
     }
 
-    /** Of the trace's visible spans in this page. */
+    /** Returns the envelope of the trace's visible spans in this page. */
     Envelope envelope(int trace) {
       return Envelope.of(page, page.traces().rows(trace), visible);
     }
@@ -109,7 +109,7 @@ final class MatchedRows {
         : Optional.of(new MatchedPage(scanned, page, visible, matched));
   }
 
-  /** Takes an evaluated page, so that it is neither opened nor evaluated again. */
+  /** Caches an evaluated page, so that it is neither opened nor evaluated again. */
   void keep(MatchedPage evaluated) {
     reads.keep(evaluated.scanned(), evaluated.page());
     known.put(evaluated.page(), evaluated.matched());
@@ -134,7 +134,7 @@ final class MatchedRows {
     return RowSet.all(page.rowCount()).where(row -> offsets.at(row) < end);
   }
 
-  /** Widens the envelopes of some traces by their visible spans in a page. */
+  /** Extends the envelopes of the given traces with their visible spans in a page. */
   void widen(
       ScannedPage scanned, SpanPage page, Set<TraceId> traceIds, Map<TraceId, Envelope> envelopes) {
     RowSet visible = visible(scanned, page);
@@ -149,7 +149,7 @@ final class MatchedRows {
             });
   }
 
-  /** The visible spans that start in the range and match the filter; to be read only. */
+  /** Returns the visible spans that start in the range and match. Do not modify the result. */
   RowSet matched(ScannedPage scanned, SpanPage page, RowSet visible) {
     return known.computeIfAbsent(page, unknown -> match(scanned, page, visible));
   }

@@ -22,20 +22,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the traces that began last. Confined to the thread that searches.
+ * Finds the traces that started most recently. Confined to the searching thread.
  *
- * <p>Pages are visited newest first. No trace begins after any of its spans, so once enough traces
- * are known, a page whose spans all begin before the worst of them ends the search. The start that
- * a page shows of a trace is an upper bound of its real one: traces are settled, in the order of
- * that bound, by looking for spans of theirs that begin even earlier, and only as long as they can
- * still be among the best.
+ * <p>Pages are visited newest first. A trace starts no later than any of its spans, so the search
+ * ends once the ranking is full and a page's spans all start before its oldest trace. A trace's
+ * start within one page is an upper bound on its real start. Traces are resolved in order of that
+ * bound, by looking for earlier spans, for as long as they can still enter the ranking.
  */
 final class NewestTraces {
 
-  /** Bytes of memory that a trace takes until the search is over. */
+  /** Memory in bytes reserved per trace until the search ends. */
   private static final long TRACE_BYTES = 128;
 
-  /** Of the budget, for looking at pages; the rest is for what was found there. */
+  /** Fraction of the budget for scanning pages. The rest is for processing the traces found. */
   private static final double WALK_SHARE = 0.8;
 
   private static final double SETTLE_SHARE = 0.85;
@@ -52,10 +51,10 @@ final class NewestTraces {
     this.best = best;
   }
 
-  /** Ends when it is done, or most of the budget is used up: the rest is for the summaries. */
+  /** Runs until done or until most of the budget is spent, leaving the rest for the summaries. */
   void find() {
     reads.run(WALK_SHARE, this::walk);
-    // Some may have been met when the budget ran out. The rest of it may be enough for one.
+    // Traces may be pending if the budget ran out. Use the remainder to resolve them one by one.
     reads.run(SETTLE_SHARE, () -> settle(1));
   }
 
@@ -80,7 +79,7 @@ final class NewestTraces {
     }
   }
 
-  /** Reads no durations; {@code Long.MAX_VALUE} if no span is visible. */
+  /** Returns the earliest visible start, or {@code Long.MAX_VALUE}. Reads no durations. */
   private static long firstStart(SpanPage page, RowRange rows, RowSet visible) {
     LongColumn starts = page.starts();
     long first = Long.MAX_VALUE;
@@ -93,9 +92,9 @@ final class NewestTraces {
   }
 
   /**
-   * Decides on the traces that were met.
+   * Resolves the start times of the pending traces and ranks them.
    *
-   * @param batch traces to look at together
+   * @param batch number of traces per lookup
    */
   private void settle(int batch) {
     List<Map.Entry<TraceId, Long>> newestFirst = new ArrayList<>();
@@ -133,7 +132,10 @@ final class NewestTraces {
     best.offer(hits);
   }
 
-  /** Only spans that begin earlier than what is known, and not after the cursor, matter. */
+  /**
+   * Returns the exclusive end of the lookup range. Spans after the known starts or after the cursor
+   * are irrelevant.
+   */
   private long latestOfInterest(List<Map.Entry<TraceId, Long>> batch) {
     long latest = Math.min(best.greatestKey(), batch.getFirst().getValue());
     return latest == Long.MAX_VALUE ? latest : latest + 1;

@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 /** Numbers from {@code min} to {@code max}, both inclusive. */
 public record NumberRange(long min, long max) {
 
-  /** Every number that is not negative. */
+  /** All non-negative numbers. */
   public static final NumberRange ALL = new NumberRange(0, Long.MAX_VALUE);
 
   public NumberRange {

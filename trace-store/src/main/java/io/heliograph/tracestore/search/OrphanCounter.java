@@ -6,13 +6,12 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Counts the spans of a trace whose parent has not arrived: they name one, but {@link SpanParents}
- * doesn't find it. Takes little memory for each span, as a trace may have millions. Confined to one
- * thread.
+ * Counts a trace's orphans: spans with a parent ID that {@link SpanParents} cannot resolve. Uses
+ * little memory per span, because a trace may have millions. Confined to one thread.
  */
 final class OrphanCounter {
 
-  /** Bytes of memory that a span takes at most: in arrays that double, and in sorted ones. */
+  /** Maximum memory per span in bytes, covering array growth and the sorted copies. */
   static final long SPAN_BYTES = 2 * (2L * Long.BYTES + 1) + 2L * Long.BYTES;
 
   private static final int INITIAL = 16;
@@ -25,8 +24,8 @@ final class OrphanCounter {
   /**
    * Adds a span.
    *
-   * @param parentSpanId 0 if it names none
-   * @param kind OTLP's number
+   * @param parentSpanId 0 if the span has no parent
+   * @param kind the OTLP span kind number
    */
   void add(long spanId, long parentSpanId, int kind) {
     if (size == spanIds.length) {
@@ -40,7 +39,7 @@ final class OrphanCounter {
     size++;
   }
 
-  /** To be asked when all spans are there. */
+  /** Returns the number of orphans. Call after adding all spans. */
   int count() {
     long[] known = Arrays.copyOf(spanIds, size);
     Arrays.sort(known);
@@ -64,7 +63,7 @@ final class OrphanCounter {
     return parentSpanIds[span] != 0 && Arrays.binarySearch(known, parentSpanIds[span]) < 0;
   }
 
-  /** Whether it is a server's span that has its ID from the client's span that called it. */
+  /** Whether this is a server span that shares its ID with the calling client span. */
   private boolean isAnswer(int span, long[] callers) {
     return kinds[span] == SpanParents.SERVER && Arrays.binarySearch(callers, spanIds[span]) >= 0;
   }

@@ -7,8 +7,8 @@ import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.page.Bytes;
 
 /**
- * A hash of all parameters of a search, the same in every process: cursors outlive restarts.
- * Confined to one thread.
+ * Hashes the parameters of a search. The hash is stable across processes, because cursors outlive
+ * restarts. Confined to one thread.
  */
 final class QueryHash extends FilterHash {
 

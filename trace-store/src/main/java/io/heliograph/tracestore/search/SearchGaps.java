@@ -35,7 +35,9 @@ public final class SearchGaps {
     return new TraceSearchResult(found.traces(), found.nextCursor(), reads.outcome());
   }
 
-  /** The number of trace IDs that a filter names; the greatest integer for any other filter. */
+  /**
+   * Returns the number of trace IDs that an ID filter names, or the maximum int for other filters.
+   */
   private static int wantedIds(Filter filter) {
     return switch (filter) {
       case Filter.In in when ID_FIELDS.contains(in.field()) -> in.values().size();

@@ -15,17 +15,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the traces that lasted longest as far as single pages tell. Confined to the thread that
- * searches, except for {@link #longest}.
+ * Finds the longest traces approximately, using only durations within single pages. Confined to the
+ * searching thread, except for {@link #longest}.
  *
- * <p>Nearly every trace is in one page as a whole, and of others the page with the root mostly
- * tells how long they lasted. So no page beyond the range is looked at, and only the few longest
- * traces are kept, however much there is. {@link LongestTraces} is exact instead, for which it has
- * to know the traces of all pages.
+ * <p>Nearly every trace lies in one page, and for the others the root's page usually gives the
+ * duration. The ranking therefore reads no page outside the range, and keeps only the few longest
+ * traces regardless of data volume. {@link LongestTraces} is exact, but needs the traces of all
+ * pages.
  */
 public final class SlowestTraces {
 
-  /** For each trace that is wanted, how many are measured as a whole. */
+  /** Number of candidates that are measured in full per requested trace. */
   private static final int MEASURED = 2;
 
   private static final Comparator<TraceSummary> LONGEST_FIRST =
@@ -44,9 +44,9 @@ public final class SlowestTraces {
   }
 
   /**
-   * Finds them, longest first.
+   * Finds the traces, longest first.
    *
-   * @param range that a matching span starts in
+   * @param range the range in which a matching span must start
    * @throws IllegalArgumentException if the filter is malformed
    */
   public static TraceSearchResult find(
@@ -82,7 +82,7 @@ public final class SlowestTraces {
     return best.size() == 0 ? Optional.empty() : Optional.of(best.inOrder());
   }
 
-  /** The longest of those known, longest first. */
+  /** The longest traces found so far, longest first. */
   private List<TraceHit> hits() {
     return durations.entrySet().stream()
         .map(trace -> new TraceHit(trace.getValue(), trace.getKey()))

@@ -5,14 +5,14 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.page.SpanPage;
 
 /**
- * Spans of a page as a scan shows them, for evaluating a query language on their columns. Belongs
- * to the thread that it is shown to, from then on.
+ * Spans of a page from a scan, on whose columns a query language is evaluated. The receiving thread
+ * takes ownership.
  *
- * @param page its other spans are ignored
- * @param visible the spans that count: each one once, however often it was sent
+ * @param page the page; spans that are not visible must be ignored
+ * @param visible the spans to consider; a scan of whole traces excludes duplicates
  * @param inRange the visible spans that start in the scan's range
- * @param isWhole whether all spans of their traces are here
- * @param startRange in which all spans of the page start, as far as is known
+ * @param isWhole whether all spans of their traces are in this page
+ * @param startRange a range that contains the start times of all spans of the page
  */
 public record SpanRows(
     SpanPage page, RowSet visible, RowSet inRange, boolean isWhole, TimeRange startRange) {}

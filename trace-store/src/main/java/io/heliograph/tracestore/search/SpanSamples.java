@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * Spans to take a sample of, as they were at one moment. They can be read several times, and come
- * in the same order each time. Confined to the thread that asks.
+ * A snapshot of spans to sample from. Repeated reads return the spans in the same order. Confined
+ * to the calling thread.
  */
 public final class SpanSamples {
 
@@ -29,12 +29,12 @@ public final class SpanSamples {
   }
 
   /**
-   * Reads pages of some scans in turn until enough was taken of each.
+   * Reads pages from the scans round-robin until the taker has enough of each.
    *
-   * @param scans whose extent is {@link SpanScan.Extent#SPANS}, whatever they say
-   * @param evaluation called by several threads at once; empty if nothing of the page matters
-   * @param taker called on this thread
-   * @return whether everything was read that was wanted; else {@link #outcome} says why not
+   * @param scans the scans; their extent is always treated as {@link SpanScan.Extent#SPANS}
+   * @param evaluation returns empty to skip a page; called concurrently
+   * @param taker called on the calling thread
+   * @return whether the read completed; if not, {@link #outcome} gives the reason
    * @throws IllegalArgumentException if a filter is malformed
    */
   public <T> boolean read(
@@ -68,7 +68,7 @@ public final class SpanSamples {
         TimeRange.of(spans.scanned().summary()));
   }
 
-  /** How reading went so far. */
+  /** The read's warnings and statistics so far. */
   public ReadOutcome outcome() {
     return reads.outcome();
   }

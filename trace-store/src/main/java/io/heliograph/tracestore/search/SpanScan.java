@@ -4,24 +4,25 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 
 /**
- * A walk over the spans that start in a range.
+ * A scan of the spans that start in a range.
  *
- * @param filter what need not be shown: spans, or with {@link Extent#TRACES} traces, of which
- *     nothing matches. More may be shown
+ * @param filter allows the scan to skip spans that do not match or, with {@link Extent#TRACES},
+ *     traces without a match. The scan may still return them
  */
 public record SpanScan(TimeRange range, Filter filter, Extent extent) {
 
-  /** How much of a trace is shown with a span. */
+  /** How much of a span's trace the scan returns. */
   public enum Extent {
-    /** Each by itself, as it lies in its page. A request that was sent twice counts twice. */
+    /**
+     * Individual spans, as stored in their pages. Duplicates from retried requests are included.
+     */
     SPANS,
-    /** With all other spans of their traces. */
+    /** Spans together with all other spans of their traces. */
     TRACES,
 
     /**
      * As {@link #TRACES}, for a caller that counts only root spans that match the filter. A trace
-     * whose spans form one tree may be shown as its root alone, and left out if that does not
-     * match.
+     * whose spans form one tree may be reduced to its root, and omitted if the root does not match.
      */
     ROOTS
   }

@@ -44,10 +44,10 @@ public final class SpanScanner implements PageInput<SpanRows> {
   }
 
   /**
-   * Adds each span once to an accumulator of the aggregation, which must be done with whole traces
-   * when it returns.
+   * Adds each span once to an accumulator of the aggregation. An accumulator must not retain whole
+   * traces after it returns.
    *
-   * @param outlines of the tenant whose snapshot is read
+   * @param outlines the outlines of the snapshot's tenant
    * @throws IllegalArgumentException if the filter is malformed
    */
   public static ReadOutcome aggregate(
@@ -74,7 +74,7 @@ public final class SpanScanner implements PageInput<SpanRows> {
     return rows.scan(ScanOrder.OLDEST_FIRST);
   }
 
-  /** Whole traces leave out repeated spans, which the metadata of a page counts. */
+  /** False for scans of whole traces: they drop duplicate spans, which page metadata counts. */
   @Override
   public boolean isWhole(ScannedPage page) {
     return scan.extent() == SpanScan.Extent.SPANS

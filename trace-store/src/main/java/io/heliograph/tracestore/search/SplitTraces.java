@@ -7,15 +7,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The traces in several pages that the workers of one scan have looked up. The first worker that
- * finds a trace shows it whole, unless its root is enough. Thread-safe.
+ * The multi-page traces that the workers of one scan have looked up. The first worker that finds a
+ * trace emits all of it, unless its root suffices. Thread-safe.
  */
 final class SplitTraces {
 
   private final boolean isRootEnough;
 
   /**
-   * The span ID of the root that stands for a trace, or {@link SoleRoot#NONE} if it is shown whole.
+   * The span ID of the root that represents a trace, or {@link SoleRoot#NONE} if the whole trace is
+   * emitted.
    */
   private final Map<TraceId, Long> roots = new ConcurrentHashMap<>();
 
@@ -27,13 +28,13 @@ final class SplitTraces {
     return roots.containsKey(traceId);
   }
 
-  /** Records a trace, and returns whether the caller has to show it whole. */
+  /** Records a trace, and returns whether the caller must emit the whole trace. */
   boolean add(TraceId traceId, List<Fragment> fragments) {
     long root = isRootEnough ? SoleRoot.spanId(fragments) : SoleRoot.NONE;
     return roots.putIfAbsent(traceId, root) == null && root == SoleRoot.NONE;
   }
 
-  /** The row of the root that stands for a fragment's trace; -1 if the fragment has no such row. */
+  /** Returns the row of the root that represents a fragment's trace, or -1 if it is elsewhere. */
   int rootRow(Fragment fragment) {
     long root = roots.getOrDefault(fragment.page().traces().id(fragment.trace()), SoleRoot.NONE);
     if (root != SoleRoot.NONE) {

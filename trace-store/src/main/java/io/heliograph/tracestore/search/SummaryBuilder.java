@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Sums up the spans of one trace, which come page by page. Confined to one thread. */
+/** Builds the summary of one trace from its spans, page by page. Confined to one thread. */
 final class SummaryBuilder {
 
-  /** A span's place in the order of spans: by start, then by ID. */
+  /** A span's sort key: start time, then ID. */
   private record Place(long start, long spanId) implements Comparable<Place> {
     private static final Comparator<Place> ORDER =
         Comparator.comparingLong(Place::start).thenComparing(Place::spanId, Long::compareUnsigned);
@@ -37,13 +37,13 @@ final class SummaryBuilder {
     }
   }
 
-  /** Which span stands for the trace: the earliest root, or else the earliest span. */
+  /** Ranks spans to represent the trace: the earliest root, or else the earliest span. */
   private record Rank(boolean isRoot, Place place) {
     static final Comparator<Rank> ORDER =
         Comparator.comparing(Rank::isRoot).reversed().thenComparing(Rank::place);
   }
 
-  /** That span. Of some with the same rank it is the same one in whatever order they come. */
+  /** The span that represents the trace. Ties are broken independently of arrival order. */
   private record Head(Rank rank, Bytes service, Bytes name) {
     static final Comparator<Head> ORDER =
         Comparator.comparing(Head::rank, Rank.ORDER)
@@ -100,7 +100,7 @@ final class SummaryBuilder {
   private final TreeSet<Place> firstMatched = new TreeSet<>();
   private final OrphanCounter orphans = new OrphanCounter();
 
-  /** All spans, and which of them match if their self time does; empty if any does. */
+  /** All spans, with a bit for each filter match. Empty without a self time condition. */
   private final TimedSpans timed = new TimedSpans();
 
   private final BitSet matched = new BitSet();
@@ -111,14 +111,14 @@ final class SummaryBuilder {
   private int matchedCount;
 
   /**
-   * @param selfTimeNanos that a match must have
+   * @param selfTimeNanos the range of self times that a matching span must have
    */
   SummaryBuilder(TraceId traceId, NumberRange selfTimeNanos) {
     this.traceId = traceId;
     this.selfTimeNanos = selfTimeNanos;
   }
 
-  /** Bytes of memory that a span takes at most. */
+  /** Maximum memory per span, in bytes. */
   long spanBytes() {
     return OrphanCounter.SPAN_BYTES + (isTimed() ? TimedSpans.SPAN_BYTES : 0);
   }
@@ -140,7 +140,7 @@ final class SummaryBuilder {
   }
 
   private void add(PageSpans page, int row) {
-    // These columns are read now: if that fails, nothing of the span has been counted.
+    // Read the columns first, so that a failure leaves the span entirely uncounted.
     long spanId = page.page.spanId(row);
     long parentSpanId = page.page.parentSpanId(row);
     long start = page.starts.at(row);
@@ -166,7 +166,7 @@ final class SummaryBuilder {
   }
 
   private void lead(PageSpans page, int row, Rank rank) {
-    // Few spans come this far, so that hardly any names are read.
+    // Few spans pass this check, so names are rarely read.
     if (head.isEmpty() || Rank.ORDER.compare(rank, head.get().rank()) <= 0) {
       Head next = new Head(rank, page.service(row), page.names.at(row));
       head = Optional.of(head.filter(old -> Head.ORDER.compare(old, next) <= 0).orElse(next));
@@ -184,7 +184,7 @@ final class SummaryBuilder {
     }
   }
 
-  /** Known only with all spans: children may be in any page. */
+  /** Applies the self time condition. Needs all spans, because children may be in any page. */
   private void matchTimed() {
     long[] selfTimes = timed.selfTimes();
     for (int span = matched.nextSetBit(0); span >= 0; span = matched.nextSetBit(span + 1)) {
@@ -194,7 +194,7 @@ final class SummaryBuilder {
     }
   }
 
-  /** Sums up what was added, at least one span. To be called once. */
+  /** Builds the summary. Call once, after adding at least one span. */
   TraceSummary build() {
     matchTimed();
     Head leading = head.orElseThrow();

@@ -6,12 +6,12 @@ import io.heliograph.tracestore.tree.SpanParents;
 import java.util.Arrays;
 
 /**
- * The spans of a trace with what their self times depend on. A span that was stored twice is there
- * twice. Confined to one thread.
+ * The spans of a trace, with the fields needed to compute self times. Duplicate spans are kept.
+ * Confined to one thread.
  */
 final class TimedSpans implements SpanParents.Spans {
 
-  /** Bytes of memory that a span takes at most. */
+  /** Maximum memory per span, in bytes. */
   static final long SPAN_BYTES = 6L * Long.BYTES + 8L * Integer.BYTES + 4L * (Long.BYTES + 4);
 
   private static final int INITIAL = 16;
@@ -29,8 +29,8 @@ final class TimedSpans implements SpanParents.Spans {
   /**
    * Adds a span.
    *
-   * @param end at least the start
-   * @param service a number that tells it from others
+   * @param end not before the start
+   * @param service a number that identifies the service
    */
   void add(long spanId, long parentSpanId, long start, long end, int kind, int service) {
     if (size == spanIds.length) {
@@ -88,7 +88,7 @@ final class TimedSpans implements SpanParents.Spans {
     return order()[place];
   }
 
-  /** The same however the spans came: an answer must not depend on where they were stored. */
+  /** Sorts the spans independently of arrival order, so results do not depend on page layout. */
   private int[] order() {
     if (order.length < size) {
       order = IndexSort.sorted(size, this::compare);
@@ -104,7 +104,7 @@ final class TimedSpans implements SpanParents.Spans {
     return result != 0 ? result : Integer.compare(services[left], services[right]);
   }
 
-  /** To be asked when all spans are there. */
+  /** Returns each span's parent. Call after adding all spans. */
   private int[] parents() {
     if (parents.length < size) {
       parents = SpanParents.of(this);
@@ -113,8 +113,8 @@ final class TimedSpans implements SpanParents.Spans {
   }
 
   /**
-   * The self time of each span in nanoseconds. Of spans that are the same the first one has the
-   * children; they count for the others, too.
+   * Returns the self time of each span in nanoseconds. Children attach to the first of several
+   * duplicate spans, whose self time is copied to the others.
    */
   long[] selfTimes() {
     int[] byStart = order();

@@ -1,13 +1,13 @@
 package io.heliograph.tracestore.search;
 
 /**
- * Conditions on a trace as a whole, wherever its spans are.
+ * Conditions on a whole trace, across all its fragments.
  *
- * @param selfTimeNanos of the span that matches the search: its duration without the time in which
- *     at least one child was under way
+ * @param selfTimeNanos self time of the matching span: its duration, excluding time with a running
+ *     child
  * @param spanCount stored spans
  * @param errorCount spans with status error
- * @param serviceCount services that have a span in it
+ * @param serviceCount services with a span in the trace
  * @param durationNanos from the first start to the last end
  */
 public record TraceConditions(
@@ -21,7 +21,7 @@ public record TraceConditions(
       new TraceConditions(
           NumberRange.ALL, NumberRange.ALL, NumberRange.ALL, NumberRange.ALL, NumberRange.ALL);
 
-  /** Whether the conditions hold for a trace whose matches have such a self time. */
+  /** Whether a trace meets the conditions. Its match count must already reflect the self time. */
   boolean accept(TraceSummary trace) {
     return trace.matchedCount() > 0
         && spanCount.contains(trace.spanCount())

@@ -6,7 +6,7 @@ import io.heliograph.tracestore.span.TraceId;
 import java.util.Comparator;
 
 /**
- * A found trace and what it is ordered by: greater keys first.
+ * A found trace and its sort key. Greater keys come first.
  *
  * @param sortKey the trace's start or duration
  */

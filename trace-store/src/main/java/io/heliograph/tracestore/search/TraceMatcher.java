@@ -4,12 +4,12 @@ import io.heliograph.tracestore.span.TraceId;
 import java.util.Set;
 
 /**
- * A query language's part in a search for traces: it is shown candidates as a whole. Called by the
- * thread that searches.
+ * Lets a query language filter the whole candidate traces of a search. Called by the searching
+ * thread.
  */
 public interface TraceMatcher {
 
-  /** Takes every trace and looks at none. */
+  /** Accepts every trace without reading it. */
   TraceMatcher ALL =
       new TraceMatcher() {
         @Override
@@ -26,12 +26,12 @@ public interface TraceMatcher {
         public void found(SpanRows traces) {}
       };
 
-  /** The same for two matchers only if they match the same: cursors depend on it. */
+  /** Identifies the matcher in cursors. Equal strings must imply equal matches. */
   String text();
 
-  /** Which of some whole traces match. */
+  /** Returns the IDs of the given whole traces that match. */
   Set<TraceId> matching(SpanRows traces);
 
-  /** Takes the traces of the answer, whole, in no order. */
+  /** Receives the whole traces of the result, in no particular order. */
   void found(SpanRows traces);
 }

@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.search;
 
-/** The order of found traces; equal ones are ordered by trace ID. */
+/** The sort order of found traces. Ties are broken by trace ID. */
 public enum TraceOrder {
   /** By the trace's start, latest first. */
   NEWEST,

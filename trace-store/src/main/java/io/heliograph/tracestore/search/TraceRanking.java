@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The best hits of a search so far: behind its cursor, and accepted by its conditions on whole
- * traces. Confined to the thread that searches, except for {@link #leastKey}.
+ * The best hits of a search so far that come after its cursor and meet its trace conditions.
+ * Confined to the searching thread, except for {@link #leastKey}.
  */
 final class TraceRanking {
 
@@ -16,7 +16,7 @@ final class TraceRanking {
   private volatile long leastKey = Long.MIN_VALUE;
 
   /**
-   * @param after the last hit of the page before
+   * @param after the last hit of the previous result page
    */
   TraceRanking(TraceSummaries summaries, Optional<TraceHit> after, int capacity) {
     this.summaries = summaries;
@@ -24,12 +24,12 @@ final class TraceRanking {
     this.best = new BestRows<>(capacity, TraceHit.ORDER);
   }
 
-  /** Hits with a lesser key are not among the best. Only grows. */
+  /** Hits with a smaller key cannot enter the ranking. Never decreases. */
   long leastKey() {
     return leastKey;
   }
 
-  /** Hits with a greater key were on the pages before. */
+  /** Hits with a greater key belong to previous result pages. */
   long greatestKey() {
     return after.map(TraceHit::sortKey).orElse(Long.MAX_VALUE);
   }
@@ -43,25 +43,25 @@ final class TraceRanking {
     return !summaries.acceptsAll();
   }
 
-  /** Whether a hit comes after the page before, and may be among the best. */
+  /** Whether a hit comes after the cursor and may enter the ranking. */
   boolean isWanted(TraceHit hit) {
     return hit.sortKey() >= leastKey
         && (after.isEmpty() || TraceHit.ORDER.compare(after.get(), hit) < 0);
   }
 
-  /** Takes the wanted hits for which the conditions hold. */
+  /** Adds the hits that may enter the ranking and meet the conditions. */
   void offer(List<TraceHit> hits) {
     summaries.accepted(hits.stream().filter(this::isWanted).toList()).forEach(this::add);
   }
 
-  /** Takes a hit that is known to be wanted and accepted. */
+  /** Adds a hit that has already been checked. */
   void add(TraceHit hit) {
     if (best.offer(hit) && best.isFull()) {
       leastKey = best.worst().sortKey();
     }
   }
 
-  /** The best first. */
+  /** Returns the hits, best first. */
   List<TraceHit> hits() {
     return best.inOrder();
   }

@@ -6,17 +6,17 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 
 /**
- * A search for traces that have at least one span matching everything asked.
+ * A search for traces with at least one span that meets all criteria.
  *
- * @param range of the matching span's start
- * @param filter on that one span. Intrinsic fields: name, kind, status, status_message, duration,
- *     service, trace_id, short_trace_id, span_id, parent_span_id, event_name, scope_name,
- *     scope_version. Kind and status compare with their text ({@code server}, {@code error}) or
- *     OTLP's number, IDs with their hexadecimal text or bytes, durations with integer nanoseconds
- * @param conditions on the whole trace
- * @param matcher decides on whole traces, too
- * @param limit traces wanted, 1 to {@value #LIMIT_MAX}
- * @param cursor from the previous answer to the same search; empty for the first page
+ * @param range the range in which the matching span starts
+ * @param filter applies to that one span. Intrinsic fields: name, kind, status, status_message,
+ *     duration, service, trace_id, short_trace_id, span_id, parent_span_id, event_name, scope_name,
+ *     scope_version. Kind and status take a name ({@code server}, {@code error}) or an OTLP number,
+ *     IDs take a hexadecimal string or bytes, and durations take integer nanoseconds
+ * @param conditions apply to the whole trace
+ * @param matcher an additional filter on whole traces
+ * @param limit maximum number of traces, 1 to {@value #LIMIT_MAX}
+ * @param cursor from the previous result of the same search; empty for the first page
  */
 public record TraceSearch(
     TimeRange range,

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * A page of found traces.
  *
- * @param traces in the order asked for
+ * @param traces in the requested order
  * @param nextCursor for the next page; empty if there is none
  */
 public record TraceSearchResult(List<TraceSummary> traces, String nextCursor, ReadOutcome outcome) {

@@ -8,20 +8,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the traces that have a span like this. Confined to the thread that searches.
+ * Finds the traces that have a matching span. Confined to the searching thread.
  *
- * <p>A page tells which of its spans match; the start or duration of a trace is known only from all
- * their fragments. How few of those have to be looked up is up to {@link NewestTraces} and {@link
- * LongestTraces}.
+ * <p>Spans are matched page by page, but a trace's start and duration depend on all its fragments.
+ * {@link NewestTraces} and {@link LongestTraces} minimize the number of fragment lookups.
  */
 public final class TraceSearcher {
 
   private TraceSearcher() {}
 
   /**
-   * Answers a search.
+   * Executes a search.
    *
-   * @param tenant whose snapshot is read
+   * @param tenant the snapshot's tenant
    * @throws IllegalArgumentException if the filter or the cursor is malformed
    * @throws io.heliograph.storage.paging.StoreBehindException if the cursor is ahead of the store
    */
@@ -37,7 +36,7 @@ public final class TraceSearcher {
     MatchedRows rows = new MatchedRows(reads, search.filter(), search.range(), pinned);
     TraceSummaries summaries = new TraceSummaries(reads, rows, search);
 
-    // One more than asked for, to know whether there is a next page.
+    // Rank one extra hit to detect whether there is a next page.
     TraceRanking best = new TraceRanking(summaries, cursor.map(TraceHit::of), search.limit() + 1);
     switch (search.order()) {
       case NEWEST -> new NewestTraces(reads, rows, best).find();
@@ -47,7 +46,7 @@ public final class TraceSearcher {
     List<TraceHit> hits = best.hits();
     List<TraceHit> page = hits.subList(0, Math.min(hits.size(), search.limit()));
     List<TraceSummary> traces = summaries.of(page);
-    // Where the budget was enough for the first ones only, the next page goes on behind them.
+    // If the budget covered only the first summaries, the next page continues after them.
     int shown = reads.isOver() ? traces.size() : page.size();
     String next = shown > 0 && shown < hits.size() ? cursor(hash, pinned, hits.get(shown - 1)) : "";
     return new TraceSearchResult(traces, next, reads.outcome());

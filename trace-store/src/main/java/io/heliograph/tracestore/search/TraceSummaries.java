@@ -19,12 +19,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Completes found traces from all their fragments, and tells for which of them the conditions on
- * whole traces hold. Confined to the thread that searches.
+ * Builds summaries of found traces from all their fragments, and checks the trace conditions.
+ * Confined to the searching thread.
  */
 final class TraceSummaries {
 
-  /** Of the budget, for summaries in batches; the rest is for single ones. */
+  /** Fraction of the budget for batched summaries. The rest is for single summaries. */
   private static final double BATCH_SHARE = 0.95;
 
   private final TraceReads reads;
@@ -33,7 +33,7 @@ final class TraceSummaries {
   private final TraceMatcher matcher;
   private final WholeTraces wholeTraces;
 
-  /** Of the traces that are summed up together. */
+  /** Memory for the current batch of traces. */
   private final Reservation memory;
 
   TraceSummaries(TraceReads reads, MatchedRows rows, TraceSearch search) {
@@ -79,8 +79,8 @@ final class TraceSummaries {
   }
 
   /**
-   * The summaries of the hits in their order, as many as the budget is enough for. The search's
-   * matcher is shown the same traces.
+   * Returns the summaries of the hits in order, as far as the budget allows. Also passes these
+   * traces to the search's matcher.
    */
   List<TraceSummary> of(List<TraceHit> hits) {
     List<TraceSummary> summaries = new ArrayList<>();
@@ -105,7 +105,7 @@ final class TraceSummaries {
     return summaries;
   }
 
-  /** Adds their summaries; false if there is not enough memory for it. */
+  /** Adds the traces' summaries. Returns false if there is not enough memory. */
   private boolean sumUp(List<TraceId> traceIds, List<TraceSummary> summaries) {
     try {
       summaries.addAll(summariesOf(traceIds));

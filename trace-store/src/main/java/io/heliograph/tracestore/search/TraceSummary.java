@@ -5,18 +5,18 @@ import io.heliograph.tracestore.span.TraceId;
 import java.util.List;
 
 /**
- * A trace's entry in a list of traces. Taken over all its spans that the search may see, wherever
- * they are. Counts are of stored spans: a span that a client sent twice counts twice.
+ * A trace's entry in search results, computed from all its visible spans. Counts are of stored
+ * spans, so a span that a client sent twice counts twice.
  *
- * @param rootService of the root span; of the earliest span while no root has arrived
+ * @param rootService service of the root span, or of the earliest span if no root has arrived
  * @param rootOperation name of the same span
  * @param hasRoot whether a span without a parent has arrived
- * @param startUnixNanos least start of a span
- * @param endUnixNanos greatest end of a span
+ * @param startUnixNanos earliest span start
+ * @param endUnixNanos latest span end
  * @param orphanCount spans whose parent has not arrived
- * @param services by descending total span duration
+ * @param services sorted by descending total span duration
  * @param matchedCount spans that match the search
- * @param matchedSpanIds the first of them by start, each ID once, at most {@value
+ * @param matchedSpanIds distinct IDs of the earliest matching spans, at most {@value
  *     #MATCHED_SPANS_MAX}
  */
 public record TraceSummary(
@@ -41,7 +41,7 @@ public record TraceSummary(
   }
 
   /**
-   * A service's part in a trace.
+   * A service's totals within a trace.
    *
    * @param durationNanos sum of its spans' durations
    */

@@ -32,18 +32,18 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * Shows traces with all their spans. Most have theirs in one page and are shown there; the others
- * are put together in pages made for it. Confined to one thread.
+ * Emits traces with all their spans. Most traces lie in one page and are emitted in place. The
+ * others are copied into temporary pages. Confined to one thread.
  */
 final class WholeTraces {
 
-  /** In a page made of several, unless one trace has more. */
+  /** Maximum spans per temporary page, unless a single trace has more. */
   private static final int SPANS_TOGETHER = 16_384;
 
-  /** How much more memory than they need growing columns take at most. */
+  /** Maximum factor by which growing columns overallocate. */
   private static final int GROWTH = 2;
 
-  /** Spans of a trace that are neighbours in a page. */
+  /** Consecutive spans of a trace in one page. */
   record Fragment(SpanPage page, RowSet visible, int trace) {
 
     RowRange rows() {
@@ -54,11 +54,11 @@ final class WholeTraces {
   private final TraceReads reads;
   private final MatchedRows rows;
 
-  /** Of the page that is put together and shown. */
+  /** Memory for the current temporary page. */
   private final Reservation memory;
 
   /**
-   * @param rows tells which spans are visible, and the range; its filter is not applied
+   * @param rows supplies span visibility and the time range; its filter is not applied
    */
   WholeTraces(TraceReads reads, MatchedRows rows) {
     this.reads = reads;
@@ -67,11 +67,11 @@ final class WholeTraces {
   }
 
   /**
-   * Shows traces. One that is in several pages and has more spans than there is memory for is left
-   * out, and the read told so.
+   * Emits the given traces. A multi-page trace that exceeds the memory limit is omitted with a
+   * warning.
    *
-   * @param open gives a page, decoded anew or not
-   * @param sink is done with the spans when it returns
+   * @param open opens a page, possibly from a cache
+   * @param sink must not retain the spans after it returns
    */
   void show(
       Collection<TraceId> traceIds, Function<ScannedPage, SpanPage> open, Consumer<SpanRows> sink) {
@@ -88,9 +88,10 @@ final class WholeTraces {
   }
 
   /**
-   * The same for the traces that have a match in a page of a scan.
+   * Emits the traces that have a match in a scanned page.
    *
-   * @param isLocal true for traces that are known to have no spans in other pages, by their numbers
+   * @param isLocal tests whether a trace, given by its number, is known to have no spans in other
+   *     pages
    */
   void show(
       MatchedRows.MatchedPage matched,
@@ -119,7 +120,7 @@ final class WholeTraces {
     removeUnsplit(
         split,
         only -> {
-          // It is in another page only if a corrupt index has hidden this one.
+          // The fragment is in another page only if a corrupt index omitted this page.
           if (only.page().equals(page)) {
             addDistinct(only, inPlace);
           }
@@ -190,7 +191,7 @@ final class WholeTraces {
     }
   }
 
-  /** The visible spans of each fragment without repeated ones. */
+  /** Returns the visible spans of each fragment, without duplicates. */
   private static List<RowSet> distinct(TraceId traceId, List<Fragment> fragments) {
     RepeatedSpans repeated = new RepeatedSpans(traceId);
     expectRepeated(fragments, repeated);
@@ -242,7 +243,7 @@ final class WholeTraces {
     }
   }
 
-  /** Returns false if there is not enough memory for them. */
+  /** Emits the traces in one temporary page. Returns false if there is not enough memory. */
   private boolean showTogether(
       List<TraceId> traceIds, Map<TraceId, List<Fragment>> traces, Consumer<SpanRows> sink) {
     try {
@@ -254,7 +255,7 @@ final class WholeTraces {
     }
   }
 
-  /** Puts traces into a page; empty if there is not enough memory for it. */
+  /** Copies traces into a temporary page; empty if there is not enough memory. */
   private Optional<SpanRows> together(List<TraceId> traceIds, Map<TraceId, List<Fragment>> traces) {
     try (SpanPageBuilder builder = new SpanPageBuilder(PageOptions.LIVE)) {
       Map<SpanPage, SpanPageCopy> copies = new HashMap<>();

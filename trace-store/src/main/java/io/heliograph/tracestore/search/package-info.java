@@ -1,11 +1,11 @@
 /**
- * Finding the traces that have a span like this, and scanning spans as columns.
+ * Searches for traces with a matching span, and scans spans as columns.
  *
- * <p>Starting points: {@link io.heliograph.tracestore.search.TraceSearcher} and {@link
- * io.heliograph.tracestore.search.SpanScanner}. Every answer is over the union of a trace's
- * fragments, live and in pages.
+ * <p>Entry points: {@link io.heliograph.tracestore.search.TraceSearcher} and {@link
+ * io.heliograph.tracestore.search.SpanScanner}. Results cover all fragments of a trace, both live
+ * and in pages.
  *
- * <p>A search is confined to the thread that makes it; other threads evaluate its next pages.
+ * <p>A search is confined to the calling thread; other threads evaluate its upcoming pages.
  */
 @NullMarked
 package io.heliograph.tracestore.search;

@@ -17,7 +17,7 @@ public enum SpanField {
   DURATION,
   SERVICE,
   TRACE_ID,
-  /** The last 8 bytes of the trace ID: some services know no more of it. */
+  /** The last 8 bytes of the trace ID. Some services propagate only these. */
   SHORT_TRACE_ID,
   SPAN_ID,
   PARENT_SPAN_ID,

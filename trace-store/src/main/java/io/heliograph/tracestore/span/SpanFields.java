@@ -8,12 +8,12 @@ import io.heliograph.storage.page.Bytes;
 import java.util.List;
 
 /**
- * How the fields of a span that are no attributes are indexed. Span IDs are not: they would cost
- * more than anything else, and a user who has one has the trace ID beside it. Immutable.
+ * Defines how intrinsic span fields are indexed. Span IDs are not indexed: they would cost more
+ * than any other field, and a user who has a span ID also has the trace ID. Immutable.
  */
 public final class SpanFields implements IndexedFields {
 
-  /** Of the last bytes of trace IDs alone, so that a trace is found by these as well. */
+  /** Indexes only the last 8 bytes of trace IDs, so short trace IDs can be looked up too. */
   public static final String TRACE_TERMS = "trace";
 
   public static final String NAME_TERMS = "name";
@@ -39,7 +39,7 @@ public final class SpanFields implements IndexedFields {
     return new Candidates.Term(TRACE_TERMS, traceId.shortBytes());
   }
 
-  /** Pages with spans of some of these traces. */
+  /** Pages with spans of any of these traces. */
   public static Candidates traces(List<TraceId> traceIds) {
     return Candidates.anyOf(traceIds.stream().map(SpanFields::trace).toList());
   }
@@ -104,7 +104,7 @@ public final class SpanFields implements IndexedFields {
     };
   }
 
-  /** Bounds are widened to whole nanoseconds and taken as inclusive: a superset is asked for. */
+  /** Bounds are widened to whole nanoseconds and made inclusive, which selects a superset. */
   private static Candidates durations(Comparison comparison, long floor, long ceiling) {
     return switch (comparison) {
       case EQUAL -> new Candidates.Range(DURATION_RANGE, floor, ceiling);

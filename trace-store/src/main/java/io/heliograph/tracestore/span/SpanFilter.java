@@ -10,25 +10,25 @@ import io.heliograph.storage.page.Bytes;
 import java.util.List;
 
 /**
- * Puts the constants of a filter into the form that span columns have: kinds and statuses as OTLP's
- * numbers, IDs as bytes.
+ * Converts the constants of a filter to the representation in span columns: kinds and statuses to
+ * OTLP numbers, and IDs to bytes.
  */
 public final class SpanFilter {
 
-  /** In the order of OTLP's numbers. */
+  /** Indexed by OTLP enum number. */
   private static final List<String> KINDS =
       List.of("unspecified", "internal", "server", "client", "producer", "consumer");
 
-  /** In the order of OTLP's numbers. */
+  /** Indexed by OTLP enum number. */
   private static final List<String> STATUSES = List.of("unset", "ok", "error");
 
   private SpanFilter() {}
 
   /**
-   * The same filter with such constants.
+   * Returns the filter with converted constants.
    *
-   * @throws IllegalArgumentException if it names no field of a span, or a constant can't be a value
-   *     of its field
+   * @throws IllegalArgumentException if the filter names an unknown field, or a constant is invalid
+   *     for its field
    */
   public static Filter bind(Filter filter) {
     return switch (filter) {
@@ -95,7 +95,7 @@ public final class SpanFilter {
     return Value.of(number);
   }
 
-  /** Kinds and statuses have few names, so an expression on them is a choice of numbers. */
+  /** Kinds and statuses have few names, so a regex on them becomes a set of numbers. */
   private static Filter bind(Filter.Regex regex) {
     if (!(regex.field() instanceof Field.Intrinsic(String name))) {
       return regex;

@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
 import java.util.HexFormat;
 
 /**
- * A span's 8 bytes as a big-endian number. Columns hold the bare number. Immutable.
+ * An 8-byte span ID as a big-endian number. Columns hold the plain number. Immutable.
  *
  * @param value all 8 bytes; never 0 for a span that was accepted
  */
@@ -20,15 +20,15 @@ public record SpanId(long value) {
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-  /** Reads the number of the {@value #BYTES} bytes at {@code offset}. */
+  /** Reads the {@value #BYTES} bytes at {@code offset} as a number. */
   public static long valueAt(byte[] source, int offset) {
     return (long) LONG.get(source, offset);
   }
 
   /**
-   * Reads 16 hexadecimal digits of either case.
+   * Parses 16 hexadecimal digits of either case.
    *
-   * @throws IllegalArgumentException if that is no span ID
+   * @throws IllegalArgumentException if the string is not a span ID
    */
   public static SpanId ofHex(String text) {
     checkArgument(

@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
 import java.util.HexFormat;
 
 /**
- * A trace's 16 bytes, as two big-endian halves. Ordered by unsigned bytes. Immutable.
+ * A 16-byte trace ID as two big-endian halves. Ordered by unsigned bytes. Immutable.
  *
  * @param high bytes 0 to 7
  * @param low bytes 8 to 15
@@ -18,7 +18,7 @@ public record TraceId(long high, long low) implements Comparable<TraceId> {
 
   public static final int BYTES = 16;
 
-  /** Length of {@link #shortBytes()}, which are the last ones. */
+  /** Length of {@link #shortBytes()}. */
   public static final int SHORT_BYTES = 8;
 
   private static final VarHandle LONG =
@@ -30,9 +30,9 @@ public record TraceId(long high, long low) implements Comparable<TraceId> {
   }
 
   /**
-   * Reads 32 hexadecimal digits of either case.
+   * Parses 32 hexadecimal digits of either case.
    *
-   * @throws IllegalArgumentException if that is no trace ID
+   * @throws IllegalArgumentException if the string is not a trace ID
    */
   public static TraceId ofHex(String text) {
     checkArgument(
@@ -45,17 +45,17 @@ public record TraceId(long high, long low) implements Comparable<TraceId> {
   }
 
   /**
-   * The last 8 bytes: all that services pass on which know trace IDs of 64 bits only, and what the
-   * index has of a trace ID.
+   * Returns the last 8 bytes. Services with 64-bit trace IDs propagate only these, and the index
+   * stores only these.
    */
   public Bytes shortBytes() {
     return new SpanId(low).toBytes();
   }
 
   /**
-   * Reads the 16 hexadecimal digits of {@link #shortBytes()}.
+   * Parses the 16 hexadecimal digits of {@link #shortBytes()}.
    *
-   * @throws IllegalArgumentException if that are none
+   * @throws IllegalArgumentException if the string is not a short trace ID
    */
   static Bytes shortBytesOfHex(String text) {
     checkArgument(

@@ -1,7 +1,7 @@
 /**
- * The IDs of a span, and the fields that a filter can use.
+ * Trace and span IDs, and the span fields that filters can use.
  *
- * <p>Starting points: {@link io.heliograph.tracestore.span.TraceId}, {@link
+ * <p>Entry points: {@link io.heliograph.tracestore.span.TraceId}, {@link
  * io.heliograph.tracestore.span.SpanField}. All types are immutable.
  */
 @NullMarked

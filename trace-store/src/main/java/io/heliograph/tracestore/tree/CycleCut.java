@@ -10,9 +10,9 @@ final class CycleCut {
   private CycleCut() {}
 
   /**
-   * @param parents of each node, -1 for roots; changed
+   * @param parents each node's parent, -1 for roots; modified in place
    * @param byStart the nodes that can be in a cycle, earliest first
-   * @param flags of each node; those in a cycle get {@link SpanFlags#IN_CYCLE}
+   * @param flags each node's flags; {@link SpanFlags#IN_CYCLE} is set for nodes in a cycle
    */
   static void cut(int[] parents, int[] byStart, short[] flags) {
     byte[] states = new byte[parents.length];
@@ -44,7 +44,7 @@ final class CycleCut {
     } while (node != member);
   }
 
-  /** The first member that comes by is the earliest; the others of its cycle are passed over. */
+  /** Makes a cycle's earliest node a root, and marks the other nodes so that they are skipped. */
   private static void cutAt(int[] parents, int first, byte[] states) {
     for (int node = first; node != NONE && states[node] == DONE; node = parents[node]) {
       states[node] = 0;

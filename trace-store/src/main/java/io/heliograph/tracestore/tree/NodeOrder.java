@@ -4,7 +4,7 @@ import io.heliograph.storage.table.IndexSort;
 import java.util.Arrays;
 import java.util.function.IntToLongFunction;
 
-/** Orders nodes by a time, equal ones by an unsigned number such as their ID, then as they are. */
+/** Sorts nodes stably by time, breaking ties by an unsigned number such as their ID. */
 final class NodeOrder {
 
   private final int count;
@@ -17,14 +17,14 @@ final class NodeOrder {
     this.ties = ties;
   }
 
-  /** The numbers from 0 to {@code count}, exclusive, in order. */
+  /** Returns the node numbers from 0 to {@code count}, exclusive, in sorted order. */
   static int[] of(int count, IntToLongFunction times, IntToLongFunction ties) {
     return new NodeOrder(count, times, ties).sorted();
   }
 
   /**
-   * Sorts longs that are the time, from the least one, and the node: much faster than to look up
-   * what a node stands for at each comparison. Times that are too far apart for that are rare.
+   * Packs each relative time and node number into a long and sorts the longs, which is much faster
+   * than a comparator. Falls back to a comparator in the rare case that the times do not fit.
    */
   private int[] sorted() {
     long least = Long.MAX_VALUE;

@@ -4,9 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.function.Consumer;
 
-/**
- * Gathers bytes whose number is known into parts of about the same size. Confined to one thread.
- */
+/** Buffers a known number of bytes into parts of about equal size. Confined to one thread. */
 final class PartBuffer {
 
   private static final int PART_BYTES = 256 << 10;
@@ -16,14 +14,14 @@ final class PartBuffer {
   private ByteBuffer part = ByteBuffer.allocate(0);
 
   /**
-   * @param size of all parts together
+   * @param size total size of all parts
    */
   PartBuffer(long size, Consumer<ByteBuffer> parts) {
     this.left = size;
     this.parts = parts;
   }
 
-  /** Where the next {@code bytes} go, little-endian; they are 0 until they are written. */
+  /** Returns a little-endian buffer with zeroed space for the next {@code bytes}. */
   ByteBuffer next(int bytes) {
     if (part.remaining() < bytes) {
       flush();
@@ -34,7 +32,7 @@ final class PartBuffer {
     return part;
   }
 
-  /** Gives out what waits. */
+  /** Emits the buffered bytes. */
   void flush() {
     if (part.position() > 0) {
       parts.accept(part.flip());

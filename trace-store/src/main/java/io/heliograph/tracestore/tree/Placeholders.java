@@ -4,8 +4,8 @@ import io.heliograph.storage.table.LongNumbers;
 import java.util.Arrays;
 
 /**
- * The parents that spans name and that are not there, each with the envelope of its children.
- * Confined to the thread of a read.
+ * Placeholders for missing parent spans, each with the envelope of its children. Confined to the
+ * reading thread.
  */
 final class Placeholders {
 
@@ -13,7 +13,9 @@ final class Placeholders {
   private long[] starts = new long[4];
   private long[] ends = new long[4];
 
-  /** Widens the placeholder for a span ID, made if new, by a child; returns its number. */
+  /**
+   * Extends a span ID's placeholder, creating it if needed, to cover a child. Returns its number.
+   */
   int include(long spanId, long start, long end) {
     int before = size();
     int number = spanIds.number(spanId);

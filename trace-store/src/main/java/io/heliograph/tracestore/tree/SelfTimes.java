@@ -2,21 +2,19 @@ package io.heliograph.tracestore.tree;
 
 import java.util.function.IntToLongFunction;
 
-/**
- * The self time of spans: their duration without the time in which at least one child was under
- * way.
- */
+/** Computes the self time of spans: their duration, excluding time with a running child. */
 public final class SelfTimes {
 
   private SelfTimes() {}
 
   /**
-   * Takes the time of children away from their parents.
+   * Subtracts the time covered by children from each span's duration.
    *
-   * @param order all spans, those below the same one by their start
-   * @param parents of each span, negative if it has none; one that is its own counts as none
-   * @param ends of each span, at least its start
-   * @return nanoseconds by span
+   * @param order all spans, with siblings sorted by start
+   * @param parents each span's parent, negative if none; a span that is its own parent counts as a
+   *     root
+   * @param ends each span's end, not before its start
+   * @return each span's self time in nanoseconds
    */
   public static long[] of(
       int[] order, int[] parents, IntToLongFunction starts, IntToLongFunction ends) {

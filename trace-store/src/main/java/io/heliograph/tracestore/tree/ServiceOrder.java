@@ -5,7 +5,7 @@ import io.heliograph.storage.table.IndexSort;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The services of a trace by descending total span duration; equal ones by name. Immutable. */
+/** Sorts a trace's services by descending total span duration, then by name. Immutable. */
 final class ServiceOrder {
 
   private final List<Bytes> names;
@@ -17,7 +17,7 @@ final class ServiceOrder {
   }
 
   /**
-   * @param services names as the table's rows number them
+   * @param services service names, indexed by the table's service numbers
    */
   static ServiceOrder of(SpanTable spans, List<Bytes> services) {
     double[] totals = new double[services.size()];
@@ -48,7 +48,7 @@ final class ServiceOrder {
     return ranks.length;
   }
 
-  /** Where in {@link #names()} a service of the table is. */
+  /** Returns the index in {@link #names()} of a service number of the table. */
   int rank(int service) {
     return ranks[service];
   }

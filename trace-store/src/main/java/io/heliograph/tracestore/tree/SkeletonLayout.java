@@ -27,7 +27,7 @@ final class SkeletonLayout {
 
   static final int ALIGNMENT = 8;
 
-  /** The deepest depth that a row can say; deeper ones say this. */
+  /** The maximum depth that a row can encode. Greater depths are clamped. */
   static final int DEPTH_MAX = 0xFFFF;
 
   /** The type of a column's values. */
@@ -65,9 +65,9 @@ final class SkeletonLayout {
   }
 
   /**
-   * A column's place.
+   * A column's location in the skeleton.
    *
-   * @param offset of its first byte from the end of the header's padding
+   * @param offset offset of its first byte from the end of the header's padding
    */
   record Column(String name, ColumnType type, long offset, long length) {}
 

@@ -3,11 +3,11 @@ package io.heliograph.tracestore.tree;
 /**
  * The totals over all spans in a skeleton's header.
  *
- * @param startUnixNanos least start
- * @param durationNanos from there to the greatest end
- * @param startMax greatest start, from the trace's start
+ * @param startUnixNanos earliest start
+ * @param durationNanos time from the earliest start to the latest end
+ * @param startMax latest start, relative to the trace's start
  * @param durationMax greatest duration of a row, placeholders included
- * @param orphanCount spans whose parent is not there
+ * @param orphanCount spans whose parent is missing
  */
 record SkeletonTotals(
     long startUnixNanos,

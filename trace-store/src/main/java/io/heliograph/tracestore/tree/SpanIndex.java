@@ -5,13 +5,12 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.heliograph.storage.table.LongMap;
 
 /**
- * Finds the rows of span IDs that are kept elsewhere: open addressing with linear probing.
+ * Maps span IDs, which are stored externally, to rows. Uses open addressing with linear probing.
  *
- * <p>With a million spans each look into memory costs more than all the arithmetic around it. So a
- * slot is a single int: the row's number, and above it as many bits of the ID's hash as there is
- * room for. The ID itself is read only where those agree, which for other IDs is rare. And slots
- * are first read a block at a time with nothing depending on them, so that the processor waits for
- * many at once. Confined to one thread.
+ * <p>With a million spans, cache misses dominate the cost. A slot is therefore a single int: the
+ * row number in the low bits, and bits of the ID's hash in the rest. The ID itself is read only if
+ * the hash bits match, which is rare for other IDs. Slots are also prefetched in blocks of
+ * independent loads, so that their cache misses overlap. Confined to one thread.
  */
 public final class SpanIndex {
 
@@ -21,20 +20,20 @@ public final class SpanIndex {
 
   private final long[] spanIds;
 
-  /** 0 where there is none, else a hash's bits and the row's number + 1. */
+  /** 0 if empty; otherwise hash bits and the row number plus 1. */
   private final int[] slots;
 
   private final int slotShift;
   private final int rowBits;
 
-  /** Of a block: the content of the first slot of each ID. */
+  /** The prefetched first slot of each ID in the current block. */
   private final int[] ahead = new int[BLOCK];
 
   /**
-   * An index without rows.
+   * Creates an empty index.
    *
-   * @param spanIds of rows
-   * @param rowCount how many may be put
+   * @param spanIds the span ID of each row
+   * @param rowCount maximum number of rows
    */
   public SpanIndex(long[] spanIds, int rowCount) {
     checkArgument(rowCount < 1 << 29, "rows: %s (expected: fewer)", rowCount);
@@ -44,15 +43,15 @@ public final class SpanIndex {
     this.slotShift = Long.SIZE - rowBits - 1;
   }
 
-  /** Bytes of an index of so many rows, at most. */
+  /** Maximum size in bytes of an index for the given number of rows. */
   public static long sizeBytes(int rowCount) {
     return 4L * Integer.BYTES * Math.max(1, rowCount);
   }
 
   /**
-   * Puts rows in this order, except rows whose ID has one already.
+   * Inserts rows in the given order, skipping rows whose ID is already present.
    *
-   * @return how many were put: less if IDs are repeated
+   * @return the number of rows inserted, which is lower if IDs repeat
    */
   public int putAll(int[] rows) {
     int put = 0;
@@ -69,7 +68,7 @@ public final class SpanIndex {
   }
 
   /**
-   * @param first what the ID's first slot had a moment ago
+   * @param first the prefetched, possibly stale, content of the ID's first slot
    */
   private boolean putIfAbsent(int row, int first) {
     long spanId = spanIds[row];

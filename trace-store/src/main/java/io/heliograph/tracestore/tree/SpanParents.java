@@ -3,22 +3,21 @@ package io.heliograph.tracestore.tree;
 import io.heliograph.storage.table.LongMap;
 
 /**
- * Says whose child each span of a trace is: the one rule for trees, self times, TraceQL and the
- * service graph. Confined to one thread.
+ * Resolves the parent of each span in a trace. Trees, self times, TraceQL and the service graph all
+ * use this rule. Confined to one thread.
  *
- * <p>The parent is the span whose ID a span names, and the earliest one if several have that ID.
- * But clients and servers share IDs on purpose where tracing comes from Zipkin: a server's span has
- * the ID of the client's span that called it. Then
+ * <p>A span's parent is the earliest span with its parent ID. Zipkin instrumentation, however,
+ * gives a server span the same ID as the calling client span. In that case:
  *
  * <ul>
- *   <li>the server's span is below the client's, whatever parent it names;
- *   <li>a span that names the ID is below the server's span if it is of the same service, and else
- *       below the client's.
+ * <li>the server span is a child of the client span, regardless of its parent ID;
+ * <li>a span whose parent ID is the shared ID is a child of the server span if both belong to the
+ * same service, and otherwise of the client span.
  * </ul>
  */
 public final class SpanParents {
 
-  /** The parent of a span that has none, or none that is there. */
+  /** The parent of a root span, or of a span whose parent is missing. */
   public static final int ABSENT = LongMap.ABSENT;
 
   /** OTLP's number of a span kind. */
@@ -27,7 +26,7 @@ public final class SpanParents {
   /** OTLP's number of a span kind. */
   public static final int CLIENT = 3;
 
-  /** Stands for the services that didn't answer a call. */
+  /** Represents all services other than the callees of a call. */
   private static final int OTHERS = -1;
 
   /** The spans of a trace, numbered from 0. */
@@ -37,29 +36,29 @@ public final class SpanParents {
 
     long spanId(int span);
 
-    /** 0 if the span names none. */
+    /** Returns 0 if the span has no parent ID. */
     long parentSpanId(int span);
 
-    /** OTLP's number. */
+    /** The OTLP span kind number. */
     int kind(int span);
 
-    /** A number that tells the service from others, at least 0. */
+    /** A non-negative number that identifies the span's service. */
     int service(int span);
 
     /**
-     * The span at a place in the order of their starts. Asked only where spans share an ID.
+     * Returns the span at an index in order of start time. Called only if spans share an ID.
      *
-     * @param place from 0
+     * @param place zero-based index
      */
     int byStart(int place);
   }
 
   private final Spans spans;
 
-  /** By ID: the earliest span of a client. */
+  /** The earliest client span for each ID. */
   private final LongMap clients = new LongMap(0);
 
-  /** By shared ID and service: the parent of that service's spans that name the ID. */
+  /** The parent to use for each combination of shared parent ID and child's service. */
   private final LongMap answers = new LongMap(0);
 
   private SpanParents(Spans spans) {
@@ -92,10 +91,9 @@ public final class SpanParents {
   }
 
   /**
-   * Puts those spans in their place that have or name a shared ID. To be called where IDs are
-   * repeated.
+   * Corrects the parents of spans whose ID or parent ID is shared. Call only if IDs repeat.
    *
-   * @param parents of each span the earliest one that has its parent's ID; changed
+   * @param parents for each span, the earliest span with its parent ID; modified in place
    */
   public static void placeShared(Spans spans, int[] parents) {
     SpanParents shared = new SpanParents(spans);
@@ -124,7 +122,7 @@ public final class SpanParents {
     }
   }
 
-  /** The client's span that a server's has its ID from. */
+  /** Returns the client span that shares its ID with a server span, if any. */
   private int caller(int span) {
     return spans.kind(span) == SERVER ? clients.get(spans.spanId(span)) : ABSENT;
   }

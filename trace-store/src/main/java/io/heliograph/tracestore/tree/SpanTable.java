@@ -6,9 +6,9 @@ import static java.util.Objects.checkIndex;
 import java.util.function.IntPredicate;
 
 /**
- * The spans of one trace as columns, in any order, without details. The table's creator adds rows
- * and writes their values into the columns. Span IDs need not be distinct: two spans that differ
- * may share one. Confined to the thread of a read.
+ * The spans of one trace as columns, unordered and without details. The table's creator adds rows
+ * and writes their values into the columns. Span IDs need not be unique: different spans may share
+ * one. Confined to the reading thread.
  */
 public final class SpanTable {
 
@@ -22,9 +22,9 @@ public final class SpanTable {
   private int size;
 
   /**
-   * A table without rows.
+   * Creates an empty table.
    *
-   * @param capacity how many there may be
+   * @param capacity maximum number of rows
    */
   public SpanTable(int capacity) {
     spanIds = new long[capacity];
@@ -36,12 +36,12 @@ public final class SpanTable {
     flags = new short[capacity];
   }
 
-  /** Bytes that a row takes. */
+  /** Bytes per row. */
   public static int rowBytes() {
     return 4 * Long.BYTES + 2 * Integer.BYTES + Short.BYTES;
   }
 
-  /** Adds rows whose columns are still to be written; returns the first. */
+  /** Appends rows for the caller to fill in, and returns the first one. */
   public int add(int rows) {
     int first = size;
     size = checkPositionIndex(first + rows, spanIds.length);
@@ -81,7 +81,7 @@ public final class SpanTable {
     return starts;
   }
 
-  /** A column to be written: end - start, negative if the sender's clock stepped back. */
+  /** A column to be written: end minus start, negative if the client's clock stepped back. */
   public long[] durations() {
     return durations;
   }
@@ -105,20 +105,20 @@ public final class SpanTable {
     return size;
   }
 
-  /** An index of the span IDs, still without rows. */
+  /** Creates an empty index over the span IDs. */
   SpanIndex emptyIndex() {
     return new SpanIndex(spanIds, size);
   }
 
-  /** The row of each span's parent, {@link SpanIndex#ABSENT} if it isn't there or has none. */
+  /** Returns each span's parent row, or {@link SpanIndex#ABSENT} for roots and missing parents. */
   int[] parents(SpanIndex index) {
     return index.rowsOf(parentSpanIds, size);
   }
 
   /**
-   * The spans as {@link SpanParents} asks for them.
+   * Adapts the spans for {@link SpanParents}.
    *
-   * @param byStart their numbers in the order of their starts
+   * @param byStart the span numbers, sorted by start time
    */
   SpanParents.Spans family(int[] byStart) {
     return new SpanParents.Spans() {
@@ -171,7 +171,7 @@ public final class SpanTable {
     return Math.max(0, durations[checkIndex(span, size)]);
   }
 
-  /** Start and duration together; the greatest time there is if they pass it. */
+  /** Returns start plus duration, saturating on overflow. */
   long end(int span) {
     long end = start(span) + duration(span);
     return end < start(span) ? Long.MAX_VALUE : end;

@@ -9,15 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Writes the columns that a waterfall is drawn from. Confined to the thread of a read. */
+/** Writes the columns needed to draw a trace's waterfall. Confined to the reading thread. */
 public final class TraceSkeleton {
 
   /**
    * The skeleton's content besides its rows.
    *
-   * @param services service names, as the table's rows number them
-   * @param names operation names, as the table's rows number them
-   * @param warnings why spans may be missing; none if the trace is whole
+   * @param services service names, indexed by the table's service numbers
+   * @param names operation names, indexed by the table's name numbers
+   * @param warnings reasons why spans may be missing; empty if the trace is complete
    */
   public record Context(
       TraceId traceId,
@@ -26,7 +26,7 @@ public final class TraceSkeleton {
       List<String> warnings,
       boolean withSpanIds) {}
 
-  /** Rows whose values are read before they are written. */
+  /** Number of rows that are read, then written, as one block. */
   private static final int BLOCK_ROWS = 1_024;
 
   private final Context context;
@@ -46,7 +46,7 @@ public final class TraceSkeleton {
   /**
    * Writes the skeleton of a trace that has at least one span.
    *
-   * @param parts takes the bytes, part by part; each is its own from then on. May block
+   * @param parts receives the bytes in parts and takes ownership of each buffer. May block
    */
   public static void write(Context context, TraceTree tree, Consumer<ByteBuffer> parts) {
     new TraceSkeleton(context, tree).write(parts);
@@ -101,8 +101,8 @@ public final class TraceSkeleton {
   }
 
   /*
-   * A loop for each column: neighbouring rows are far apart in the table, and the processor waits
-   * for many of them at once only if it sees nothing but their addresses.
+   * Each column has its own loop. Adjacent rows are far apart in the table, and the processor
+   * overlaps their cache misses only in a tight loop.
    */
 
   private void depths(int from, int to, long[] values) {
@@ -187,7 +187,7 @@ public final class TraceSkeleton {
     }
   }
 
-  /** Where a column's values come from. */
+  /** A column and the source of its values. */
   private record Source(String name, ColumnType type, Rows rows) {}
 
   /** Reads the values of some rows. */

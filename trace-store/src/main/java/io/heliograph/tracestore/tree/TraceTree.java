@@ -3,23 +3,21 @@ package io.heliograph.tracestore.tree;
 import java.util.Arrays;
 
 /**
- * A trace's spans in pre-order, children sorted by start and then span ID.
+ * A trace's spans in pre-order, with children sorted by start and then span ID.
  *
- * <p>Every span has a row, whatever its parent. Spans whose parent is not there are put under a
- * placeholder for it, one for each missing parent. Where spans are each other's ancestors the
- * earliest of the cycle becomes a root. {@link SpanParents} says who is whose parent where several
- * spans share an ID. Immutable once built.
+ * <p>Every span has a row. Spans whose parent is missing become children of a placeholder, one per
+ * missing parent. In a cycle, the earliest span becomes a root. {@link SpanParents} resolves
+ * parents when several spans share an ID. Immutable once built.
  */
 public final class TraceTree {
 
   /*
-   * Nodes are the table's spans, numbered as there, and after them the placeholders. A node has at
-   * most one parent, so the tree is three links: parent, first child, next sibling. A sort of the
-   * spans by (start, ID) says which of several with the same ID is the earliest; a sort of all
-   * nodes, the same one if there are no placeholders, fills the lists of children from their ends.
-   * Walking needs no stack, for every node knows its parent and its next sibling. It jumps about in
-   * memory, and a million spans fit in no cache: so it reads the two links of a node, which are
-   * neighbours, and nothing else.
+   * Nodes are the table's spans, with the same numbers, followed by the placeholders. Each node has
+   * three links: parent, first child and next sibling. Sorting the spans by (start, ID) finds the
+   * earliest of several with the same ID. A sort of all nodes, the same sort if there are no
+   * placeholders, fills the child lists from their ends. Traversal needs no stack, because every
+   * node links to its parent and next sibling. It accesses memory randomly, and a million spans fit
+   * in no cache, so it reads only a node's two links, which are adjacent.
    */
 
   private static final int NONE = -1;
@@ -28,7 +26,7 @@ public final class TraceTree {
   private final Placeholders placeholders;
   private final int[] parents;
 
-  /** Of each node the first child and the next sibling. */
+  /** Each node's first child and next sibling, interleaved. */
   private final int[] links;
 
   private final short[] flags;
@@ -54,7 +52,7 @@ public final class TraceTree {
     this.depths = new int[parents.length];
   }
 
-  /** Bytes of memory that a tree takes for each span beside its row in the table. */
+  /** Memory per span in bytes, excluding its row in the table. */
   public static int spanBytes() {
     return 32;
   }
@@ -79,9 +77,9 @@ public final class TraceTree {
   }
 
   /**
-   * The parent of each node; placeholders are added where a span's parent is not there.
+   * Returns the parent of each node, adding placeholders for missing parents.
    *
-   * @param parents of each span; changed
+   * @param parents each span's parent; modified in place
    */
   private static int[] withPlaceholders(SpanTable spans, int[] parents, Placeholders placeholders) {
     for (int span = 0; span < parents.length; span++) {
@@ -182,7 +180,7 @@ public final class TraceTree {
     return spans.size();
   }
 
-  /** Spans and placeholders. */
+  /** Number of spans plus placeholders. */
   public int rowCount() {
     return rows.length;
   }
@@ -196,7 +194,7 @@ public final class TraceTree {
     return depthMax;
   }
 
-  /** How many nodes the one of a row is below. */
+  /** Returns the number of ancestors of a row's node. */
   public int depth(int row) {
     return depths[row];
   }
@@ -206,12 +204,12 @@ public final class TraceTree {
     return rows[row];
   }
 
-  /** The node that this one is below, {@link SpanParents#ABSENT} for roots. */
+  /** Returns the node's parent, or {@link SpanParents#ABSENT} for roots. */
   public int parent(int node) {
     return parents[node];
   }
 
-  /** Whether it stands for a parent that is not there. */
+  /** Whether the node is a placeholder for a missing parent. */
   public boolean isPlaceholder(int node) {
     return node >= spans.size();
   }
@@ -225,12 +223,12 @@ public final class TraceTree {
     return isPlaceholder(node) ? placeholders.spanId(node - spans.size()) : spans.spanId(node);
   }
 
-  /** Unix nanoseconds; of a placeholder the earliest start of its children. */
+  /** Unix nanoseconds. For a placeholder, the earliest start of its children. */
   public long start(int node) {
     return isPlaceholder(node) ? placeholders.start(node - spans.size()) : spans.start(node);
   }
 
-  /** Unix nanoseconds, at least the start; of a placeholder the latest end of its children. */
+  /** Unix nanoseconds, not before the start. For a placeholder, the latest end of its children. */
   public long end(int node) {
     return isPlaceholder(node) ? placeholders.end(node - spans.size()) : spans.end(node);
   }
@@ -251,8 +249,8 @@ public final class TraceTree {
   }
 
   /**
-   * The rows by when their nodes ended, the last one first. Ties go to the earlier start, and then
-   * to the upper row.
+   * Returns the rows sorted by descending end time. Ties go to the earlier start, then to the
+   * earlier row.
    */
   public int[] rowsByEnd() {
     return NodeOrder.of(rows.length, row -> -end(rows[row]), row -> start(rows[row]));

@@ -1,14 +1,14 @@
 /**
- * A trace as a tree: from spans in any order, some missing, to rows in display order and the
- * skeleton that a waterfall is drawn from.
+ * Turns the unordered and possibly incomplete spans of a trace into a tree, rows in display order,
+ * and the skeleton for drawing a waterfall.
  *
- * <p>Starting points: {@link io.heliograph.tracestore.tree.SpanTable} takes the spans, {@link
- * io.heliograph.tracestore.tree.SpanParents} says whose child each is, {@link
- * io.heliograph.tracestore.tree.TraceTree} orders them, {@link
- * io.heliograph.tracestore.tree.TraceSkeleton} writes the bytes of docs/format/trace-skeleton.md.
- * Nothing here recurses: a trace may be as deep as it is long.
+ * <p>Entry points: {@link io.heliograph.tracestore.tree.SpanTable} holds the spans, {@link
+ * io.heliograph.tracestore.tree.SpanParents} resolves their parents, {@link
+ * io.heliograph.tracestore.tree.TraceTree} orders them, and {@link
+ * io.heliograph.tracestore.tree.TraceSkeleton} writes the format of docs/format/trace-skeleton.md.
+ * No code here is recursive, because a trace's depth may equal its span count.
  *
- * <p>Everything belongs to the thread of one read.
+ * <p>All objects are confined to the reading thread.
  */
 @NullMarked
 package io.heliograph.tracestore.tree;
