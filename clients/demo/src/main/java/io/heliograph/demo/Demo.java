@@ -38,7 +38,7 @@ public final class Demo implements Callable<Integer> {
   private static final Duration READY_PATIENCE = Duration.ofSeconds(60);
   private static final long STOP_SECONDS_MAX = 20;
 
-  /** The SDK's own logger: the demo says itself, once, when the endpoint refuses. */
+  /** The SDK's logger. It is turned off because the demo reports export failures itself, once. */
   private static final Logger SDK_LOGGER = Logger.getLogger("io.opentelemetry");
 
   @Spec private @Nullable CommandSpec spec;
@@ -111,7 +111,7 @@ public final class Demo implements Callable<Integer> {
       description = "print this when the URL to wait for has answered")
   private @Nullable String announcement;
 
-  @SuppressWarnings("unused") // picocli acts on it
+  @SuppressWarnings("unused") // read by picocli
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -125,7 +125,7 @@ public final class Demo implements Callable<Integer> {
     System.exit(new CommandLine(new Demo()).execute(args));
   }
 
-  /** Runs the demo; answers the exit status. */
+  /** Runs the demo and returns the exit status. */
   @Override
   public Integer call() throws InterruptedException {
     CommandSpec command = spec();
@@ -191,7 +191,7 @@ public final class Demo implements Callable<Integer> {
     out.flush();
   }
 
-  /** Asks the load to end, and lets it send what it has before the process goes. */
+  /** Stops the load and waits for it to flush its telemetry before the process exits. */
   private static void stop(Load load, CountDownLatch ended) {
     load.stop();
     try {

@@ -1,6 +1,6 @@
 package io.heliograph.demo;
 
-/** The endpoint has not taken anything for so long that going on makes no sense. */
+/** Thrown when exports have failed for so long that the demo gives up. */
 final class EndpointRefusedException extends Exception {
   private static final long serialVersionUID = 1;
 

@@ -13,18 +13,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * The trading system's past until now, without a fault: simulated as fast as the endpoint takes it.
- * There is telemetry of a part of its traces, and they say of which.
+ * Backfills the trading system's history up to now, without faults, as fast as the endpoint accepts
+ * it. Only a sample of the traces is simulated, and their trace state records the sampling
+ * threshold.
  *
  * <p>Run by one thread.
  */
 final class History {
   private static final Duration STEP = Duration.ofSeconds(10);
 
-  /** How close to now it comes; what is under way then ends in this time. */
+  /** The backfill stops this long before now, which leaves time for in-flight work to finish. */
   private static final Duration REST = Duration.ofSeconds(1);
 
-  /** Traces per second that are simulated at most, of however many there would be. */
+  /** The maximum rate of simulated traces, regardless of the nominal rate. */
   private static final double SIMULATED_PER_SECOND_MAX = 0.4;
 
   private final URI endpoint;
@@ -33,8 +34,8 @@ final class History {
   private final LongSupplier unixNanos;
 
   /**
-   * @param tracesPerSecond at its end
-   * @param unixNanos what time it is
+   * @param tracesPerSecond the nominal rate at the end of the history
+   * @param unixNanos supplies the current time
    */
   History(URI endpoint, double tracesPerSecond, long seed, LongSupplier unixNanos) {
     this.endpoint = endpoint;
@@ -44,9 +45,9 @@ final class History {
   }
 
   /**
-   * Sends it, until now has come or it is told to stop.
+   * Sends the history until it reaches the present, is stopped, or an export fails.
    *
-   * @return spans sent
+   * @return the number of spans sent
    */
   long send(Duration length, BooleanSupplier isStopped) {
     long endUnixNanos = unixNanos.getAsLong();

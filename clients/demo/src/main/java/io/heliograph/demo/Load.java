@@ -16,8 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The trading system in real time, sending to the first endpoint until that fails, then to the
- * next.
+ * Runs the trading system in real time. Exports go to the first endpoint and fail over to the next.
  *
  * <p>Run by one thread; any thread may stop it.
  */
@@ -39,15 +38,15 @@ final class Load {
     this.scenarios = scenarios;
   }
 
-  /** Makes {@link #run} end soon. */
+  /** Makes {@link #run} return soon. */
   void stop() {
     isStopped = true;
   }
 
   /**
-   * Sends the time before, unless it is stopped.
+   * Backfills history of the given length, unless stopped earlier.
    *
-   * @return spans sent
+   * @return the number of spans sent
    */
   long sendHistory(Duration length) {
     return new History(endpoints.getFirst(), tracesPerSecond, ~seed, () -> unixNanos(Instant.now()))
@@ -55,7 +54,7 @@ final class Load {
   }
 
   /**
-   * Runs until it is stopped or the time is over, then ends what is under way and sends the rest.
+   * Runs until stopped or until the duration has elapsed, then drains in-flight work and flushes.
    */
   void run(Duration duration) throws EndpointRefusedException {
     long startUnixNanos = unixNanos(Instant.now());
@@ -68,7 +67,7 @@ final class Load {
 
       TradingSystem system =
           TradingSystem.start(platform, scenarios, Demand.all(tracesPerSecond, startUnixNanos));
-      system.advance(Duration.ZERO); // starting the SDKs took time, which is not the load's
+      system.advance(Duration.ZERO); // exclude the SDKs' startup time from the duration
       long endUnixNanos = simulation.clock().now() + duration.toNanos();
       while (!isStopped && simulation.clock().now() < endUnixNanos) {
         system.advance(STEP);

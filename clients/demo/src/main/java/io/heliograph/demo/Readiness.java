@@ -8,14 +8,14 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Waits for a server to say that it is ready. */
+/** Waits for a server to report that it is ready. */
 final class Readiness {
   private static final Duration INTERVAL = Duration.ofMillis(100);
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private Readiness() {}
 
-  /** Whether the URL answers 200 before the patience is over. */
+  /** Returns whether the URL responds with status 200 before the timeout. */
   static boolean await(URI url, Duration patience) throws InterruptedException {
     long startNanoTime = System.nanoTime();
     try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {

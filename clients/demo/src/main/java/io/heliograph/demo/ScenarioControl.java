@@ -9,8 +9,8 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Switches scenarios by HTTP: {@code POST /fault/on}, {@code POST /fault/off}, and {@code GET
- * /fault} for how it stands; {@code /burst} likewise.
+ * Toggles scenarios over HTTP with {@code POST /fault/on} and {@code POST /fault/off}. {@code GET
+ * /fault} returns the current state. {@code /burst} works the same way.
  *
  * <p>Thread-safe.
  */
@@ -38,7 +38,7 @@ final class ScenarioControl implements AutoCloseable {
     return "/" + scenario.name();
   }
 
-  /** How a scenario stands and how to change that. */
+  /** Returns a scenario's state and the command that toggles it. */
   String describe(Scenario scenario) {
     return "%s; curl -X POST http://%s:%d%s/%s turns it %s"
         .formatted(

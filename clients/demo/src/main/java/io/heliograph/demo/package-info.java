@@ -1,10 +1,10 @@
 /**
- * The demo: a small trading system, simulated in one process and instrumented with the
- * OpenTelemetry Java SDK, that sends its telemetry over OTLP.
+ * The demo: a small trading system that is simulated in one process, instrumented with the
+ * OpenTelemetry Java SDK, and exports its telemetry over OTLP.
  *
- * <p>Start at {@link io.heliograph.demo.Demo}; {@code simulation} is the time it runs in, {@code
- * telemetry} the SDK of each service, {@code platform} what the services run on and {@code trading}
- * what they do.
+ * <p>Start with {@link io.heliograph.demo.Demo}. The package {@code simulation} provides simulated
+ * time, {@code telemetry} each service's SDK, {@code platform} the infrastructure, and {@code
+ * trading} the business logic.
  */
 @NullMarked
 package io.heliograph.demo;

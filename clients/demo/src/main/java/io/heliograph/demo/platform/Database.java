@@ -10,8 +10,8 @@ import io.opentelemetry.api.trace.SpanKind;
 import java.util.List;
 
 /**
- * A PostgreSQL database through the connection pool of one service. Who holds a connection for long
- * makes the others wait.
+ * A PostgreSQL database, accessed through one service's connection pool. Callers wait while all
+ * connections are in use.
  *
  * <p>Confined to the simulation.
  */
@@ -43,7 +43,7 @@ public final class Database {
     connected(() -> send(statement));
   }
 
-  /** Executes statements that take effect together or, when one of them fails, not at all. */
+  /** Executes statements in one transaction, and rolls back if any of them fails. */
   public void transaction(List<Statement> statements) {
     connected(() -> {
       send(BEGIN);

@@ -5,11 +5,11 @@ import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLTransientConnectionException;
 
-/** PostgreSQL refused or failed a statement; the cause is the driver's exception. */
+/** Thrown when a PostgreSQL statement is rejected or fails. The cause is the driver's exception. */
 public final class DatabaseException extends OperationFailedException {
   private static final long serialVersionUID = 1;
 
-  /** SQLSTATE: two concurrent transactions could not be put in an order. */
+  /** The SQLSTATE for a serialization conflict between concurrent transactions. */
   public static final String SERIALIZATION_FAILURE = "40001";
 
   static final String CONNECTION_FAILURE = "08001";
@@ -30,7 +30,7 @@ public final class DatabaseException extends OperationFailedException {
     return new DatabaseException(sqlState, cause);
   }
 
-  /** Whether the same transaction may succeed when it is tried again. */
+  /** Returns whether a retry of the transaction may succeed. */
   public boolean isRetriable() {
     return errorType().equals(SERIALIZATION_FAILURE);
   }

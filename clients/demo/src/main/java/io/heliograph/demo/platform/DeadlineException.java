@@ -2,7 +2,7 @@ package io.heliograph.demo.platform;
 
 import java.util.concurrent.TimeoutException;
 
-/** The other side did not answer in time. */
+/** Thrown when a remote call times out. */
 public final class DeadlineException extends OperationFailedException {
   private static final long serialVersionUID = 1;
 

@@ -9,11 +9,10 @@ import io.opentelemetry.api.metrics.ObservableDoubleMeasurement;
 import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 
 /**
- * The Java runtime of a service instance as its metrics show it: a heap that fills and is
- * collected, some processor time, some threads. All but the collector's pauses are functions of the
- * simulated time.
+ * Simulates the JVM metrics of a service instance: heap usage, garbage collection, CPU time and
+ * threads. All values except GC pauses are functions of the simulated time.
  *
- * <p>Thread-safe: metric readers observe it.
+ * <p>Thread-safe, because metric readers observe it.
  */
 final class Jvm {
   private static final long MIB = 1 << 20;

@@ -8,7 +8,7 @@ import java.util.Map;
  * <p>Immutable.
  *
  * @param headers the producer's trace context
- * @param offset its place in the partition
+ * @param offset the record's offset in the partition
  */
 record Message<T>(Map<String, String> headers, String key, int partition, long offset, T payload) {
   Message {

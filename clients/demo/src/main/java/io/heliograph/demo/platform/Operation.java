@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work that a service does inside a span. The span ends with the work; when the work fails, the
- * span has the error, and the exception itself where it is seen first.
+ * Work that a service does inside a span. The span ends with the work. If the work fails, the span
+ * gets an error status, and the innermost failing span also records the exception.
  *
  * <p>Confined to the simulation.
  */
@@ -32,7 +32,7 @@ public final class Operation {
     return this;
   }
 
-  /** Begins a trace, whatever the current context is. */
+  /** Starts a new trace, ignoring the current context. */
   public Operation root() {
     builder.setNoParent();
     return this;
@@ -53,7 +53,7 @@ public final class Operation {
     return this;
   }
 
-  /** Work that only takes time. */
+  /** Runs an operation that only consumes time. */
   public void take(Latency latency) {
     run(() -> service.work(latency));
   }

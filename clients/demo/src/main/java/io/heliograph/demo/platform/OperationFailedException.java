@@ -2,7 +2,7 @@ package io.heliograph.demo.platform;
 
 import org.jspecify.annotations.Nullable;
 
-/** An operation that failed in a way that happens in production. */
+/** A simulated failure of a kind that occurs in production. */
 public abstract sealed class OperationFailedException extends RuntimeException
     permits DatabaseException, DeadlineException, RemoteCallException {
   private static final long serialVersionUID = 1;
@@ -15,20 +15,20 @@ public abstract sealed class OperationFailedException extends RuntimeException
     this.errorType = errorType;
   }
 
-  /** The value of {@code error.type}: few distinct ones. */
+  /** Returns the low-cardinality value for {@code error.type}. */
   public final String errorType() {
     return errorType;
   }
 
-  /** The message as one line of a span's status. */
+  /** Returns the message for the span status. */
   final String summary() {
     return String.valueOf(getMessage());
   }
 
-  /** The gRPC status that a caller over the network gets. */
+  /** Returns the gRPC status that a remote caller receives. */
   abstract String rpcStatus();
 
-  /** True once: an exception that passes through several spans is recorded by the innermost. */
+  /** Returns true on the first call only, so that only the innermost span records the exception. */
   final boolean markRecorded() {
     boolean isFirst = !isRecorded;
     isRecorded = true;

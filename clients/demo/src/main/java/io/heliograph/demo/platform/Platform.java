@@ -27,7 +27,7 @@ public final class Platform implements AutoCloseable {
   private final List<Telemetry> telemetries = new ArrayList<>();
 
   /**
-   * @param share the part of all traces that is simulated
+   * @param share the fraction of traces to simulate
    */
   public Platform(Simulation simulation, Destination destination, long seed, double share) {
     this.simulation = simulation;
@@ -48,12 +48,12 @@ public final class Platform implements AutoCloseable {
     return simulation;
   }
 
-  /** A random stream of the caller's own. */
+  /** Returns an independent random stream for the caller. */
   public SplittableRandom random() {
     return random.split();
   }
 
-  /** Sends what is still unsent, within a few seconds. */
+  /** Flushes pending telemetry, waiting at most a few seconds. */
   @Override
   public void close() {
     ExecutorService closers = Executors.newVirtualThreadPerTaskExecutor();

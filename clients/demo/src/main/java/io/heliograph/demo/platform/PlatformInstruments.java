@@ -7,8 +7,8 @@ import io.opentelemetry.api.metrics.Meter;
 import java.util.List;
 
 /**
- * The instruments that every service has, whatever it does: named and bounded by the semantic
- * conventions, durations in seconds.
+ * The instruments that all services have, with names and bucket boundaries based on the semantic
+ * conventions. Durations are in seconds.
  *
  * <p>Thread-safe.
  */

@@ -6,7 +6,7 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.trace.SpanKind;
 
 /**
- * A Redis server as one service sees it.
+ * One service's client for a simulated Redis server.
  *
  * <p>Confined to the simulation.
  */
@@ -26,7 +26,7 @@ public final class Redis {
   /**
    * Executes a command such as {@code HGETALL} on a key.
    *
-   * @throws DeadlineException when the server does not answer
+   * @throws DeadlineException if the command times out
    */
   public void execute(String command, String key) {
     client

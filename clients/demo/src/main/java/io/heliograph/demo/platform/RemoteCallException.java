@@ -1,6 +1,6 @@
 package io.heliograph.demo.platform;
 
-/** A gRPC call that was answered with an error status: what the caller knows of the failure. */
+/** Thrown in the caller when a gRPC call returns an error status. */
 public final class RemoteCallException extends OperationFailedException {
   private static final long serialVersionUID = 1;
 

@@ -8,7 +8,7 @@ import io.opentelemetry.api.trace.SpanKind;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** gRPC between two services: a client span here, a server span there, headers in between. */
+/** Simulates a gRPC call: a client span, a server span, and context propagation through headers. */
 public final class Rpc {
   private static final Latency NETWORK = Latency.ofMicros(70).withStalls(0.002, 30);
   private static final long PORT = 50_051;
@@ -17,7 +17,7 @@ public final class Rpc {
   private Rpc() {}
 
   /**
-   * Calls {@code method} (service name, slash, method) of {@code callee} and answers its reply.
+   * Calls {@code method} (service name, slash, method) of {@code callee} and returns the reply.
    *
    * @throws RemoteCallException when the handler fails
    */

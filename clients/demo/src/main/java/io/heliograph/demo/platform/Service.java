@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One running instance of a service: its telemetry, and how it spends time.
+ * A running service instance, with its telemetry and its simulated work.
  *
  * <p>Confined to the simulation.
  */
@@ -64,12 +64,12 @@ public final class Service {
     return instruments;
   }
 
-  /** A piece of work that becomes a span, a child of the current one unless it says otherwise. */
+  /** Creates an operation. By default, its span is a child of the current span. */
   public Operation operation(String name) {
     return new Operation(this, telemetry.tracer().spanBuilder(name));
   }
 
-  /** Spends time on the current thread. */
+  /** Consumes simulated time on the current thread. */
   public void work(Latency latency) {
     simulation.pause(latency.sampleNanos(random));
   }
@@ -90,7 +90,7 @@ public final class Service {
         });
   }
 
-  /** A log record at the current time, in the current trace context; the caller emits it. */
+  /** Builds a log record with the current time and trace context. The caller must emit it. */
   public LogRecordBuilder log(Severity severity, String body) {
     return telemetry
         .logger()
@@ -106,7 +106,7 @@ public final class Service {
     return (simulation.clock().now() - startUnixNanos) / 1e9;
   }
 
-  /** The current trace context as the headers of a request or message. */
+  /** Returns the current trace context as request or message headers. */
   Map<String, String> headers() {
     Map<String, String> headers = new HashMap<>();
     telemetry.propagator().inject(Context.current(), headers, Service::setHeader);
@@ -119,7 +119,7 @@ public final class Service {
     }
   }
 
-  /** The remote trace context that the headers carry. */
+  /** Extracts the remote trace context from headers. */
   Context context(Map<String, String> headers) {
     return telemetry.propagator().extract(Context.root(), headers, HEADERS);
   }

@@ -3,12 +3,11 @@ package io.heliograph.demo.platform;
 import io.heliograph.demo.simulation.Latency;
 
 /**
- * A SQL statement: what it says, how long it takes and how it may fail.
+ * A SQL statement with its latency and failure behaviour.
  *
  * <p>Immutable.
  *
- * @param failureChance the part of its executions that fail, with {@code sqlState} and {@code
- *     failureMessage}
+ * @param failureChance the probability that an execution fails with {@code failure}
  */
 public record Statement(
     String operation,
@@ -22,10 +21,10 @@ public record Statement(
           DatabaseException.QUERY_CANCELED, "ERROR: canceling statement due to statement timeout");
   private static final double CANCELED_CHANCE = 0.001;
 
-  /** What PostgreSQL answers to a statement that fails. */
+  /** The error that PostgreSQL returns for a failed statement. */
   public record Failure(String sqlState, String message) {}
 
-  /** A statement that hardly ever fails. */
+  /** Creates a statement that rarely fails. */
   public static Statement of(String operation, String table, String text, Latency latency) {
     return new Statement(operation, table, text, latency, CANCELED_CHANCE, CANCELED);
   }

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer group of a topic: one partition's messages are handled one after the other.
+ * A consumer group of a topic. Each partition's messages are processed sequentially.
  *
- * <p>Confined to the simulation; metric readers observe the lag.
+ * <p>Confined to the simulation, except that metric readers observe the lag.
  */
 public final class Subscription<T> {
   private static final Latency FETCH = Latency.ofMicros(350).withSigma(0.5);
@@ -28,7 +28,7 @@ public final class Subscription<T> {
   private final AtomicLong lag = new AtomicLong();
   private volatile @Nullable Member<T> member;
 
-  /** The service instance that handles the group's messages now. */
+  /** The service instance that currently processes the group's messages. */
   private record Member<T>(Service service, Consumer<T> handler) {}
 
   Subscription(Topic<T> topic, String group, int partitions, Simulation simulation) {
@@ -41,7 +41,7 @@ public final class Subscription<T> {
     }
   }
 
-  /** Makes another service instance the one that handles what is delivered from now on. */
+  /** Assigns all future messages to another service instance. */
   public void handOver(Service service, Consumer<T> handler) {
     member = new Member<>(service, handler);
     Attributes attributes =

@@ -31,7 +31,7 @@ public final class Topic<T> {
     return name;
   }
 
-  /** Adds a consumer group, whose messages {@code member} handles. */
+  /** Adds a consumer group with {@code member} as its consumer. */
   public Subscription<T> subscribe(String group, Service member, Consumer<T> handler) {
     Subscription<T> subscription =
         new Subscription<>(this, group, nextOffsets.length, member.simulation());
@@ -40,7 +40,7 @@ public final class Topic<T> {
     return subscription;
   }
 
-  /** Sends a message and waits until the brokers have it. */
+  /** Sends a message and waits for the brokers' acknowledgement. */
   public void publish(Service producer, String key, T payload) {
     int partition = Math.floorMod(key.hashCode(), nextOffsets.length);
     producer

@@ -8,7 +8,7 @@ import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanKind;
 
 /**
- * A customer's HTTP endpoint: far away, and not always there.
+ * A customer's HTTP endpoint, which is slow and sometimes times out.
  *
  * <p>Confined to the simulation.
  */
@@ -29,7 +29,7 @@ public final class Webhook {
   /**
    * Posts to a path.
    *
-   * @throws DeadlineException when nothing comes back in time
+   * @throws DeadlineException if the request times out
    */
   public void post(String path) {
     client

@@ -1,9 +1,9 @@
 /**
- * What the simulated services run on: their instances, gRPC calls between them, Kafka topics,
- * PostgreSQL and Redis as their clients see them. All of it is instrumented by the semantic
- * conventions; trace context crosses a service's border in headers only.
+ * The simulated infrastructure: service instances, gRPC calls, Kafka topics, and PostgreSQL and
+ * Redis clients. Instrumentation follows the semantic conventions. Trace context propagates between
+ * services only through headers.
  *
- * <p>Start at {@link io.heliograph.demo.platform.Platform} and {@link
+ * <p>Start with {@link io.heliograph.demo.platform.Platform} and {@link
  * io.heliograph.demo.platform.Service}. Confined to the simulation, except that metric readers call
  * the observable instruments' callbacks.
  */

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * A log-normal distribution of durations with a few stalls: what calls between machines look like.
+ * A log-normal latency distribution with occasional stalls, typical of network calls.
  *
  * <p>Immutable.
  *
- * @param medianNanos half of the durations are shorter, stalls aside
- * @param sigma the standard deviation of the logarithm; 0.3 is steady, 1 is wild
- * @param stallChance the part of the durations that are {@code stallFactor} times as long
+ * @param medianNanos the median, excluding stalls
+ * @param sigma the standard deviation of the logarithm; 0.3 is steady and 1 is highly variable
+ * @param stallChance the probability that a duration is multiplied by about {@code stallFactor}
  */
 public record Latency(long medianNanos, double sigma, double stallChance, double stallFactor) {
   private static final double USUAL_SIGMA = 0.35;

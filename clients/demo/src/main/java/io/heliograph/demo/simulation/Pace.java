@@ -1,15 +1,15 @@
 package io.heliograph.demo.simulation;
 
-/** How simulated time passes: as fast as the machine can, or beside the clock on the wall. */
+/** Controls how fast simulated time passes: as fast as possible, or in real time. */
 @FunctionalInterface
 public interface Pace {
   /**
-   * Waits until simulated time may become {@code unixNanos}, and answers what it becomes: that
-   * time, or a later one when the simulation has fallen behind and must catch up.
+   * Waits until simulated time may advance to {@code unixNanos}, and returns the new time. The
+   * result is later than requested if the simulation has fallen behind and must catch up.
    */
   long reach(long unixNanos);
 
-  /** Never waits: a simulated hour takes as long as computing it. */
+  /** Returns a pace that never waits. */
   static Pace immediate() {
     return unixNanos -> unixNanos;
   }

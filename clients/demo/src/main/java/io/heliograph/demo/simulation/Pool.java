@@ -5,8 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Things of which there are only so many (connections, worker threads), handed out in the order of
- * asking.
+ * A fixed-size pool of resources, such as connections or worker threads, granted in FIFO order.
  *
  * <p>Confined to the simulation; the counts may be read by any thread.
  */
@@ -24,7 +23,7 @@ public final class Pool {
     this.waitingMax = waitingMax;
   }
 
-  /** Takes one, waiting for it if necessary; false when too many wait already. */
+  /** Acquires a resource, waiting if necessary. Returns false if the wait queue is full. */
   public boolean acquire() {
     if (used.get() < size) {
       used.incrementAndGet();
@@ -40,7 +39,7 @@ public final class Pool {
     return true;
   }
 
-  /** Gives one back: to the process that has waited longest, if any does. */
+  /** Releases a resource and passes it to the longest-waiting process, if any. */
   public void release() {
     Turn next = waiters.poll();
     if (next == null) {

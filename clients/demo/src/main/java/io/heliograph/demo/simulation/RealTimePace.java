@@ -4,23 +4,23 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps simulated time beside real time: ahead by no more than a timer's granularity, and behind by
- * no more than the time of a scheduling hiccup.
+ * Keeps simulated time in step with real time: at most a timer tick ahead, and at most a short
+ * scheduling delay behind.
  *
  * <p>Thread-safe.
  */
 public final class RealTimePace implements Pace {
-  /** Sleeping for less than this costs more than it is worth. */
+  /** Shorter sleeps are not worth their overhead. */
   private static final long AHEAD_NANOS_MAX = 1_000_000;
 
-  /** Beyond this (an overloaded or suspended machine) time is skipped, not replayed in haste. */
+  /** A larger lag, as on an overloaded or suspended machine, is skipped rather than caught up. */
   private static final long BEHIND_NANOS_MAX = 500_000_000;
 
   private final long startUnixNanos;
   private final long startNanoTime;
   private final LongSupplier nanoTime;
 
-  /** The start of simulated time is now, as {@code nanoTime} tells it. */
+  /** Aligns the start of simulated time with the current value of {@code nanoTime}. */
   public RealTimePace(long startUnixNanos, LongSupplier nanoTime) {
     this.startUnixNanos = startUnixNanos;
     this.nanoTime = nanoTime;

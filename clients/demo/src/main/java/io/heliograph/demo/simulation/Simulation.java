@@ -5,19 +5,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A discrete-event simulation whose processes are virtual threads: each reads as straight-line code
- * and waits with {@link #pause}. The same code gives the same order of events at any pace.
+ * A discrete-event simulation whose processes are virtual threads. Each process is sequential code
+ * that waits with {@link #pause}. The order of events is the same at any pace.
  *
- * <p>Confined to its processes, of which one runs at a time; the thread that calls {@link #advance}
- * is one of them.
+ * <p>Confined to its processes, of which only one runs at a time. The thread that calls {@link
+ * #advance} counts as a process.
  */
 public final class Simulation {
   /*
-   * The right to run is a baton. Whoever holds it may touch the simulation's state; it is handed on
-   * only in passOn(), to the earliest turn in the queue, after the clock was set to that turn's
-   * time. A process that pauses queues a turn for itself before it hands the baton on. When no
-   * other turn is due sooner it keeps the baton and just moves the clock, which is the usual case
-   * and costs no thread switch.
+   * Only the running process may access the simulation's state. Control changes hands only in
+   * passOn(), which advances the clock to the earliest queued turn and grants that turn. A process
+   * that pauses queues a turn for itself first. If no other turn is due earlier, the process only
+   * advances the clock and keeps running. This is the common case and needs no thread switch.
    */
 
   private final Pace pace;
@@ -36,7 +35,7 @@ public final class Simulation {
     return clock;
   }
 
-  /** How many processes have been started and have not ended, those in the background aside. */
+  /** Returns the number of unfinished processes, excluding background processes. */
   public int processCount() {
     return processCount;
   }
@@ -57,7 +56,7 @@ public final class Simulation {
   /**
    * Like {@link #pause}, for the thread that runs the simulation.
    *
-   * @throws IllegalStateException when a process has failed: a bug in the simulated code
+   * @throws IllegalStateException if a process has failed, which indicates a bug in the simulated code
    */
   public void advance(long nanos) {
     pause(nanos);
@@ -66,7 +65,7 @@ public final class Simulation {
     }
   }
 
-  /** Starts a process that nobody waits for; it runs as soon as the caller waits or ends. */
+  /** Starts a process without a result. It runs as soon as the caller waits or ends. */
   public void start(String name, Runnable body) {
     processCount++;
     startInBackground(
@@ -80,13 +79,13 @@ public final class Simulation {
         });
   }
 
-  /** Like {@link #start}, for a process that goes on as long as the simulation. */
+  /** Like {@link #start}, for a process that runs as long as the simulation. */
   public void startInBackground(String name, Runnable body) {
     Thread thread = Thread.ofVirtual().name(name).unstarted(() -> run(body));
     schedule(new Turn(thread), clock.now());
   }
 
-  /** Starts a process for its result. */
+  /** Starts a process that returns a result. */
   public <T extends @Nullable Object> Task<T> fork(String name, Supplier<T> body) {
     Task<T> task = new Task<>(this);
     start(name, () -> task.run(body));

@@ -3,8 +3,8 @@ package io.heliograph.demo.simulation;
 import io.opentelemetry.sdk.common.Clock;
 
 /**
- * The clock of a simulation in unix nanoseconds. It stands still between two steps of the
- * simulation and never goes back, so every duration taken from it is exact.
+ * A simulation's clock, in Unix nanoseconds. It is monotonic and advances only between events, so
+ * measured durations are exact.
  *
  * <p>Thread-safe: written by the running process, read by any thread.
  */

@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process whose result another process waits for, once.
+ * A process with a result, which one other process may wait for.
  *
  * <p>Confined to the simulation.
  */
@@ -35,7 +35,7 @@ public final class Task<T extends @Nullable Object> {
     }
   }
 
-  /** Waits for the process to end; answers its result or throws what it threw. */
+  /** Waits for the process to end, then returns its result or rethrows its exception. */
   public T join() {
     if (outcome == null) {
       Turn mine = new Turn(Thread.currentThread());

@@ -3,7 +3,7 @@ package io.heliograph.demo.simulation;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A thread's place in the order of the simulation: it runs when the turn is granted.
+ * A thread's entry in the simulation's event queue. The thread runs when the turn is granted.
  *
  * <p>Granted by the running process, awaited by its owner.
  */
@@ -17,7 +17,7 @@ final class Turn implements Comparable<Turn> {
     this.owner = owner;
   }
 
-  /** Sets when this turn comes; of turns due at the same time the lowest number comes first. */
+  /** Sets the due time. Among turns with the same due time, the lowest number runs first. */
   void schedule(long dueUnixNanos, long number) {
     this.dueUnixNanos = dueUnixNanos;
     this.number = number;

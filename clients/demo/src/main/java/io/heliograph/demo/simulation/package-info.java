@@ -1,10 +1,10 @@
 /**
- * Simulated time: processes written as straight-line code that wait in it, and what they wait for.
+ * A discrete-event simulation: simulated time, sequential processes and resource pools.
  *
- * <p>Start at {@link io.heliograph.demo.simulation.Simulation}. Exactly one process runs at a time,
- * so nothing here or in the simulated services needs a lock; only {@link
- * io.heliograph.demo.simulation.SimulationClock} and the figures of a {@link
- * io.heliograph.demo.simulation.Pool} are read by other threads.
+ * <p>Start with {@link io.heliograph.demo.simulation.Simulation}. Exactly one process runs at a
+ * time, so neither this package nor the simulated services need locks. Other threads read only
+ * {@link io.heliograph.demo.simulation.SimulationClock} and the counts of a {@link
+ * io.heliograph.demo.simulation.Pool}.
  */
 @NullMarked
 package io.heliograph.demo.simulation;

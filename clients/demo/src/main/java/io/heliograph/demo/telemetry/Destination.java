@@ -6,14 +6,14 @@ import io.opentelemetry.sdk.trace.SpanProcessor;
 import java.util.Optional;
 
 /**
- * Where the telemetry of the services goes. Each call makes a new pipeline for one service, which
- * closes it.
+ * The destination of the services' telemetry. Each method creates a new pipeline for one service,
+ * which must close it.
  */
 public interface Destination {
   SpanProcessor spans();
 
   LogRecordProcessor logRecords();
 
-  /** None if metrics are not wanted. */
+  /** Returns empty if metrics are not exported. */
   Optional<MetricReader> metrics();
 }

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices when an endpoint accepts nothing any more.
+ * Detects when all exports keep failing.
  *
  * <p>Thread-safe.
  */
@@ -17,14 +17,14 @@ public final class ExportWatch {
   private final Object lock = new Object();
   private @Nullable Refusal refusal; // guarded by lock
 
-  /** Nothing has been accepted since {@code sinceNanoTime}; {@code reason} is the latest one. */
+  /** All exports since {@code sinceNanoTime} have failed, most recently with {@code reason}. */
   private record Refusal(long sinceNanoTime, String reason) {}
 
   public ExportWatch(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }
 
-  /** Learns from the outcome of an export. */
+  /** Records the outcome of an export when it completes. */
   CompletableResultCode observe(CompletableResultCode export) {
     return export.whenComplete(() -> {
       if (export.isSuccess()) {
@@ -60,7 +60,7 @@ public final class ExportWatch {
     return failure.toString();
   }
 
-  /** Why exports fail, if they have all failed for at least {@code patience}. */
+  /** Returns the latest error if all exports have failed for at least {@code patience}. */
   public Optional<String> refusedFor(Duration patience) {
     synchronized (lock) {
       Refusal current = refusal;

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Exporters of one signal to several endpoints. One is used until an export fails; that batch and
- * the later ones go to the next. Thread-safe.
+ * One signal's exporters for several endpoints. The current exporter is used until an export fails;
+ * that batch and later batches then go to the next exporter. Thread-safe.
  */
 final class Failover<E> {
   private final List<E> exporters;
@@ -21,7 +21,7 @@ final class Failover<E> {
     return exporters.get(current.get());
   }
 
-  /** Fails, as the last one did, when each exporter has been tried once. */
+  /** Tries each exporter at most once. If all fail, the result has the last exporter's error. */
   CompletableResultCode export(Function<E, CompletableResultCode> export) {
     CompletableResultCode outcome = new CompletableResultCode();
     attempt(export, current.get(), exporters.size(), outcome);

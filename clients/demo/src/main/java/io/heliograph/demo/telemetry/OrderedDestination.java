@@ -23,10 +23,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends spans and log records of all services in the order in which they came, as fast as one
- * OTLP/HTTP endpoint takes them: while a batch is on its way, the next one gathers, and then
- * whoever adds to that waits. Metrics are left out. Nothing is compressed, which would take
- * longest.
+ * Exports the spans and log records of all services in order, as fast as one OTLP/HTTP endpoint
+ * accepts them. One batch is in flight while the next fills; the producer blocks when that batch is
+ * full. Metrics are not exported. Compression is off, because it would be the bottleneck.
  *
  * <p>Confined to the simulation.
  */
@@ -58,12 +57,12 @@ public final class OrderedDestination implements Destination, AutoCloseable {
             .build();
   }
 
-  /** Whether a batch was not taken; then no more is sent. */
+  /** Returns whether an export has failed. Nothing is sent after a failure. */
   public boolean isRefused() {
     return isRefused;
   }
 
-  /** Spans that came so far. */
+  /** Returns the number of spans added so far. */
   public long spanCount() {
     return spanCount;
   }
@@ -120,7 +119,7 @@ public final class OrderedDestination implements Destination, AutoCloseable {
     isRefused |= !underWay.join(ANSWER_SECONDS_MAX, TimeUnit.SECONDS).isSuccess();
   }
 
-  /** Sends the rest and closes the connection. */
+  /** Flushes pending data and closes the connection. */
   @Override
   public void close() {
     sendSpans();

@@ -22,8 +22,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends everything to one of some OTLP/HTTP endpoints as protobuf with gzip, in batches, a second
- * or so after it happened.
+ * Exports all signals over OTLP/HTTP as gzip-compressed protobuf, with failover between endpoints.
+ * Spans and log records are batched for about a second.
  *
  * <p>Thread-safe.
  */
@@ -35,7 +35,7 @@ public final class OtlpDestination implements Destination, AutoCloseable {
   /** Holds the spans of a reconciliation trace, all of which end within a few seconds. */
   private static final int QUEUE_SIZE = 16_384;
 
-  /** Threads for the requests under way: at most one per service and signal. */
+  /** Threads for in-flight requests: at most one per service and signal. */
   private final ExecutorService requests = Executors.newVirtualThreadPerTaskExecutor();
 
   private final Failover<SpanExporter> spans;
@@ -101,7 +101,7 @@ public final class OtlpDestination implements Destination, AutoCloseable {
             .build());
   }
 
-  /** Closes the connections; the SDKs that use them must have been closed before. */
+  /** Closes the connections. The SDKs that use them must be closed first. */
   @Override
   public void close() {
     CompletableResultCode.ofAll(

@@ -15,16 +15,18 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Trace and span IDs from a seeded stream, so that a run can be repeated exactly. They are those of
- * a part of all traces, chosen as OpenTelemetry's probability sampling does: the last 56 bits of a
- * trace ID are not below a threshold, which every span has in its trace state.
+ * Generates trace and span IDs from a seeded stream, so that a run is reproducible. The IDs
+ * represent a sample of all traces, as in OpenTelemetry's probability sampling: the last 56 bits of
+ * each trace ID are at least a threshold, which every span carries in its trace state.
  *
  * <p>Confined to the simulation.
  */
 public final class SampledTraces implements IdGenerator, Sampler {
   private static final int RANDOM_BITS = 56;
 
-  /** Bits of the threshold that are told; the others are 0. */
+  /**
+   * The number of high bits of the threshold that the trace state encodes. The other bits are 0.
+   */
   private static final int TOLD_BITS = 16;
 
   private final RandomGenerator random;
@@ -32,7 +34,7 @@ public final class SampledTraces implements IdGenerator, Sampler {
   private final TraceState state;
 
   /**
-   * @param share the part of all traces that these are, above 0, to 1
+   * @param share the sampling probability, greater than 0 and at most 1
    */
   public SampledTraces(RandomGenerator random, double share) {
     this.random = random;

@@ -4,11 +4,11 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.sdk.resources.Resource;
 
 /**
- * Which instance of which service this is: what its resource says.
+ * Identifies a service instance and provides its resource attributes.
  *
  * <p>Immutable.
  *
- * @param instance distinguishes the instances of one service and version, from 0
+ * @param instance the zero-based index among the instances of one service and version
  */
 public record ServiceIdentity(String name, String version, int instance) {
   private static final String NAMESPACE = "trading";
@@ -19,7 +19,7 @@ public record ServiceIdentity(String name, String version, int instance) {
     return name + "-" + version.replace('.', '-') + "-" + instance;
   }
 
-  /** The machine it runs on; the instances of a service are spread over machines. */
+  /** Returns the host name. A service's instances are spread across hosts. */
   public String host() {
     return "ldn-trd-%02d".formatted(Math.floorMod(name.hashCode() + instance, 6) + 1);
   }

@@ -12,8 +12,8 @@ import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Collection;
 
 /**
- * Exporters that several SDKs use at once: a shutdown by one of them leaves the connection open for
- * the others, and the outcome of each export is watched.
+ * Wrappers that let several SDKs share exporters. A shutdown by one SDK leaves the connection open
+ * for the others. The outcome of each export is reported to the export watch.
  */
 final class SharedExporters {
   private SharedExporters() {}

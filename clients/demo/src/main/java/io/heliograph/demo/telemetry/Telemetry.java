@@ -93,7 +93,7 @@ public final class Telemetry implements AutoCloseable {
     return sdk.getPropagators().getTextMapPropagator();
   }
 
-  /** Sends what has not been sent yet; takes seconds when the destination does not answer. */
+  /** Flushes pending telemetry, which can take seconds if the destination does not respond. */
   @Override
   public void close() {
     sdk.close();

@@ -1,10 +1,10 @@
 /**
- * The OpenTelemetry SDK as the simulated services use it: one per service instance, each with its
- * own resource, all driven by the simulation's clock.
+ * The OpenTelemetry SDK setup of the simulated services: one SDK and resource per service instance,
+ * all using the simulation's clock.
  *
- * <p>Start at {@link io.heliograph.demo.telemetry.Telemetry}; {@link
- * io.heliograph.demo.telemetry.OtlpDestination} is where it goes. The SDK's own threads export; the
- * rest is called by the running process of the simulation.
+ * <p>Start with {@link io.heliograph.demo.telemetry.Telemetry}. {@link
+ * io.heliograph.demo.telemetry.OtlpDestination} exports the data on the SDK's own threads. All
+ * other code is called by the simulation's running process.
  */
 @NullMarked
 package io.heliograph.demo.telemetry;

@@ -3,26 +3,26 @@ package io.heliograph.demo.trading;
 import java.time.Duration;
 
 /**
- * How many traces begin each second outside bursts: most in the early afternoon, fewest at night.
+ * The rate of new traces outside bursts, which peaks in the early afternoon and is lowest at night.
  *
  * <p>Immutable.
  *
- * @param tracesPerSecond at {@code unixNanos}
- * @param share the part of the traces that there is telemetry of; only these are simulated
+ * @param tracesPerSecond the rate at {@code unixNanos}
+ * @param share the sampled fraction of traces; only sampled traces are simulated
  */
 public record Demand(double tracesPerSecond, long unixNanos, double share) {
   private static final double SWING = 0.3;
   private static final double DAY_NANOS = Duration.ofDays(1).toNanos();
   private static final double PEAK_NANOS = Duration.ofHours(14).toNanos();
 
-  /** All traces, as many as now. */
+  /** Creates an unsampled demand with the given current rate. */
   public static Demand all(double tracesPerSecond, long unixNanos) {
     return new Demand(tracesPerSecond, unixNanos, 1);
   }
 
   /**
-   * As many of them as may be simulated: one of two, four, eight and so on, so that each stands for
-   * a whole number.
+   * Creates a demand that is sampled to stay within the given rate. The sampling ratio is a power
+   * of two, so each simulated trace represents a whole number of traces.
    */
   public static Demand sample(
       double tracesPerSecond, long unixNanos, double simulatedPerSecondMax) {
@@ -33,7 +33,7 @@ public record Demand(double tracesPerSecond, long unixNanos, double share) {
     return new Demand(tracesPerSecond, unixNanos, share);
   }
 
-  /** Simulated traces per second at a time. */
+  /** Returns the simulated traces per second at the given time. */
   double at(long timeUnixNanos) {
     return tracesPerSecond * share * ofDay(timeUnixNanos) / ofDay(unixNanos);
   }

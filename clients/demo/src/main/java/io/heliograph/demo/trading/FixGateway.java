@@ -15,9 +15,9 @@ import io.opentelemetry.api.trace.SpanKind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The customers' FIX sessions: where an order, and its trace, begins. */
+/** Handles the customers' FIX sessions, where each order and its trace begin. */
 final class FixGateway {
-  /** When so much is in flight, the system is behind; new orders are turned away. */
+  /** Above this many in-flight processes, the system is overloaded and rejects new orders. */
   private static final int IN_FLIGHT_MAX = 2_000;
 
   private static final Latency DECODE = Latency.ofMicros(7);
@@ -140,7 +140,7 @@ final class FixGateway {
         .emit();
   }
 
-  /** Handles a list of orders that come as one message: a program trade. */
+  /** Handles a program trade: a list of orders in one message. */
   void receiveList(List<Order> list) {
     service
         .operation("NewOrderList")

@@ -15,9 +15,7 @@ import io.opentelemetry.api.trace.SpanContext;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Posts executions to the accounts in PostgreSQL, each in one transaction, tried again if need be.
- */
+/** Posts executions to the accounts in PostgreSQL, one transaction each, with retries. */
 final class Ledger {
   static final String SETTLE = "trading.ledger.v1.Ledger/Settle";
 
@@ -53,9 +51,9 @@ final class Ledger {
   private final DoubleCounter notional;
 
   /**
-   * A ledger of a release.
+   * Creates a ledger of the given release.
    *
-   * @param posted is told the context in which an execution was posted
+   * @param posted receives the span context of each posted execution
    */
   Ledger(Service service, LedgerRelease release, Consumer<SpanContext> posted) {
     this.service = service;
@@ -115,7 +113,7 @@ final class Ledger {
         .emit();
   }
 
-  /** Moves an account's positions in a symbol to the settled ones. */
+  /** Marks an account's positions in a symbol as settled. */
   void settle(String account, String symbol) {
     commit("settlement of %s/%s".formatted(account, symbol));
   }

@@ -19,7 +19,7 @@ enum LedgerRelease {
     return version;
   }
 
-  /** The part of the transactions that PostgreSQL cannot serialize. */
+  /** Returns the fraction of transactions that fail with a serialization conflict. */
   double collisionChance() {
     return collisionChance;
   }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Which release of the ledger does the work. A release's instance starts when it is rolled out
- * first, and takes the partitions over from the other one.
+ * Tracks the active ledger release. A release's instance starts at its first rollout. Each rollout
+ * moves the partitions to that instance.
  */
 final class LedgerRollout {
   private final Platform platform;
@@ -33,7 +33,7 @@ final class LedgerRollout {
     this.subscription = executions.subscribe("ledger", ledger.service(), ledger::post);
   }
 
-  /** The ledger that answers calls now. */
+  /** Returns the active ledger. */
   Ledger ledger() {
     return ledger(current);
   }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * What is traded and by whom: draws symbols (a few of them most of the time), accounts and orders.
+ * Generates random symbols, accounts and orders. A few symbols get most of the traffic.
  *
  * <p>Confined to the simulation.
  */
@@ -32,7 +32,7 @@ final class Market {
     return SYMBOLS.get((int) (skewed * SYMBOLS.size()));
   }
 
-  /** The account with a number, counted round and round. */
+  /** Returns the account with the given number, modulo the number of accounts. */
   static String account(int number) {
     return "ACC-%04d".formatted(1_000 + Math.floorMod(number, ACCOUNT_COUNT));
   }

@@ -114,7 +114,7 @@ final class MarketData {
     service.operation("feed.recover").with(Semconv.SYMBOL, symbol).take(RECOVERY);
   }
 
-  /** Says that a lot is about to happen. */
+  /** Logs the start of a burst. */
   void announceBurst(double factor) {
     service
         .log(

@@ -13,7 +13,7 @@ import io.opentelemetry.api.metrics.LongHistogram;
 import io.opentelemetry.api.metrics.LongUpDownCounter;
 import io.opentelemetry.api.trace.Span;
 
-/** Keeps the order books and fills orders: microseconds, one order at a time per symbol. */
+/** Maintains the order books and fills orders in microseconds, one order at a time per symbol. */
 final class MatchingEngine {
   private static final Latency MATCH = Latency.ofNanos(3_800).withSigma(0.3).withStalls(0.001, 400);
   private static final Latency UPDATE_BOOK = Latency.ofNanos(700);

@@ -8,7 +8,7 @@ package io.heliograph.demo.trading;
 record Order(
     String id, Request request, String account, Terms terms, String session, long sequenceNumber) {
 
-  /** What is to be traded. */
+  /** The terms of the trade. */
   record Terms(String symbol, Side side, long quantity, double price) {}
 
   String symbol() {

@@ -6,8 +6,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * What comes in from outside: orders and market data at random times, ten times as many during a
- * burst, which comes by itself for seconds or is switched on.
+ * Generates incoming orders and market data at random times. A burst multiplies the rate by ten.
+ * Bursts occur spontaneously for a few seconds, or can be switched on.
  *
  * <p>Confined to the simulation.
  */
@@ -57,7 +57,7 @@ final class OrderFlow {
     simulation.startInBackground("bursts", this::burst);
   }
 
-  /** Lets nothing more in. */
+  /** Stops generating new arrivals. */
   void stop() {
     isStopped = true;
   }

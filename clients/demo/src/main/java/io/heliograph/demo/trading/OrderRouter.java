@@ -10,7 +10,7 @@ import io.heliograph.demo.telemetry.Semconv;
 import io.opentelemetry.api.logs.Severity;
 import io.opentelemetry.api.trace.Span;
 
-/** Has an order checked, chooses where it goes and sends it there. */
+/** Runs the pre-trade checks on an order, then selects its route and sends it. */
 final class OrderRouter {
   static final String SUBMIT = "trading.router.v1.OrderRouter/Submit";
 
@@ -93,7 +93,7 @@ final class OrderRouter {
     Span.current().setAttribute(Semconv.VENUE, "XLON");
   }
 
-  /** Keeps the latest quote at hand. */
+  /** Simulates caching the latest quote. */
   void receive(Quote quote) {
     service.operation("quote.cache.update").with(Semconv.SYMBOL, quote.symbol()).take(UPDATE_CACHE);
   }

@@ -1,6 +1,6 @@
 package io.heliograph.demo.trading;
 
-/** What a customer asks for, with the FIX message that asks it. */
+/** The type of a customer request, with its FIX message type. */
 enum Request {
   NEW("D", "NewOrderSingle"),
   CANCEL("F", "OrderCancelRequest"),

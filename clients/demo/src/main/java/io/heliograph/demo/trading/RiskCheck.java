@@ -11,7 +11,7 @@ import io.opentelemetry.api.logs.Severity;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Applies the risk rules to an order: the cheap ones at once, the portfolio's on a worker. */
+/** Applies risk rules to an order: cheap rules inline, and the portfolio check on a worker. */
 final class RiskCheck {
   static final String EVALUATE = "trading.risk.v1.RiskService/Evaluate";
 

@@ -3,7 +3,7 @@ package io.heliograph.demo.trading;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The switch for something that can happen to the trading system while it runs.
+ * A scenario that can be switched on or off while the trading system runs.
  *
  * <p>Thread-safe.
  */
@@ -12,7 +12,7 @@ public final class Scenario {
   private final AtomicBoolean isOn;
 
   /**
-   * @param name one word, by which it is switched
+   * @param name a single word, used in the control URL
    */
   public Scenario(String name, boolean isOn) {
     this.name = name;

@@ -3,10 +3,10 @@ package io.heliograph.demo.trading;
 import java.util.List;
 
 /**
- * What can be switched while the system runs.
+ * The scenarios that can be switched at run time.
  *
- * @param fault while it is on, ledger 4.2.1 is rolled out, whose transactions collide
- * @param burst while it is on, ten times as much comes in as usual, and nothing else changes
+ * @param fault rolls out ledger 4.2.1, whose transactions conflict
+ * @param burst multiplies the incoming traffic by ten and changes nothing else
  */
 public record Scenarios(Scenario fault, Scenario burst) {
 

@@ -15,8 +15,8 @@ import java.util.Queue;
 import java.util.function.Supplier;
 
 /**
- * Settles what was posted, in batches: a trace of its own, linked to the traces of the orders. Now
- * and then it reconciles every account with every symbol, which makes thousands of spans.
+ * Settles posted executions in batches. Each batch is a separate trace, linked to the orders'
+ * traces. A periodic reconciliation of every account and symbol produces thousands of spans.
  */
 final class Settlement {
   private static final int LINKS_MAX = 64;
@@ -40,7 +40,7 @@ final class Settlement {
         service.meter().counterBuilder("trading.settled.accounts").setUnit("{account}").build();
   }
 
-  /** Notes where an execution was posted; of too many the oldest are forgotten. */
+  /** Records a posted execution's span context. If the queue is full, the oldest is dropped. */
   void add(SpanContext posted) {
     if (unsettled.size() == LINKS_MAX) {
       unsettled.remove();
@@ -48,7 +48,7 @@ final class Settlement {
     unsettled.add(posted);
   }
 
-  /** Settles some accounts: a few hundred spans. */
+  /** Settles a batch of accounts, which produces a few hundred spans. */
   void settle() {
     Operation run = service.operation("settlement.run").root();
     unsettled.forEach(run::link);
@@ -62,7 +62,7 @@ final class Settlement {
     });
   }
 
-  /** Compares every account's position in every symbol: about five thousand spans. */
+  /** Reconciles every account's position in every symbol, which produces about 5,000 spans. */
   void reconcile() {
     service
         .operation("reconciliation.run")

@@ -25,14 +25,14 @@ import java.util.stream.IntStream;
  *                             settlement ──────────────────► ledger
  * </pre>
  *
- * <p>Confined to the simulation; the thread that advances it is the caller.
+ * <p>Confined to the simulation; the calling thread advances it.
  */
 public final class TradingSystem {
   private static final int PARTITIONS = 16;
   private static final int ROUTERS = 2;
   private static final Duration SETTLEMENT_INTERVAL = Duration.ofSeconds(30);
 
-  /** Of so many settlement runs one is a reconciliation; the third run is the first. */
+  /** One in this many settlement runs is a reconciliation, starting with the third run. */
   private static final int RECONCILIATION_PERIOD = 12;
 
   private static final int FIRST_RECONCILIATION = 2;
@@ -69,9 +69,9 @@ public final class TradingSystem {
   }
 
   /**
-   * Builds the system and lets orders in; time must be advanced for them to come. There is no
-   * settlement in a sample: its traces are so few and large that some of them say nothing of what
-   * is usual.
+   * Builds the system and starts the order flow. Orders arrive only when time is advanced.
+   * Settlement is disabled in a sampled run, because its traces are too few and too large for a
+   * sample to give a valid baseline.
    */
   public static TradingSystem start(Platform platform, Scenarios scenarios, Demand demand) {
     TradingSystem system = new TradingSystem(platform, scenarios, demand);
@@ -108,18 +108,18 @@ public final class TradingSystem {
     return fault.isOn() ? LedgerRelease.FAULTY : LedgerRelease.GOOD;
   }
 
-  /** Lets time pass, and what is to happen in it. */
+  /** Applies the fault scenario and advances simulated time. */
   public void advance(Duration duration) {
     ledger.rollOut(wantedRelease());
     simulation.advance(duration.toNanos());
   }
 
-  /** Lets no more orders in; what is under way goes on. */
+  /** Stops new orders. In-flight work continues. */
   public void stop() {
     flow.stop();
   }
 
-  /** Whether nothing is under way. */
+  /** Returns whether no work is in flight. */
   public boolean isIdle() {
     return simulation.processCount() == 0;
   }

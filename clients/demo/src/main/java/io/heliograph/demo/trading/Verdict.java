@@ -1,6 +1,6 @@
 package io.heliograph.demo.trading;
 
-/** What becomes of an order before it reaches the market. */
+/** The result of an order's pre-trade checks. */
 enum Verdict {
   ACCEPTED("accepted"),
   CREDIT_LIMIT("credit limit exceeded"),

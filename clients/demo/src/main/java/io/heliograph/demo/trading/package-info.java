@@ -1,9 +1,9 @@
 /**
- * The trading system: an order comes in over FIX, is checked and routed, matched, posted to the
- * ledger and reported; market data flows beside it, and settlement follows in batches.
+ * The simulated trading system. An order arrives over FIX and is checked, routed, matched, posted
+ * to the ledger and reported. Market data flows in parallel, and settlement runs in batches.
  *
- * <p>Start at {@link io.heliograph.demo.trading.TradingSystem}, which says who calls whom. Confined
- * to the simulation, except for {@link io.heliograph.demo.trading.Scenario}.
+ * <p>Start with {@link io.heliograph.demo.trading.TradingSystem}, which shows the calls between
+ * services. Confined to the simulation, except for {@link io.heliograph.demo.trading.Scenario}.
  */
 @NullMarked
 package io.heliograph.demo.trading;
