@@ -24,12 +24,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The program {@code AskingClient QUERY_ENDPOINT SERVICE}: asks about a service's failed traces,
- * the telemetry correlated with one, the common attributes of failed spans, recent changes, and its
- * new log records.
+ * The program {@code AskingClient QUERY_ENDPOINT SERVICE}. It queries a service's failed traces,
+ * the telemetry correlated with one of them, the common attributes of failed spans, recent changes,
+ * and new log records.
  *
- * <p>QUERY_ENDPOINT is {@code HOST:PORT}. The classes of the API are generated from {@code proto/}
- * by this module's build. The last line printed is "ok ..." or "not ok ...".
+ * <p>QUERY_ENDPOINT is {@code HOST:PORT}. This module's build generates the API classes from {@code
+ * proto/}. The last line printed is "ok ..." or "not ok ...".
  */
 public final class AskingClient {
 
@@ -52,7 +52,7 @@ public final class AskingClient {
         TimeRange.newBuilder().setStartUnixNano(now - HOUR_NANOS).setEndUnixNano(now).build();
   }
 
-  @SuppressWarnings("SystemOut") // the lines are the result
+  @SuppressWarnings("SystemOut") // the program's output
   public static void main(String[] arguments) {
     ManagedChannel channel = NettyChannelBuilder.forTarget(arguments[0]).usePlaintext().build();
     try {
@@ -79,7 +79,7 @@ public final class AskingClient {
     return found;
   }
 
-  /** The ID of the latest one. This read waits until everything acknowledged can be found. */
+  /** Returns the ID of the latest failed trace. A strong read waits for all acknowledged data. */
   private String failedTrace() {
     Metadata strong = new Metadata();
     strong.put(CONSISTENCY, "strong");
@@ -90,7 +90,7 @@ public final class AskingClient {
         .getTraceId();
   }
 
-  /** The log records of a trace; the answer is a stream of parts. */
+  /** Returns the bodies of a trace's log records, read from a streamed response. */
   private List<String> logs(String traceId) {
     Iterator<CorrelateResponse> parts =
         CorrelationServiceGrpc.newBlockingStub(channel)
@@ -105,7 +105,7 @@ public final class AskingClient {
     return messages;
   }
 
-  /** The attributes by which failed spans differ from the others, the most telling first. */
+  /** Returns the attributes that distinguish failed spans from others, most significant first. */
   private List<String> differences() {
     SpanSet selection = SpanSet.newBuilder().setRange(lastHour).setQuery(failedSpans).build();
     return CorrelationServiceGrpc.newBlockingStub(channel)
@@ -128,7 +128,7 @@ public final class AskingClient {
         .toList();
   }
 
-  /** Reads log lines as they arrive. The first message comes at once and has none. */
+  /** Starts a live tail. The first message arrives immediately and contains no lines. */
   private void follow() {
     TailLogLinesRequest request =
         TailLogLinesRequest.newBuilder().setQuery("{service_name=\"" + service + "\"}").build();

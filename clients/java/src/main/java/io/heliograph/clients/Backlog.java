@@ -13,7 +13,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
-/** A request of 30 MB, as an exporter sends it whose server was away. */
+/** Tests a 30 MB request, such as an exporter sends after a server outage. */
 final class Backlog {
 
   private static final int SPANS = 30;
@@ -22,9 +22,9 @@ final class Backlog {
   private Backlog() {}
 
   /**
-   * Sends it, and looks for its spans.
+   * Sends the request and queries its spans.
    *
-   * @throws IllegalStateException if not all are there
+   * @throws IllegalStateException if any span is missing
    */
   static void requireTaken(String protocol, String endpoint, String query)
       throws IOException, InterruptedException {
@@ -52,13 +52,13 @@ final class Backlog {
             .end();
       }
       parent.end();
-      // Closing waits ten seconds, in which a slow machine does not encrypt this much.
+      // Closing waits only 10 s, which is too short for a slow machine to encrypt this much.
       tracers.forceFlush().join(1, TimeUnit.MINUTES);
       return parent.getSpanContext().getTraceId();
     }
   }
 
-  /** How many spans a trace has, once everything acknowledged can be found. */
+  /** Returns a trace's span count, using a strong read. */
   private static int count(String query, String traceId) throws IOException, InterruptedException {
     String search = URLEncoder.encode("{trace:id = \"" + traceId + "\"}", StandardCharsets.UTF_8);
     JsonNode answer =

@@ -12,8 +12,9 @@ import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Map;
 
 /**
- * The exporters of the three signals, with gzip. They are made as the Java agent makes them, and so
- * read the variables {@code OTEL_EXPORTER_OTLP_*}, with a token and certificates. Immutable.
+ * Exporters for the three signals, with gzip compression. They are created in the same way as in
+ * the Java agent, so they read a token and certificates from the {@code OTEL_EXPORTER_OTLP_*}
+ * variables. Immutable.
  */
 record Exporters(SpanExporter spans, LogRecordExporter logs, MetricExporter metrics) {
 
@@ -25,7 +26,7 @@ record Exporters(SpanExporter spans, LogRecordExporter logs, MetricExporter metr
         new OtlpMetricExporterProvider().createExporter(config));
   }
 
-  /** The exporter of spans as it is by default, without compression. */
+  /** Creates a span exporter without compression, which is the SDK's default. */
   static SpanExporter uncompressed(String protocol, String endpoint) {
     return new OtlpSpanExporterProvider().createExporter(config(protocol, endpoint, "none"));
   }

@@ -17,7 +17,7 @@ public final class ExportingClient {
 
   private ExportingClient() {}
 
-  @SuppressWarnings("SystemOut") // the line is the result
+  @SuppressWarnings("SystemOut") // the program's output
   public static void main(String[] arguments) throws InterruptedException {
     String protocol = arguments[0];
     try {

@@ -61,7 +61,9 @@ final class OrderService {
             .build();
   }
 
-  /** Places an order whose payment fails, and sends everything; returns the parent span first. */
+  /**
+   * Places an order whose payment fails and flushes the telemetry. Returns the spans, parent first.
+   */
   List<SpanData> placeOrder() {
     Meter meter = telemetry.getMeter(SCOPE);
     LongCounter placed = meter.counterBuilder("orders.placed").setUnit("{order}").build();

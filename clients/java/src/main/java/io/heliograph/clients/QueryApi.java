@@ -17,8 +17,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Asks over HTTP, with the token in {@code HELIOGRAPH_TOKEN} and trusting the authorities in {@code
- * HELIOGRAPH_CA_FILE}, where these are set. Thread-safe.
+ * An HTTP client for the query API. Uses the token in {@code HELIOGRAPH_TOKEN} and trusts the CAs
+ * in {@code HELIOGRAPH_CA_FILE}, if these variables are set. Thread-safe.
  */
 final class QueryApi {
 
@@ -26,7 +26,7 @@ final class QueryApi {
 
   private QueryApi() {}
 
-  /** Waits until everything acknowledged can be found. */
+  /** Sends a strong read, which waits until all acknowledged data is searchable. */
   static String get(String url) throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(url))

@@ -16,13 +16,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A server's stored telemetry of a trace. It is compared as text: spans, log records, points and
- * exemplars are each described in one line, the same for sent and for stored data. Confined to one
- * thread.
+ * Compares a trace's stored telemetry with the telemetry that was sent. On both sides, each span,
+ * log record, data point and exemplar is formatted as one line. Confined to one thread.
  */
 final class StoredTelemetry {
 
-  /** By their numbers in OTLP. */
+  /** Indexed by OTLP enum number. */
   private static final List<String> KINDS =
       List.of("UNSPECIFIED", "INTERNAL", "SERVER", "CLIENT", "PRODUCER", "CONSUMER");
 
@@ -36,10 +35,10 @@ final class StoredTelemetry {
   }
 
   /**
-   * Checks the spans, and the log record, points and exemplars that {@link OrderService} makes.
+   * Checks the spans, log record, data points and exemplars that {@link OrderService} produces.
    *
-   * @param sent the parent first
-   * @throws IllegalStateException that says what differs
+   * @param sent the exported spans, parent first
+   * @throws IllegalStateException if the stored data differs; the message shows the difference
    */
   void requireEqual(Resource resource, List<SpanData> sent)
       throws IOException, InterruptedException {
@@ -91,7 +90,7 @@ final class StoredTelemetry {
     }
   }
 
-  /** The elements of all arrays of this name, at any depth. */
+  /** Returns the elements of all arrays with this name, at any depth. */
   private static Stream<JsonNode> elements(Stream<JsonNode> nodes, String name) {
     return nodes
         .flatMap(node -> node.findValues(name).stream())
@@ -145,7 +144,7 @@ final class StoredTelemetry {
         attributes(entry));
   }
 
-  /** Sorted by key. */
+  /** Formats attributes, sorted by key. */
   private static String text(Attributes attributes) {
     Map<String, String> sorted = new TreeMap<>();
     attributes.forEach((key, value) -> sorted.put(key.getKey(), value.toString()));
