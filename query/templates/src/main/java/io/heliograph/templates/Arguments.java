@@ -5,13 +5,13 @@ import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.List;
 
-/** The arguments of a function, and the context that it may use. Confined to one thread. */
+/** The arguments and context of a template function call. Confined to one thread. */
 public final class Arguments {
 
-  /** A regular expression takes a step for each of its characters and so many of a text. */
+  /** A search costs one step per pattern character for every this many input characters. */
   private static final int SEARCHED_PER_STEP = 1_024;
 
-  /** Compiling a regular expression takes a step for so many of its parts. */
+  /** Compiling a regular expression costs one step for every this many of its parts. */
   private static final int COMPILED_PER_STEP = 8;
 
   private final Object[] values;
@@ -30,17 +30,17 @@ public final class Arguments {
     return values[place];
   }
 
-  /** All from a place on. */
+  /** Returns the arguments from index {@code from} onwards. */
   public List<Object> values(int from) {
     return Arrays.asList(values).subList(from, values.length);
   }
 
-  /** A value as an action writes it. */
+  /** Returns an argument formatted as an action would print it. */
   public String text(int place) {
     return execution.text(values[place]);
   }
 
-  /** A value that must be a string. */
+  /** Returns an argument that must be a string. */
   public String string(int place) {
     if (values[place] instanceof String text) {
       return text;
@@ -48,7 +48,7 @@ public final class Arguments {
     throw Values.unexpected(values[place], "a string");
   }
 
-  /** A value that must be a time. */
+  /** Returns an argument that must be a time. */
   public ZonedDateTime time(int place) {
     if (values[place] instanceof ZonedDateTime time) {
       return time;
@@ -56,29 +56,33 @@ public final class Arguments {
     throw Values.unexpected(values[place], "a time");
   }
 
-  /** The regular expression that a value is, to be searched for in a text. */
+  /**
+   * Compiles an argument as a regular expression, and charges for searching {@code text} with it.
+   */
   public Pattern regex(int place, String text) {
     String expression = text(place);
     spend(expression.length() * (1L + text.length() / SEARCHED_PER_STEP));
     Regexes.Compiled regex = Regexes.SHARED.of(expression);
-    // Also when it was cached, so that the result does not depend on other templates.
+    // Charge for cache hits too, so that the result does not depend on other templates.
     spend(regex.cost() / COMPILED_PER_STEP);
     return regex.pattern();
   }
 
-  /** The form of a time that a value is. */
+  /** Parses an argument as a Go time layout. */
   public TimeLayout layout(int place) {
     String layout = text(place);
     spend(layout.length());
     return execution.timeLayouts().layout(layout);
   }
 
-  /** The context that the template's caller gave for the functions. */
+  /** Returns the context that the template's caller provided for functions. */
   public Object context() {
     return execution.context();
   }
 
-  /** Counts work beyond reading the arguments' texts and writing the result's. */
+  /**
+   * Charges extra steps. Reading string arguments and writing the result are charged automatically.
+   */
   public void spend(long steps) {
     execution.spend(steps);
   }

@@ -1,7 +1,7 @@
 package io.heliograph.templates;
 
 /**
- * A text that grows, but not beyond what anybody reads in an annotation or a line. Confined to one
+ * A string builder with a length limit far above any useful annotation or log line. Confined to one
  * thread.
  */
 public final class BoundedText {
@@ -9,12 +9,12 @@ public final class BoundedText {
   /** In UTF-16 code units. */
   static final int LENGTH_MAX = 1 << 20;
 
-  /** Most lines are so long, or not much longer. */
+  /** The initial capacity, about the length of a typical line. */
   private static final int CAPACITY = 100;
 
   private final StringBuilder text = new StringBuilder(CAPACITY);
 
-  /** Throws if a text of this length would be too long. */
+  /** Throws if the length exceeds the limit. */
   static void require(long length) {
     if (length > LENGTH_MAX) {
       throw new TemplateException("text: more than " + LENGTH_MAX + " characters");
@@ -34,7 +34,7 @@ public final class BoundedText {
     return this;
   }
 
-  /** Appends a text several times; not at all if the number is negative. */
+  /** Appends a string repeatedly. A negative count appends nothing. */
   public BoundedText repeat(String part, long times) {
     int count = Math.clamp(times, 0, LENGTH_MAX + 1);
     require(text.length() + (long) count * part.length());

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Values that are written in a template. */
+/** Parses the literals of a template. */
 final class Constants {
 
   private static final Map<String, Object> WORDS =
@@ -16,7 +16,7 @@ final class Constants {
 
   private Constants() {}
 
-  /** The value of a token; empty if that is no constant. */
+  /** Returns a token's value, or empty if the token is not a literal. */
   static Optional<Object> value(Token token, Tokens tokens) {
     return switch (token.kind()) {
       case NUMBER -> Optional.of(number(token, tokens));
@@ -31,7 +31,10 @@ final class Constants {
             () -> tokens.error(token.place(), "string with an unknown escape: " + token.text()));
   }
 
-  /** A whole number if it has neither point nor exponent; a letter in quotes is its number. */
+  /**
+   * Parses a number, which is an integer unless it has a decimal point or an exponent. A character
+   * literal is its code point.
+   */
   private static Object number(Token token, Tokens tokens) {
     if (token.text().startsWith("'")) {
       return (long) string(token, tokens).codePointAt(0);

@@ -7,10 +7,10 @@ import java.util.Map;
 /**
  * A variant of the template language. Immutable.
  *
- * @param functions by name: Go's own and others
- * @param variables that are there from the start, and the members of the data that they stand for
- * @param isStrict whether a template is refused for errors that Go finds only at run time: a call
- *     with too few or too many arguments
+ * @param functions the functions by name, including Go's built-in functions
+ * @param variables maps each predefined variable to the member of the data that it refers to
+ * @param isStrict whether parsing rejects errors that Go reports only at run time, such as a wrong
+ *     number of arguments
  */
 public record Dialect(
     Map<String, Function> functions, Map<String, String> variables, boolean isStrict) {
@@ -21,9 +21,9 @@ public record Dialect(
   }
 
   /**
-   * Go's language with more functions.
+   * Creates a dialect with Go's built-in functions and additional ones.
    *
-   * @param functions override Go's functions of the same name
+   * @param functions the additional functions, which override built-in functions of the same name
    */
   public static Dialect of(
       List<Function> functions, Map<String, String> variables, boolean isStrict) {

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLEncoder;
 
-/** Texts as parts of other ones, as Go escapes them. */
+/** Go's escaping functions for URLs, HTML and JavaScript. */
 public final class Escapes {
 
   private Escapes() {}
 
-  /** A text as the value of a parameter. */
+  /** Escapes a URL query parameter value. */
   public static String url(String text) {
     return URLEncoder.encode(text, UTF_8).replace("*", "%2A").replace("%7E", "~");
   }
@@ -22,7 +22,7 @@ public final class Escapes {
         .replace("\"", "&#34;");
   }
 
-  /** A text within a string of JavaScript. */
+  /** Escapes the content of a JavaScript string literal. */
   static String script(String text) {
     StringBuilder escaped = new StringBuilder();
     text.codePoints()

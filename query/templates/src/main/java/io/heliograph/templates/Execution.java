@@ -7,18 +7,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One expansion of a template: its text, its variables, and what it has cost so far. Confined to
- * one thread.
+ * One expansion of a template, with its output, variables and step count. Confined to one thread.
  */
 final class Execution {
 
-  /** Blocks, values and templates within each other, each of which takes some of the stack. */
+  /** The maximum nesting of blocks, expressions and templates, which bounds stack usage. */
   static final int DEPTH_MAX = 500;
 
-  /** Nodes and values beyond which loops count as endless. */
+  /** The maximum number of steps, which stops runaway loops. Each node or term costs one step. */
   static final int WORK_MAX = 1_000_000;
 
-  /** So many characters cost a function as much as a value costs. */
+  /** A function is charged one step for every this many characters that it reads or returns. */
   private static final int CHARACTERS_PER_STEP = 64;
 
   private final GoTemplate template;
@@ -38,7 +37,7 @@ final class Execution {
     return out.toString();
   }
 
-  /** Writes a template with variables of its own. */
+  /** Executes a template body with its own variables. */
   private Flow write(Parser.Body body, Object dot) {
     Object[] outer = variables;
     variables = new Object[body.variables()];
@@ -60,7 +59,7 @@ final class Execution {
     return flow;
   }
 
-  /** Goes a level deeper. A failure there ends the execution, so nobody needs to come back. */
+  /** Increments the depth. An exception ends the execution, so it need not restore the depth. */
   private void enter() {
     spend(1);
     if (++depth > DEPTH_MAX) {
@@ -114,7 +113,7 @@ final class Execution {
 
   private Flow repeat(Node.Loop loop, Object dot) {
     Object elements = evaluate(loop.elements(), dot);
-    // A range's variables are visible in its else, too.
+    // A range's variables are also visible in its else branch.
     variables[loop.element()] = elements;
     if (!Values.isTrue(elements) || (elements instanceof Long count && count < 0)) {
       return write(loop.otherwise(), dot);
@@ -189,7 +188,7 @@ final class Execution {
     return value;
   }
 
-  /** Calls a function. As in Go, whatever it throws ends the template alone. */
+  /** Calls a function. As in Go, any exception from it only fails the template. */
   private Object call(Function function, Object[] arguments, int place) {
     try {
       Object result = function.body().call(new Arguments(arguments, this));
@@ -210,7 +209,7 @@ final class Execution {
     return value instanceof String text ? text.length() : 0;
   }
 
-  /** A value as an action writes it. */
+  /** Formats a value as an action prints it. */
   String text(Object value) {
     if (value instanceof String text) {
       return text;

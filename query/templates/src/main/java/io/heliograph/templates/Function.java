@@ -3,32 +3,32 @@ package io.heliograph.templates;
 /** A function that templates can call. */
 public record Function(String name, int argumentsMin, int argumentsMax, Body body) {
 
-  /** No bound on the number of arguments. */
+  /** The maximum argument count of a variadic function. */
   private static final int ANY_NUMBER = Integer.MAX_VALUE;
 
-  /** Its implementation. */
+  /** A function's implementation. */
   @FunctionalInterface
   public interface Body {
 
     /**
-     * The result.
+     * Computes the result.
      *
-     * @throws RuntimeException if it has none, which ends the template alone
+     * @throws RuntimeException if the call fails, which only fails the template
      */
     Object call(Arguments arguments);
   }
 
-  /** A function with a fixed number of arguments. */
+  /** Creates a function with a fixed number of arguments. */
   public static Function of(String name, int arguments, Body body) {
     return new Function(name, arguments, arguments, body);
   }
 
-  /** A function with at least so many arguments. */
+  /** Creates a variadic function with a minimum number of arguments. */
   public static Function from(String name, int arguments, Body body) {
     return new Function(name, arguments, ANY_NUMBER, body);
   }
 
-  /** Its number of arguments, for messages. */
+  /** Describes the expected number of arguments, for error messages. */
   String expected() {
     if (argumentsMin == argumentsMax) {
       return "" + argumentsMin;

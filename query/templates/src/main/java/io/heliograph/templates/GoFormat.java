@@ -14,18 +14,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Go's {@code printf}. A verb that doesn't fit its value is no error: the text says so, as in Go.
- * Confined to one thread.
+ * Go's {@code printf}. As in Go, a verb that does not match its value's type writes an error marker
+ * instead of failing. Confined to one thread.
  */
 final class GoFormat {
 
-  /** Greatest width or precision, as in Go. */
+  /** The maximum width or precision, as in Go. */
   private static final int WIDTH_MAX = 1_000_000;
 
-  /** No floating-point number has more digits behind the point. */
+  /** The maximum number of fractional digits that a double can have. */
   private static final int FRACTION_MAX = 1_074;
 
-  /** Lists and maps within each other beyond which a value isn't printed. */
+  /** The maximum nesting depth of lists and maps. */
   private static final int DEPTH_MAX = 500;
 
   private final String format;
@@ -35,7 +35,7 @@ final class GoFormat {
   private int next;
   private int depth;
 
-  // How the verb writes its value.
+  // The flags, width and precision of the current verb.
   private String flags = "";
   private int width;
   private int precision = -1;
@@ -45,7 +45,7 @@ final class GoFormat {
     this.values = values;
   }
 
-  /** A value as {@code print} writes it. */
+  /** Formats a value as {@code print} does. */
   static String printed(Object value) {
     return switch (value) {
       case String text -> text;
@@ -59,7 +59,7 @@ final class GoFormat {
     };
   }
 
-  /** Writes values in the places that a format has for them. */
+  /** Formats values according to a format string. */
   static String formatted(String format, List<Object> values) {
     GoFormat formatted = new GoFormat(format, values);
     formatted.write();
@@ -127,7 +127,7 @@ final class GoFormat {
         String text = text(verb, value);
         if (text != null) {
           boolean isWhole = value instanceof Long && "cq".indexOf(verb) < 0;
-          // A whole number with a precision already has its zeros.
+          // An integer with a precision is already zero-padded.
           boolean hasZeros = has('0') && !(isWhole && precision >= 0);
           pad(text, isWhole || value instanceof Double, hasZeros);
         } else {
@@ -140,7 +140,7 @@ final class GoFormat {
     }
   }
 
-  /** The verb is meant for each element. */
+  /** Applies the verb to each element. */
   private void elements(String open, int verb, Collection<?> elements, String close) {
     if (++depth > DEPTH_MAX) {
       throw new TemplateException("value: more than " + DEPTH_MAX + " lists or maps in another");
@@ -180,7 +180,7 @@ final class GoFormat {
     }
   }
 
-  /** A value under a verb; null if they don't fit. */
+  /** Formats a value with a verb, or returns null if the verb does not apply to its type. */
   private @Nullable String text(int verb, Object value) {
     return switch (value) {
       case String text -> string(verb, text);
@@ -220,7 +220,7 @@ final class GoFormat {
   }
 
   /**
-   * @param prefix that an alternate form has
+   * @param prefix the prefix that the # flag adds
    */
   private String digits(long number, int radix, String prefix) {
     String digits = Long.toString(number, radix).replace("-", "");

@@ -2,12 +2,12 @@ package io.heliograph.templates;
 
 import java.util.List;
 
-/** The functions that Go's templates have by themselves. */
+/** The built-in functions of Go templates. */
 final class GoFunctions {
 
   static final List<Function> ALL =
       List.of(
-          // An execution evaluates the arguments of these two one by one, until it is decided.
+          // The execution evaluates these two itself, in order to short-circuit.
           Function.from("and", 1, a -> a.value(a.count() - 1)),
           Function.from("or", 1, a -> a.value(a.count() - 1)),
           Function.of("not", 1, a -> !Values.isTrue(a.value(0))),
@@ -39,7 +39,7 @@ final class GoFunctions {
     return Values.isLess(left, right) || Values.areEqual(left, right);
   }
 
-  /** With a space between two values of which neither is a text. */
+  /** Go's {@code print}, which adds a space between two operands if neither is a string. */
   private static String printed(Arguments arguments) {
     BoundedText text = new BoundedText();
     boolean isBehindText = true;

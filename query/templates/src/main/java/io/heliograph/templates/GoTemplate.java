@@ -4,7 +4,7 @@ import io.heliograph.syntax.SyntaxException;
 import java.util.Optional;
 import java.util.Set;
 
-/** A text with actions in double braces, such as {@code {{ .instance }} is down}. Thread-safe. */
+/** A parsed Go template: text with actions in double braces, such as {@code {{ .instance }} is down}. Thread-safe. */
 public final class GoTemplate {
 
   private final String text;
@@ -17,9 +17,10 @@ public final class GoTemplate {
   }
 
   /**
-   * Reads a template.
+   * Parses a template.
    *
-   * @throws TemplateException if it makes no sense; the message begins with line and column
+   * @throws TemplateException if the template is invalid; the message starts with the line and
+   *     column
    */
   public static GoTemplate parse(String text, Dialect dialect) {
     try {
@@ -33,21 +34,21 @@ public final class GoTemplate {
     return mistake.line() + ":" + mistake.column() + ": " + mistake.problem();
   }
 
-  /** The template as it was written. */
+  /** Returns the template's source. */
   public String text() {
     return text;
   }
 
-  /** The members of the data that it may read; empty if it may read any. */
+  /** Returns the members of the data that the template may read, or empty if it may read any. */
   public Optional<Set<String>> members() {
     return tree.members();
   }
 
   /**
-   * Writes the text for some data.
+   * Expands the template.
    *
-   * @param data the dot
-   * @param context what the dialect's functions can ask besides their arguments
+   * @param data the initial value of dot
+   * @param context an object that the dialect's functions can access in addition to their arguments
    * @throws TemplateException if a function fails or a limit is reached
    */
   public String expand(Object data, Object context) {

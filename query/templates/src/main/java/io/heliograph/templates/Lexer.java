@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Cuts a template into tokens. Text outside of braces is a string without quotes, a field is an
- * attribute, and a variable is a word with its dollar sign.
+ * Splits a template into tokens. Text outside of actions becomes an unquoted string token, a field
+ * becomes an attribute token, and a variable becomes a word token that includes the dollar sign.
  */
 final class Lexer {
 
-  /** Up to the next braces, or to the space that they take away. */
+  /** Text up to the next action, excluding white space that a trim marker removes. */
   private static final Pattern TEXT =
       Pattern.compile("(?:[^{\\s]++|\\s++(?!\\{\\{-\\s)|\\{(?!\\{))++");
 
-  /** Space beside braces with a hyphen, and the hyphen. */
+  /** A trim marker (the hyphen next to the braces) and the white space that it removes. */
   private static final Pattern TRIMMED =
       Pattern.compile("\\s+(?=\\{\\{-\\s)|(?<=\\{\\{)-(?=\\s)|(?<=\\s)-(?=}})|(?<=\\s-}})\\s+");
 
@@ -34,7 +34,7 @@ final class Lexer {
 
   private Lexer() {}
 
-  /** The tokens of a template; the last one is its end. */
+  /** Returns a template's tokens, followed by an end token. */
   static List<Token> tokens(String template) {
     Scanner scanner = new Scanner(template, BoundedText.LENGTH_MAX);
     while (scanner.skip(TRIMMED)) {
@@ -46,7 +46,7 @@ final class Lexer {
     return scanner.tokens();
   }
 
-  /** Takes the tokens between braces, and the closing braces. */
+  /** Scans an action's tokens, including the closing braces. */
   private static void action(Scanner scanner) {
     while (scanner.skip(TRIMMED, SPACE, COMMENT) && !scanner.take(Kind.SIGN, CLOSE)) {
       boolean isTaken =

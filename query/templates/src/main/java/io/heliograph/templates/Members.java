@@ -8,7 +8,7 @@ import java.time.format.TextStyle;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of structs, and the methods that times and durations have in Go. */
+/** Resolves struct fields and Go's methods on times and durations. */
 final class Members {
 
   private static final long SECOND = 1_000_000_000;
@@ -17,7 +17,7 @@ final class Members {
 
   private Members() {}
 
-  /** A member as a function of its owner and, if it is a method, of its arguments. */
+  /** Returns a member as a function of its receiver and, for a method, its arguments. */
   static Function function(String name) {
     return Function.from(
         name,
@@ -97,7 +97,7 @@ final class Members {
     };
   }
 
-  /** As {@code 1h0m0.5s} or {@code 100ms}. */
+  /** Formats a duration as Go does, such as {@code 1h0m0.5s} or {@code 100ms}. */
   static String text(Duration duration) {
     long nanos = duration.toNanos();
     long left = Math.abs(nanos);

@@ -2,10 +2,10 @@ package io.heliograph.templates;
 
 import java.util.List;
 
-/** A part of a template that writes something, or changes what others write. Immutable. */
+/** A statement in a template's syntax tree: output, assignment or control flow. Immutable. */
 sealed interface Node {
 
-  /** Where an execution goes on behind a node. */
+  /** The control flow after a node. */
   enum Flow {
     NEXT,
     BREAK,
@@ -17,25 +17,25 @@ sealed interface Node {
 
   record Output(Term value) implements Node {}
 
-  /** A term that is evaluated for the variable that it sets. */
+  /** An assignment, which prints nothing. */
   record Assignment(Term value) implements Node {}
 
-  /** {@code if} and {@code with}: the first alternative whose condition is true, if one is. */
+  /** {@code if} or {@code with}: executes the first alternative whose condition is true, if any. */
   record Choice(List<Alternative> alternatives) implements Node {}
 
   /**
-   * Nodes with a condition.
+   * One conditional branch.
    *
-   * @param isWith whether its value is their dot
+   * @param isWith whether dot is set to the condition's value
    */
   record Alternative(Term condition, boolean isWith, List<Node> nodes) {}
 
   /**
-   * {@code range}: the same for each element.
+   * {@code range}: executes the nodes for each element.
    *
-   * @param key place of the variable that has the element's key or number
-   * @param element place of the variable that has the element
-   * @param otherwise is written if there are no elements
+   * @param key the slot of the variable for the key or index
+   * @param element the slot of the variable for the element
+   * @param otherwise the nodes to execute if there are no elements
    */
   record Loop(Term elements, int key, int element, List<Node> nodes, List<Node> otherwise)
       implements Node {}
@@ -43,6 +43,6 @@ sealed interface Node {
   /** {@code break} and {@code continue}. */
   record Jump(Flow flow) implements Node {}
 
-  /** Another template that is defined in the same text, with its dot. */
+  /** Invokes a template defined in the same source, with the given value as dot. */
   record Include(String name, Term dot) implements Node {}
 }

@@ -12,21 +12,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the nodes of one template. Confined to one thread. */
+/** Parses the nodes of one template. Confined to one thread. */
 final class Parser {
 
   /**
    * A template's nodes.
    *
-   * @param variables how many it has at once, the first of which is its data
+   * @param variables the number of variable slots; slot 0 holds the template's data
    */
   record Body(List<Node> nodes, int variables) {}
 
   /**
-   * A parsed text.
+   * A parsed source.
    *
-   * @param others templates that are defined in it, by name
-   * @param members of the data that are read; empty if all may be
+   * @param others the named templates that the source defines
+   * @param members the members of the data that are read; empty if any may be read
    */
   record Tree(Body main, Map<String, Body> others, Optional<Set<String>> members) {}
 
@@ -44,9 +44,9 @@ final class Parser {
   }
 
   /**
-   * Reads a text with all templates in it.
+   * Parses a source, including the templates that it defines.
    *
-   * @throws SyntaxException if it makes no sense
+   * @throws SyntaxException if the source is invalid
    */
   static Tree parse(String text, Dialect dialect) {
     List<Token> all = Lexer.tokens(text);
@@ -61,7 +61,10 @@ final class Parser {
     return new Tree(main, parser.defined, parser.terms.members());
   }
 
-  /** Nodes up to the end, or to an {@code end} or {@code else}, which is left there. */
+  /**
+   * Parses nodes until the input ends or an {@code end} or {@code else} follows, which is not
+   * consumed.
+   */
   private List<Node> nodes() {
     tokens.begin();
     List<Node> nodes = new ArrayList<>();
@@ -76,7 +79,7 @@ final class Parser {
     return nodes;
   }
 
-  /** Whether an action begins here with a keyword. */
+  /** Returns whether the next action starts with the keyword. */
   private boolean isAction(String keyword) {
     return tokens.peek().is("{{") && TermParser.isWord(tokens.peek(1), keyword);
   }
@@ -105,7 +108,7 @@ final class Parser {
     close();
   }
 
-  /** Adds what is between braces. */
+  /** Parses one action and adds its node, if any. */
   private void action(List<Node> nodes) {
     Token first = tokens.peek();
     switch (first.kind() == Kind.WORD ? first.text() : "") {
@@ -116,7 +119,7 @@ final class Parser {
       case "define" -> define();
       case "template", "block" -> nodes.add(include());
       default -> {
-        // Else it was a comment.
+        // An empty action contained only a comment.
         if (!first.is("}}")) {
           boolean isAssignment = terms.isAssignment();
           Term value = terms.pipeline();
@@ -127,7 +130,9 @@ final class Parser {
     }
   }
 
-  /** {@code if} and {@code with}, and what is behind their {@code else}. One end closes all. */
+  /**
+   * Parses {@code if} or {@code with} and its {@code else} branches, which share one end action.
+   */
   private Node choice() {
     int outer = terms.variables().count();
     List<Alternative> alternatives = new ArrayList<>();
@@ -174,7 +179,10 @@ final class Parser {
     return new Node.Loop(elements, key, element, nodes, otherwise);
   }
 
-  /** The {@code else} branch of a range. One end closes both, also if that is a choice. */
+  /**
+   * Parses a range's {@code else} branch. It shares the range's end action, even if it is
+   * conditional.
+   */
   private List<Node> otherwise() {
     boolean hasElse = takeElse();
     if (hasElse && !tokens.peek().is("}}")) {
@@ -207,7 +215,7 @@ final class Parser {
     }
   }
 
-  /** A template of its own, which sees no variables of the one around it. */
+  /** Parses a nested template definition, which cannot see the enclosing template's variables. */
   private Body definition() {
     Parser parser = new Parser(tokens, dialect, defined, false);
     Body body = new Body(parser.nodes(), parser.terms.variables().countMax());
@@ -215,7 +223,7 @@ final class Parser {
     return body;
   }
 
-  /** Another template, which a {@code block} defines here. */
+  /** Parses a template invocation. A {@code block} also defines the template. */
   private Node include() {
     boolean isBlock = TermParser.isWord(tokens.next(), "block");
     String name = terms.name();

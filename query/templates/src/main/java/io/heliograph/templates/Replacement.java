@@ -4,12 +4,12 @@ import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import java.util.function.Consumer;
 
-/** Go's replacement of the matches of a regular expression. */
+/** Replaces regular expression matches with Go's semantics. */
 public final class Replacement {
 
   private Replacement() {}
 
-  /** The matches in a text. As in Go, an empty one right behind another is none. */
+  /** Passes each match to the sink. As in Go, an empty match directly after a match is skipped. */
   public static void eachMatch(Pattern pattern, String text, Consumer<Matcher> sink) {
     Matcher matcher = pattern.matcher(text);
     int end = -1;
@@ -22,10 +22,10 @@ public final class Replacement {
   }
 
   /**
-   * A text with another one in the place of each match.
+   * Replaces every match.
    *
-   * @param isExpanded whether {@code $1}, {@code $name} and the same in braces stand for what
-   *     groups matched, and {@code $$} for a dollar sign
+   * @param isExpanded whether {@code $1}, {@code $name} and their forms with braces refer to
+   *     capture groups, and {@code $$} is a dollar sign
    */
   public static String replaceAll(Pattern pattern, String text, String by, boolean isExpanded) {
     BoundedText out = new BoundedText();
@@ -70,7 +70,9 @@ public final class Replacement {
     return letter == '_' || Character.isLetterOrDigit(letter);
   }
 
-  /** The text that a group matched; empty if there is no such group. */
+  /**
+   * Returns a capture group's text, or an empty string if the group is unknown or did not match.
+   */
   private static String group(Matcher match, String name) {
     Integer number = match.pattern().namedGroups().get(name);
     if (number == null && name.matches("[0-9]{1,3}")) {

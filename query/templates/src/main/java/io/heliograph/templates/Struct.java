@@ -3,8 +3,8 @@ package io.heliograph.templates;
 import java.util.SortedMap;
 
 /**
- * A value with some fields, and no others.
+ * A value with a fixed set of fields.
  *
- * @param text as it is printed; its fields' values if empty
+ * @param text the printed form; if empty, the field values are printed
  */
 public record Struct(SortedMap<String, Object> fields, String text) {}

@@ -1,8 +1,8 @@
 package io.heliograph.templates;
 
 /**
- * A template that can't be read or expanded. The second may happen for every line of a log, so that
- * there is no stack trace.
+ * Thrown when a template cannot be parsed or expanded. It has no stack trace, because expansion may
+ * fail for every log line.
  */
 public final class TemplateException extends RuntimeException {
 

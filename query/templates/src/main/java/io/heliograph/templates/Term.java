@@ -5,11 +5,11 @@ import java.util.List;
 /**
  * An expression in a template. Immutable.
  *
- * <p>Where there are places in the template's text, they are for messages.
+ * <p>Source positions are kept only for error messages.
  */
 sealed interface Term {
 
-  /** A string, a number, a truth value, nil. */
+  /** A string, number, boolean or nil literal. */
   record Constant(Object value) implements Term {}
 
   /** The current value of the template, a {@code with} or a {@code range}. */
@@ -17,7 +17,7 @@ sealed interface Term {
 
   record Variable(int variable) implements Term {}
 
-  /** The value that a variable has from now on. */
+  /** Assigns a value to a variable and evaluates to that value. */
   record Assignment(int variable, Term value) implements Term {}
 
   /** A named member of another value: an entry, a field or a method. */
@@ -25,9 +25,11 @@ sealed interface Term {
 
   record Call(Function function, List<Term> arguments, int place) implements Term {}
 
-  /** {@code and} and {@code or}: the first value that decides, or else the last one. */
+  /**
+   * {@code and} or {@code or}: the first value that determines the result, or else the last value.
+   */
   record Decision(boolean isDecidedByTrue, List<Term> values) implements Term {}
 
-  /** A term that can't be evaluated. */
+  /** A term that fails when it is evaluated. */
   record Mistake(String problem) implements Term {}
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Reads what has a value in one template, and knows its variables. Confined to one thread. */
+/** Parses one template's expressions and tracks its variables. Confined to one thread. */
 final class TermParser {
 
   private static final Term DOT = new Term.Dot();
@@ -19,14 +19,14 @@ final class TermParser {
   private final Tokens tokens;
   private final Dialect dialect;
 
-  /** Whether this is no template within the text, but the text itself. */
+  /** Whether this is the top-level template rather than a nested definition. */
   private final boolean isMain;
 
   private final Variables variables = new Variables();
   private final Set<String> members = new HashSet<>();
   private boolean areAllRead;
 
-  /** Whether the dot is what the text is expanded for. */
+  /** Whether dot currently refers to the top-level data. */
   private boolean dotIsData;
 
   TermParser(Tokens tokens, Dialect dialect, boolean isMain) {
@@ -36,7 +36,7 @@ final class TermParser {
     this.dotIsData = isMain;
   }
 
-  /** The assignments that give the dialect's variables their values. */
+  /** Returns the assignments that initialize the dialect's predefined variables. */
   List<Term> predefined() {
     List<Term> terms = new ArrayList<>();
     dialect
@@ -54,7 +54,7 @@ final class TermParser {
     return variables;
   }
 
-  /** The place of a variable's value. */
+  /** Returns a variable's slot, declaring the variable if it is new. */
   int place(Token variable, boolean isNew) {
     String name = variable.text();
     int place = isNew ? variables.declare(name) : variables.place(name);
@@ -64,12 +64,12 @@ final class TermParser {
     return place;
   }
 
-  /** The members of the data that are read; empty if all may be. */
+  /** Returns the members of the data that are read, or empty if any may be read. */
   Optional<Set<String>> members() {
     return areAllRead ? Optional.empty() : Optional.of(members);
   }
 
-  /** Reads nodes in which the dot is another value. */
+  /** Parses nodes in which dot does not refer to the top-level data. */
   List<Node> withOtherDot(Supplier<List<Node>> nodes) {
     boolean outer = dotIsData;
     dotIsData = false;
@@ -78,7 +78,7 @@ final class TermParser {
     return read;
   }
 
-  /** Whether a token is a word; unlike in queries, its case matters. */
+  /** Returns whether a token is the given word. Unlike in queries, the match is case-sensitive. */
   static boolean isWord(Token token, String word) {
     return token.kind() == Kind.WORD && token.text().equals(word);
   }
@@ -91,7 +91,7 @@ final class TermParser {
     return isVariable(tokens.peek()) && (tokens.peek(1).is(":=") || tokens.peek(1).is("="));
   }
 
-  /** Whether variables for elements come next. */
+  /** Returns whether a range's loop variables come next. */
   boolean isElement() {
     return isAssignment() || (isVariable(tokens.peek()) && tokens.peek(1).is(","));
   }
@@ -103,15 +103,15 @@ final class TermParser {
     return tokens.next();
   }
 
-  /** A template's name in quotes. */
+  /** Parses a quoted template name. */
   String name() {
     return Constants.string(
         tokens.expect(Kind.STRING, "action", "a template's name in quotes"), tokens);
   }
 
   /**
-   * Commands, each of which gets the value of the one before as its last argument. A variable may
-   * take the value of the last one.
+   * Parses a pipeline, in which each command's result is the next command's last argument. The
+   * final result may be assigned to a variable.
    */
   Term pipeline() {
     if (isAssignment()) {
@@ -131,7 +131,7 @@ final class TermParser {
     return value;
   }
 
-  /** A function or method with its arguments, or a single value. */
+  /** Parses a function or method call, or a single value. */
   private Term command(List<Term> piped) {
     Token first = tokens.peek();
     if (isFunction(first) && !isMember(tokens.peek(1), first.place().end())) {
@@ -158,7 +158,9 @@ final class TermParser {
     return isWord && Constants.value(token, tokens).isEmpty();
   }
 
-  /** Whether a token names a member of the term that ends right before it. */
+  /**
+   * Returns whether a token is a member access directly after the term that ends at {@code end}.
+   */
   private static boolean isMember(Token token, int end) {
     return token.kind() == Kind.ATTRIBUTE && token.place().start() == end;
   }
@@ -193,7 +195,7 @@ final class TermParser {
     };
   }
 
-  /** An error that Go finds only at run time. */
+  /** Handles an error that Go reports only at run time. A strict dialect throws immediately. */
   private Term mistake(Token token, String problem) {
     SyntaxException mistake = tokens.error(token.place(), problem);
     if (dialect.isStrict()) {
@@ -202,7 +204,7 @@ final class TermParser {
     return new Term.Mistake(GoTemplate.message(mistake));
   }
 
-  /** A value with the members that follow it without a space. */
+  /** Parses a value and the member accesses that directly follow it. */
   private Term operand() {
     Token first = tokens.peek();
     boolean isField = first.kind() == Kind.ATTRIBUTE;

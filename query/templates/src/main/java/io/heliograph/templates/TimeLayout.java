@@ -20,8 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The form of a time as Go describes it: how it would write 3:04:05 PM on Monday, 2 January 2006,
- * seven hours west of Greenwich. Immutable.
+ * A Go time layout, which describes a format by showing the reference time: 3:04:05 PM on Monday, 2
+ * January 2006, at UTC-7. Immutable.
  */
 public final class TimeLayout {
 
@@ -30,7 +30,7 @@ public final class TimeLayout {
           "January|Jan(?![a-z])|Monday|Mon(?![a-z])|MST|2006|__2|_2(?!006)|002|0[1-6]|15|PM|pm"
               + "|Z07:00|Z0700|Z07|-07:00|-0700|-07|[.,](?:0+|9+)(?![0-9])|[1-5]");
 
-  /** Java's patterns for the parts that it supports. */
+  /** Maps layout elements to the equivalent Java patterns, where one exists. */
   private static final Map<String, String> PATTERNS =
       Map.ofEntries(
           entry("2006", "uuuu"),
@@ -63,7 +63,7 @@ public final class TimeLayout {
 
   private static final int FRACTION_DIGITS_MAX = 9;
 
-  /** How Go prints a time. */
+  /** Go's default time format. */
   public static final TimeLayout PRINTED = of("2006-01-02 15:04:05.999999999 -0700 MST");
 
   private final DateTimeFormatter formatter;
@@ -108,18 +108,19 @@ public final class TimeLayout {
     } else if (part.equals("pm")) {
       builder.appendText(ChronoField.AMPM_OF_DAY, Map.of(0L, "am", 1L, "pm"));
     } else if (!isForParsing) {
-      // Noughts stand for digits that are always there, nines for those up to the last one.
+      // Zeros mean a fixed number of digits. Nines mean that trailing zeros are dropped.
       int digits = Math.min(FRACTION_DIGITS_MAX, part.length() - 1);
       int least = part.charAt(1) == '0' ? digits : 0;
       builder.appendFraction(ChronoField.NANO_OF_SECOND, least, digits, true);
     }
     if (isForParsing && part.endsWith("5") && !part.equals("15")) {
-      // Seconds may have a fraction even if the layout has none; one that it has finds nothing.
+      // Seconds may have a fraction even if the layout has none. The fraction is consumed here, so
+      // the layout's own fraction element is ignored when parsing.
       builder.appendFraction(ChronoField.NANO_OF_SECOND, 0, FRACTION_DIGITS_MAX, true);
     }
   }
 
-  /** Fields missing from a text get their least values. */
+  /** Defaults the fields that the input lacks to their lowest values. */
   private static void addMissing(Set<String> parts, DateTimeFormatterBuilder builder) {
     builder.parseDefaulting(ChronoField.YEAR, 0);
     if (!parts.contains("002") && !parts.contains("__2")) {
@@ -135,10 +136,10 @@ public final class TimeLayout {
   }
 
   /**
-   * Reads a time.
+   * Parses a time.
    *
-   * @param zone where it is meant if the text doesn't say
-   * @throws TemplateException if the text has another form
+   * @param zone the time zone to use if the string has none
+   * @throws TemplateException if the string does not match the layout
    */
   public ZonedDateTime parse(String text, ZoneId zone) {
     try {

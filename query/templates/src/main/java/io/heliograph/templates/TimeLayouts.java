@@ -3,7 +3,7 @@ package io.heliograph.templates;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/** The layouts of times that a template uses, which mostly are the same each time. Thread-safe. */
+/** Caches a template's time layouts, which rarely vary between expansions. Thread-safe. */
 final class TimeLayouts {
 
   private static final int SIZE_MAX = 100;

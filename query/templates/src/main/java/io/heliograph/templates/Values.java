@@ -36,7 +36,7 @@ public final class Values {
     };
   }
 
-  /** The name of a value's type, which people know from Go's messages. */
+  /** Returns a value's type name, as in Go's error messages. */
   static String type(Object value) {
     return switch (value) {
       case String text -> "string";
@@ -51,7 +51,7 @@ public final class Values {
     };
   }
 
-  /** A value has another type than a function wants. */
+  /** Returns the exception for an argument of the wrong type. */
   public static TemplateException unexpected(Object value, String expected) {
     return new TemplateException(type(value) + " (expected: " + expected + ")");
   }
@@ -61,7 +61,7 @@ public final class Values {
         "incompatible types for comparison: " + type(left) + " and " + type(right));
   }
 
-  /** Both must have one type: a whole number is no float. Nothing but nil equals nil. */
+  /** Compares values of the same type; integers and floats cannot be mixed. Only nil equals nil. */
   static boolean areEqual(Object left, Object right) {
     if (left instanceof Double number && right instanceof Double other) {
       return number.doubleValue() == other.doubleValue();
@@ -73,7 +73,7 @@ public final class Values {
     return left.equals(right);
   }
 
-  /** Both must be numbers of one type, or strings. */
+  /** Compares two strings, or two numbers of the same type. */
   static boolean isLess(Object left, Object right) {
     if (left instanceof Long number && right instanceof Long other) {
       return number < other;
@@ -87,7 +87,7 @@ public final class Values {
     throw incomparable(left, right);
   }
 
-  /** Number of elements, or of a text's bytes. */
+  /** Returns the number of elements, or a string's length in UTF-8 bytes. */
   static long length(Object value) {
     return switch (value) {
       case String text -> text.getBytes(UTF_8).length;
@@ -97,7 +97,7 @@ public final class Values {
     };
   }
 
-  /** A map's value for a key; the map decides what stands for a missing one. */
+  /** Returns a map's value for a key, or nil. A map may return its own default for missing keys. */
   static Object element(Map<?, ?> map, String key) {
     Object value = map.get(key);
     return value == null ? NIL : value;
@@ -112,7 +112,7 @@ public final class Values {
     };
   }
 
-  /** A place in a text or a list. JSON has no whole numbers, and labels are texts. */
+  /** Converts a value to an index. Accepts floats, as from JSON, and strings, as from labels. */
   private static int place(Object value, int last) {
     double place =
         value instanceof Number number
@@ -125,9 +125,9 @@ public final class Values {
   }
 
   /**
-   * A part of a text or a list.
+   * Slices a string or a list.
    *
-   * @param arguments the whole, then the first place and the one behind the last, if they are there
+   * @param arguments the value, then an optional start (inclusive) and end (exclusive)
    */
   static Object slice(Arguments arguments) {
     Object of = arguments.value(0);

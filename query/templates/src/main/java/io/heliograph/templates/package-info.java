@@ -1,14 +1,14 @@
 /**
- * Go's {@code text/template}, which alerts' annotations and LogQL's line formats are written in.
+ * An implementation of Go's {@code text/template}, for alert annotations and LogQL format stages.
  *
- * <p>Starting points: {@link io.heliograph.templates.GoTemplate} is one, {@link
- * io.heliograph.templates.Dialect} what its user adds: functions and variables. Within, a {@code
- * Lexer} and a {@code Parser} make a tree of {@code Node}s and {@code Term}s. An {@code Execution}
- * writes a text with it, and keeps every template from taking all time, stack or memory.
+ * <p>Start with {@link io.heliograph.templates.GoTemplate}. A {@link
+ * io.heliograph.templates.Dialect} adds functions and variables. Internally, {@code Lexer} and
+ * {@code Parser} build a tree of {@code Node}s and {@code Term}s. An {@code Execution} evaluates
+ * the tree and limits its steps, nesting depth and output length.
  *
- * <p>Values are strings, longs, doubles, booleans, times, durations, lists, maps with strings as
- * keys, {@link io.heliograph.templates.Struct}s and {@link io.heliograph.templates.Values#NIL}.
- * They are plain objects, as a template may be used for each line of a log.
+ * <p>Values are strings, longs, doubles, booleans, times, durations, lists, maps with string keys,
+ * {@link io.heliograph.templates.Struct}s and {@link io.heliograph.templates.Values#NIL}. They are
+ * plain objects without wrappers, because a template may run for every log line.
  *
  * <p>Templates are thread-safe; an execution is confined to one thread.
  */
