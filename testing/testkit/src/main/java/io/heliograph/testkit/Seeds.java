@@ -4,7 +4,7 @@ import java.util.HexFormat;
 import java.util.SplittableRandom;
 
 /**
- * Seeds of random tests. The default is fixed, so that one commit always gets the same verdict;
+ * Seeds of random tests. The default is fixed, so that one commit always gets the same result;
  * {@code -Dheliograph.test.seed=<hex>} sets another. Each test prints the seed. Immutable.
  */
 public final class Seeds {
@@ -29,7 +29,7 @@ public final class Seeds {
   }
 
   /**
-   * Prints this run's seed and returns random numbers that depend on it and on {@code test} alone.
+   * Prints this run's seed and returns random numbers that depend only on that seed and on {@code test}.
    *
    * @param test name of the test that will use them
    */
@@ -39,7 +39,9 @@ public final class Seeds {
     return random(test, RUN_SEED);
   }
 
-  /** The random numbers that {@code test} gets in a run with {@code seed}, for regression cases. */
+  /**
+   * Returns the generator that {@code test} gets in a run with {@code seed}, for regression tests.
+   */
   public static SplittableRandom random(String test, long seed) {
     return new SplittableRandom(seed ^ ((long) test.hashCode() << 32));
   }

@@ -6,8 +6,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
- * A loopback port that refuses connections and that the system gives to no other socket until this
- * is closed. A server that sets {@code SO_REUSEADDR}, as Java and Go do, can listen on it.
+ * A loopback port that refuses connections and that the operating system does not assign to another
+ * socket until this object is closed. A server that sets {@code SO_REUSEADDR}, as Java and Go do,
+ * can listen on it.
  *
  * <p>A connection that outlives its listener keeps the port bound.
  */

@@ -6,8 +6,8 @@ import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A clock that moves only when told. Wall time and monotonic time move together, except for {@link
- * #jump}, which moves the wall alone, as a correction of the system clock does. Thread-safe.
+ * A manually advanced clock. Wall time and monotonic time advance together, except that {@link
+ * #jump} changes only the wall time, like a system clock correction. Thread-safe.
  */
 public final class VirtualClock implements InstantSource {
 
@@ -41,7 +41,7 @@ public final class VirtualClock implements InstantSource {
     return nanoTime.get();
   }
 
-  /** Lets time pass. */
+  /** Advances both the wall time and the monotonic time. */
   public void advance(Duration time) {
     if (time.isNegative()) {
       throw new IllegalArgumentException("time: " + time + " (expected: >= 0)");

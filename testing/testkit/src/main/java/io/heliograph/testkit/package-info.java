@@ -1,11 +1,13 @@
 /**
- * Tools for repeatable tests: a {@link io.heliograph.testkit.VirtualClock} instead of the
- * machine's, and random numbers from {@link io.heliograph.testkit.Seeds} that print the seed a
- * failure can be repeated with. The fault-injecting file system is in {@link
- * io.heliograph.testkit.fs}, telemetry with ground truth in {@link io.heliograph.testkit.otlp},
- * Prometheus's remote write in {@link io.heliograph.testkit.prometheus}, requests of every protocol
- * in {@link io.heliograph.testkit.requests}, the promises of releases in {@link
- * io.heliograph.testkit.release}. Nothing here depends on a test framework.
+ * Tools for reproducible tests. {@link io.heliograph.testkit.VirtualClock} replaces the system
+ * clock, and {@link io.heliograph.testkit.Seeds} provides random numbers and prints the seed that
+ * reproduces a failure.
+ *
+ * <p>Subpackages provide a fault-injecting file system ({@link io.heliograph.testkit.fs}),
+ * telemetry with ground truth ({@link io.heliograph.testkit.otlp}), Prometheus remote write ({@link
+ * io.heliograph.testkit.prometheus}), requests for every protocol ({@link
+ * io.heliograph.testkit.requests}) and release compatibility checks ({@link
+ * io.heliograph.testkit.release}).
  */
 @NullMarked
 package io.heliograph.testkit;

@@ -7,8 +7,8 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
 /**
- * Makes the states that a disk may be in after its machine stopped: one for every choice of the
- * unsynced sectors, sizes and directory changes that got there. Confined to one call.
+ * Generates the possible states of a disk after a crash. Any subset of the unsynced sectors, file
+ * sizes and directory changes may have reached the disk. Confined to one call.
  */
 final class CrashStates {
 
@@ -16,7 +16,7 @@ final class CrashStates {
 
   private CrashStates() {}
 
-  /** The page cache survives: as after kill -9. Data that was not durable still isn't. */
+  /** Returns the state after kill -9. The page cache survives, and unsynced data stays unsynced. */
   static DirectoryInode afterProcessKill(DirectoryInode root) {
     return (DirectoryInode) new CrashStates().copy(root);
   }
@@ -42,7 +42,7 @@ final class CrashStates {
     return copy;
   }
 
-  /** The page cache is lost: as after a power cut. */
+  /** Returns a state after a power failure, in which the page cache is lost. */
   static DirectoryInode afterPowerLoss(DirectoryInode root, long nameChanges, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     double survival =

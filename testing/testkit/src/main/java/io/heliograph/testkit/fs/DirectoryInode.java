@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory's names, as the kernel has them and as the disk does, and the changes in between.
- * Guarded by the disk's lock.
+ * A directory's cached entries, its durable entries, and the unsynced changes between them. Guarded
+ * by the disk's lock.
  */
 final class DirectoryInode extends Inode {
 
@@ -18,10 +18,10 @@ final class DirectoryInode extends Inode {
   private final List<Change> unsynced = new ArrayList<>();
 
   /**
-   * A name bound or unbound.
+   * The addition or removal of an entry.
    *
-   * @param operation changes of one operation survive together or not at all
-   * @param inode what the name stands for afterwards; null if it is gone
+   * @param operation the operation's number; its changes survive a crash together or not at all
+   * @param inode the entry's new inode; null if the entry is removed
    */
   private record Change(long operation, String name, @Nullable Inode inode) {
 
@@ -71,7 +71,7 @@ final class DirectoryInode extends Inode {
     return unsynced.stream().map(Change::operation).toList();
   }
 
-  /** The names on disk if of the changes since then only the chosen ones got there. */
+  /** Returns the entries on disk if only the chosen unsynced changes were written. */
   NavigableMap<String, Inode> survivingEntries(Predicate<Long> isChosen) {
     TreeMap<String, Inode> names = new TreeMap<>(durableEntries);
     unsynced.stream()
@@ -92,7 +92,7 @@ final class DirectoryInode extends Inode {
     return references;
   }
 
-  /** Fills this empty directory with another one's state, its inodes replaced by their copies. */
+  /** Copies another directory's state into this empty one, replacing inodes with their copies. */
   void copyFrom(DirectoryInode original, InodeCopies copies) {
     original.entries.forEach((name, inode) -> entries.put(name, copies.of(inode)));
     original.durableEntries.forEach((name, inode) -> durableEntries.put(name, copies.of(inode)));
@@ -102,7 +102,7 @@ final class DirectoryInode extends Inode {
     }
   }
 
-  /** Gives this empty directory an entry that is on disk. */
+  /** Adds an entry that is already durable. */
   void restore(String name, Inode inode) {
     entries.put(name, inode);
     durableEntries.put(name, inode);

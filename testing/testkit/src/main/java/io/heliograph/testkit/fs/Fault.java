@@ -3,18 +3,19 @@ package io.heliograph.testkit.fs;
 /** The way in which an operation fails. */
 public enum Fault {
   /**
-   * The call fails with an I/O error and does nothing. A force that fails so leaves its data in the
-   * page cache, marked clean: a later force will not write it, as on Linux.
+   * The call fails with an I/O error and has no effect. As on Linux, a failed fsync leaves its data
+   * in the page cache marked as clean, so a later fsync does not write it.
    */
   IO_ERROR,
-  /** The call fails for lack of space and does nothing. */
+  /** The call fails because the disk is full, and has no effect. */
   NO_SPACE,
   /**
-   * A write leaves half of its bytes in the page cache and fails; as {@link #IO_ERROR} otherwise.
+   * A write stores half its bytes in the page cache and fails. Other calls fail as with {@link
+   * #IO_ERROR}.
    */
   TORN_WRITE,
-  /** A force reports success and does nothing, as a disk that lies does; otherwise no fault. */
+  /** An fsync reports success but has no effect, as on a faulty disk. Other calls succeed. */
   LOST_FORCE,
-  /** The machine stops before the call: it and every later one fail. */
+  /** The machine crashes before the call, so this call and all later calls fail. */
   CRASH
 }

@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state behind a {@link FaultFileSystem}: the tree of inodes, the space left, the count of
- * operations and the faults that wait for theirs. Guarded by {@link #lock}.
+ * The state of a {@link FaultFileSystem}: the inode tree, free space, operation counts and pending
+ * faults. Guarded by {@link #lock}.
  */
 final class FaultDisk {
 
@@ -78,7 +78,9 @@ final class FaultDisk {
     return changes;
   }
 
-  /** Number of creations, moves, links and deletions so far; it numbers them. */
+  /**
+   * Returns the number of creations, moves, links and deletions so far, which is the next one's ID.
+   */
   long nameChanges() {
     return nameChanges;
   }
@@ -104,10 +106,10 @@ final class FaultDisk {
   }
 
   /**
-   * Counts an operation and decides its fate. Called without the lock, so that the observer may
-   * take its time.
+   * Counts an operation and looks up its fault. Must be called without the lock, so that the
+   * observer may block.
    *
-   * @return the fault that the caller must carry out; null for none
+   * @return the fault that the caller must inject, or null
    * @throws IOException if the machine has crashed
    */
   @Nullable Fault begin(Operation.Kind kind, FaultPath path) throws IOException {
@@ -151,7 +153,7 @@ final class FaultDisk {
     return null;
   }
 
-  /** As {@link #begin} for operations that can't be done in part. */
+  /** Like {@link #begin}, for operations that cannot be partially applied. */
   void beginWhole(Operation.Kind kind, FaultPath path) throws IOException {
     Fault fault = begin(kind, path);
     if (fault != null && fault != Fault.LOST_FORCE) {
@@ -202,7 +204,7 @@ final class FaultDisk {
     return requireDirectory(parent);
   }
 
-  /** Binds a name that must be free. */
+  /** Adds a directory entry, which must not exist yet. */
   void create(FaultPath path, Inode inode) throws IOException {
     DirectoryInode parent = parentOf(path);
     if (parent.entries().containsKey(path.lastName())) {
@@ -263,7 +265,7 @@ final class FaultDisk {
     }
   }
 
-  /** Makes a directory's changes durable, and with a move between two directories both ends. */
+  /** Makes a directory's changes durable, including both sides of a move between directories. */
   void forceDirectory(DirectoryInode directory) {
     List<Long> operations = directory.unsyncedOperations();
     commit(root, operations::contains, new HashSet<>());

@@ -17,8 +17,8 @@ import java.nio.file.FileSystemException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A channel on a {@link FaultFileSystem}. As with real ones, a thread that is interrupted in a call
- * closes it. A channel on a directory can only be forced. Thread-safe.
+ * A channel on a {@link FaultFileSystem}. As with a real channel, interrupting a thread during a
+ * call closes the channel. A directory's channel supports only fsync. Thread-safe.
  */
 final class FaultFileChannel extends FileChannel {
 
@@ -48,7 +48,7 @@ final class FaultFileChannel extends FileChannel {
     T call() throws IOException;
   }
 
-  /** Makes a call that an interrupt may end, under the disk's lock. */
+  /** Runs an interruptible channel call. */
   private <T> T interruptibly(ChannelCall<T> call) throws IOException {
     boolean completed = false;
     begin();
@@ -184,7 +184,7 @@ final class FaultFileChannel extends FileChannel {
     });
   }
 
-  /** Writes as much as there is space for. */
+  /** Writes as many bytes as fit on the disk. */
   private int place(FileInode file, ByteBuffer source, long at, int wanted) throws IOException {
     long growth = Math.max(0, at + wanted - file.size());
     int count = (int) Math.max(0, wanted - Math.max(0, growth - disk.freeBytes()));
@@ -338,7 +338,7 @@ final class FaultFileChannel extends FileChannel {
     }
   }
 
-  /** A lock of a whole file, until it is released. */
+  /** A lock on a whole file. */
   private static final class HeldLock extends FileLock {
 
     private final FaultFileChannel channel;

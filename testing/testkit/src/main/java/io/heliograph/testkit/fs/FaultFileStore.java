@@ -6,7 +6,7 @@ import java.nio.file.attribute.FileStoreAttributeView;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The space of a {@link FaultFileSystem}. Thread-safe. */
+/** Reports the capacity and free space of a {@link FaultFileSystem}. Thread-safe. */
 final class FaultFileStore extends FileStore {
 
   private final FaultDisk disk;

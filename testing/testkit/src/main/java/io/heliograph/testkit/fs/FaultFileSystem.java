@@ -15,13 +15,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A file system in memory for crash tests. It keeps the page cache apart from the disk: a file's
- * bytes reach the disk by {@code force} on the file, names by {@code force} on their directory, and
- * nothing else does. Everything is deterministic.
+ * A deterministic in-memory file system for crash tests. It models the page cache separately from
+ * the disk. File content is guaranteed to be durable only after {@code force} on the file, and
+ * directory entries only after {@code force} on the directory.
  *
- * <p>A test runs its subject on {@link #path}, makes the machine stop at an operation ({@link
- * #failOperation} with {@link Fault#CRASH}), and goes on with a file system that {@link #powerLoss}
- * or {@link #processKill} made of it. One stopped file system yields any number of them.
+ * <p>A test runs the code under test on a {@link #path}, crashes the machine at some operation
+ * ({@link #failOperation} with {@link Fault#CRASH}), and continues on a file system returned by
+ * {@link #powerLoss} or {@link #processKill}. Any number of these can be derived from one crashed
+ * file system.
  *
  * <p>Thread-safe.
  */
@@ -35,25 +36,25 @@ public final class FaultFileSystem extends FileSystem {
     this.provider = new FaultFileSystemProvider(this, disk);
   }
 
-  /** An empty file system without faults and without a limit. */
+  /** Creates an empty file system with no faults and unlimited capacity. */
   public static FaultFileSystem create() {
     return new FaultFileSystem(new DirectoryInode());
   }
 
-  /** As {@link #getPath}. */
+  /** Shorthand for {@link #getPath}. */
   public Path path(String path) {
     return getPath(path);
   }
 
-  /** Number of operations so far that changed something, or tried to. */
+  /** Returns the number of modifying operations so far, including failed ones. */
   public long operations() {
     return locked(disk::changes);
   }
 
   /**
-   * Makes one operation fail.
+   * Makes one modifying operation fail.
    *
-   * @param index which: {@link #operations} is the next one
+   * @param index the operation's index; {@link #operations} returns the index of the next one
    */
   public void failOperation(long index, Fault fault) {
     locked(() -> disk.failOperation(index, fault));
@@ -64,27 +65,28 @@ public final class FaultFileSystem extends FileSystem {
     locked(() -> disk.failWhen(condition, fault));
   }
 
-  /** Forgets the faults that have not happened yet. */
+  /** Removes all pending faults. */
   public void clearFaults() {
     locked(disk::clearFaults);
   }
 
   /**
-   * Has every operation told before it happens, on the thread that does it. The observer may take
-   * its time, as a slow disk does, or throw. After a crash nothing happens, so nothing is told.
+   * Sets an observer that is called before each operation, on the operation's thread. The observer
+   * may block, to simulate a slow disk, or throw. It is not called after a crash.
    */
   public void observe(Consumer<Operation> observer) {
     locked(() -> disk.observe(observer));
   }
 
   /**
-   * Limits the total size of all files; the part of a write that doesn't fit fails with no space.
+   * Limits the total size of all files. The part of a write that does not fit fails with a
+   * disk-full error.
    */
   public void limitCapacity(long bytes) {
     locked(() -> disk.limit(bytes));
   }
 
-  /** Bytes that all files take together. */
+  /** Returns the total size of all files. */
   public long usedBytes() {
     return locked(disk::usedBytes);
   }
@@ -106,15 +108,19 @@ public final class FaultFileSystem extends FileSystem {
   }
 
   /**
-   * The file system after a power cut now. Of the changes that were not forced, any part may be
-   * there: single sectors, in a state between two writes, sizes, names. The seed chooses.
+   * Returns the file system as it could be after a power failure now. The seed determines which
+   * unsynced changes survive: individual sectors, possibly in an intermediate state, file sizes and
+   * directory entries.
    */
   public FaultFileSystem powerLoss(long seed) {
     return locked(() ->
         new FaultFileSystem(CrashStates.afterPowerLoss(disk.root(), disk.nameChanges(), seed)));
   }
 
-  /** The file system after the process was killed now: nothing is lost, nothing more is durable. */
+  /**
+   * Returns the file system after a process kill now. No data is lost, and unsynced data stays
+   * unsynced.
+   */
   public FaultFileSystem processKill() {
     return locked(() -> new FaultFileSystem(CrashStates.afterProcessKill(disk.root())));
   }
@@ -142,7 +148,7 @@ public final class FaultFileSystem extends FileSystem {
     return provider;
   }
 
-  /** Does nothing: it lives as long as it is referred to. */
+  /** Does nothing, because the file system holds only memory. */
   @Override
   public void close() {}
 

@@ -44,7 +44,7 @@ final class FaultFileSystemProvider extends FileSystemProvider {
     this.disk = disk;
   }
 
-  /** A call that changes or looks at the tree. */
+  /** A call that reads or modifies the inode tree. */
   private interface DiskCall<T> {
     T call() throws IOException;
   }
@@ -281,7 +281,7 @@ final class FaultFileSystemProvider extends FileSystemProvider {
     @Override
     public void setTimes(
         @Nullable FileTime lastModified, @Nullable FileTime lastAccess, @Nullable FileTime create) {
-      // Times are not kept.
+      // Timestamps are not stored.
     }
   }
 

@@ -42,7 +42,7 @@ final class FaultPath implements Path {
     return new FaultPath(fileSystem, whole.toString().startsWith(SEPARATOR), names);
   }
 
-  /** The names from the root to here. */
+  /** Returns the path's elements, starting at the root. */
   List<String> absoluteNames() {
     return normalize().names;
   }

@@ -8,9 +8,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * A file's bytes, twice: as the page cache has them and as the disk does. Between two forces every
- * state that a sector went through is kept, because the kernel may have written any of them.
- * Guarded by the disk's lock.
+ * A file's content, both in the page cache and on disk. Every state of a sector since the last
+ * fsync is kept, because the kernel may have written any of them. Guarded by the disk's lock.
  */
 final class FileInode extends Inode {
 
@@ -22,21 +21,21 @@ final class FileInode extends Inode {
   private byte[] durable = new byte[0];
   private int durableSize;
 
-  /** States of the sectors that differ from the disk's, by sector number. */
+  /** The unsynced sectors, by sector number. */
   private final TreeMap<Integer, Sector> unsynced = new TreeMap<>();
 
-  /** Sizes that the file had since the last force. */
+  /** The sizes that the file has had since the last fsync. */
   private final List<Integer> unsyncedSizes = new ArrayList<>();
 
   private int links;
   private boolean locked;
 
-  /** States of one sector since the last force, oldest first. */
+  /** The states of one sector since the last fsync, oldest first. */
   private static final class Sector {
 
     private final List<byte[]> states = new ArrayList<>();
 
-    /** Whether the next force will write it; not after a force that failed. */
+    /** Whether the next fsync writes this sector. False after a failed fsync. */
     private boolean dirty;
   }
 
@@ -134,7 +133,7 @@ final class FileInode extends Inode {
     unsyncedSizes.clear();
   }
 
-  /** The kernel reports an error once and takes the pages for clean. */
+  /** Models a failed fsync: the kernel reports the error once and marks the pages clean. */
   void failForce() {
     unsynced.values().forEach(sector -> sector.dirty = false);
   }
@@ -151,7 +150,7 @@ final class FileInode extends Inode {
     }
   }
 
-  /** This file as it is after a power loss. */
+  /** Returns a possible state of this file after a power failure. */
   FileInode afterPowerLoss(SplittableRandom random, double survival) {
     byte[] content = Arrays.copyOf(durable, cached.length);
     unsynced.forEach((number, sector) -> {
@@ -176,7 +175,7 @@ final class FileInode extends Inode {
     return random.nextBoolean() ? states.getLast() : states.get(random.nextInt(states.size()));
   }
 
-  /** This file with everything it has in the page cache. */
+  /** Copies this file, including its page cache state. */
   FileInode copy() {
     FileInode copy = new FileInode();
     copy.cached = cached.clone();

@@ -15,7 +15,7 @@ abstract sealed class Inode permits FileInode, DirectoryInode {
     return new Attributes(this instanceof DirectoryInode, size(), key);
   }
 
-  /** Times are not kept: no code of ours may depend on them. */
+  /** Timestamps are not stored, because Heliograph's code must not depend on them. */
   private record Attributes(boolean isDirectory, long size, Object fileKey)
       implements BasicFileAttributes {
 

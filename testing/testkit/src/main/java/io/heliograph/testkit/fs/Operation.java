@@ -1,12 +1,12 @@
 package io.heliograph.testkit.fs;
 
 /**
- * One call that reached the file system.
+ * One file system call.
  *
- * @param kind what it does
- * @param index its number: operations that change something are counted from 0, reads apart from
- *     them also from 0
- * @param path the file or directory it is about; the source of a move
+ * @param kind the type of the call
+ * @param index the zero-based sequence number; modifying operations and reads are counted
+ *     separately
+ * @param path the affected file or directory; for a move, the source
  */
 public record Operation(Kind kind, long index, String path) {
 

@@ -1,11 +1,11 @@
 /**
- * A file system in memory that loses what a real one may lose, and fails when told.
+ * An in-memory file system that injects faults and loses unsynced data like a real one.
  *
- * <p>Starting point: {@link io.heliograph.testkit.fs.FaultFileSystem}. It sits under {@code
- * java.nio.file}, so that any code which takes a {@link java.nio.file.Path} runs on it unchanged.
- * It can't map files into memory.
+ * <p>Start with {@link io.heliograph.testkit.fs.FaultFileSystem}. It implements {@code
+ * java.nio.file}, so any code that takes a {@link java.nio.file.Path} runs on it unchanged. Memory
+ * mapping is not supported.
  *
- * <p>Threads: one lock guards all state of a file system.
+ * <p>One lock guards all state of a file system.
  */
 @NullMarked
 package io.heliograph.testkit.fs;

@@ -3,7 +3,7 @@ package io.heliograph.testkit.hostile;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Regular expressions that grow when they are compiled or followed. */
+/** Regular expressions that are expensive to compile or match. */
 final class HostileExpressions {
 
   private static final List<String> ALL =

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** Calls of the API with filters that no person writes, and other messages. */
+/** API calls with pathological filters or limits. */
 final class HostileFilters {
 
   private static final String WORD = "{\"text\":{\"mode\":\"MODE_WORD\",\"text\":\"order\"}}";
@@ -15,7 +15,7 @@ final class HostileFilters {
     this.random = random;
   }
 
-  /** One of each kind. */
+  /** Returns one request of each kind. */
   List<Supplier<HostileRequest>> kinds() {
     String expression = HostileRequest.quoted(HostileExpressions.any(random));
     String regex = "{\"text\":{\"mode\":\"MODE_REGEX\",\"text\":" + expression + "}}";

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** Queries over all lines. */
+/** Expensive LogQL queries over all log lines. */
 final class HostileLogql {
 
   private final SplittableRandom random;
@@ -13,7 +13,7 @@ final class HostileLogql {
     this.random = random;
   }
 
-  /** One of each kind. */
+  /** Returns one request of each kind. */
   List<Supplier<HostileRequest>> kinds() {
     String expression = HostileRequest.quoted(HostileExpressions.any(random));
     return List.of(

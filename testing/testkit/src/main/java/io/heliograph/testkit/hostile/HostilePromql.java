@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** Expressions over all series. */
+/** Expensive PromQL expressions over all series. */
 final class HostilePromql {
 
   private static final String ALL_SERIES = "{__name__=~\".+\"}";
@@ -15,7 +15,7 @@ final class HostilePromql {
     this.random = random;
   }
 
-  /** One of each kind. */
+  /** Returns one request of each kind. */
   List<Supplier<HostileRequest>> kinds() {
     return List.of(
         () -> range("regex", "{job=~" + quoted(HostileExpressions.any(random)) + "}"),
@@ -44,7 +44,7 @@ final class HostilePromql {
                 ("&match[]=" + HostileRequest.encoded(ALL_SERIES)).repeat(1_000)));
   }
 
-  /** As many steps as there may be, over ten days. */
+  /** Builds a range query over ten days with close to the maximum number of steps. */
   private static HostileRequest range(String name, String query) {
     return HostileRequest.form(
         "promql: " + name,
@@ -70,7 +70,7 @@ final class HostilePromql {
     return "max_over_time(".repeat(20) + ALL_SERIES + "[1d:1s])".repeat(20);
   }
 
-  /** Twice as long with each of ninety steps. */
+  /** Returns an expression that doubles a label's length 90 times. */
   private static String doubling() {
     return "label_join(".repeat(90) + ALL_SERIES + ", \"job\", \"\", \"job\", \"job\")".repeat(90);
   }

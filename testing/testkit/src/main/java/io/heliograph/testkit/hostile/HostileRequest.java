@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.URLEncoder;
 
 /**
- * A request to the query port.
+ * An HTTP request to the query port.
  *
- * @param name what is hostile about it
- * @param path with its parameters
- * @param contentType of what is posted; empty for a GET
- * @param body to post
+ * @param name describes how the request is hostile
+ * @param path the path, including query parameters
+ * @param contentType the body's content type; empty for a GET
+ * @param body the POST body
  */
 public record HostileRequest(String name, String path, String contentType, String body) {
 
@@ -18,12 +18,12 @@ public record HostileRequest(String name, String path, String contentType, Strin
     return new HostileRequest(name, path, "", "");
   }
 
-  /** A call of the API with its request as JSON. */
+  /** Creates an API call with a JSON body. */
   static HostileRequest call(String name, String method, String json) {
     return new HostileRequest(name, "/api/heliograph/v1/" + method, "application/json", json);
   }
 
-  /** A form with one long parameter and others as they are written. */
+  /** Creates a form POST with one parameter to encode, followed by already encoded parameters. */
   static HostileRequest form(
       String name, String path, String parameter, String value, String rest) {
     return new HostileRequest(
@@ -34,7 +34,7 @@ public record HostileRequest(String name, String path, String contentType, Strin
     return URLEncoder.encode(text, UTF_8);
   }
 
-  /** A text as JSON. */
+  /** Formats a JSON string literal. */
   static String quoted(String text) {
     return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
   }

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** Makes hostile requests in all languages and to all APIs. Confined to one thread. */
+/** Generates hostile requests for all query languages and APIs. Confined to one thread. */
 public final class HostileRequests {
 
   private HostileRequests() {}
 
-  /** As many requests; a hundred are enough for each kind to be among them. */
+  /** Returns {@code count} requests. A hundred are enough to include every kind. */
   public static List<HostileRequest> some(SplittableRandom random, int count) {
     List<List<Supplier<HostileRequest>>> languages =
         List.of(
@@ -26,7 +26,7 @@ public final class HostileRequests {
     return requests;
   }
 
-  /** A tail with a filter that is dear; the answer has no end. */
+  /** Returns a live tail with an expensive filter. Its response never ends. */
   public static HostileRequest tail(SplittableRandom random) {
     String expression = HostileRequest.quoted(HostileExpressions.any(random));
     return HostileRequest.call(

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** Queries over all spans. */
+/** Expensive TraceQL queries over all spans. */
 final class HostileTraceql {
 
   private final SplittableRandom random;
@@ -13,7 +13,7 @@ final class HostileTraceql {
     this.random = random;
   }
 
-  /** One of each kind. */
+  /** Returns one request of each kind. */
   List<Supplier<HostileRequest>> kinds() {
     String expression = HostileRequest.quoted(HostileExpressions.any(random));
     return List.of(

@@ -1,6 +1,6 @@
 /**
- * Requests that nobody should make: as large, as deep and as expensive as the languages allow, and
- * more. Starting point: {@link io.heliograph.testkit.hostile.HostileRequests}.
+ * Hostile requests for testing query limits: as large, deeply nested and expensive as the languages
+ * allow, and beyond. Start with {@link io.heliograph.testkit.hostile.HostileRequests}.
  */
 @NullMarked
 package io.heliograph.testkit.hostile;

@@ -7,12 +7,12 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The text that a search must find in a log record's body. Stateless. */
+/** A reference implementation of text search in log record bodies. Stateless. */
 public final class BodyText {
 
   private BodyText() {}
 
-  /** The strings of a body: itself, or those inside an array or map. */
+  /** Returns the body if it is a string, or the strings nested in an array or map body. */
   public static List<String> strings(AnyValue body) {
     return leaves(body).toList();
   }
@@ -29,12 +29,12 @@ public final class BodyText {
     };
   }
 
-  /** Whether one of the strings has these characters. */
+  /** Returns whether any string in the body contains the substring. */
   public static boolean contains(AnyValue body, String text) {
     return leaves(body).anyMatch(leaf -> leaf.contains(text));
   }
 
-  /** Whether one of the strings has the word, in any case, between what is no part of a word. */
+  /** Returns whether any string in the body contains the whole word, ignoring case. */
   public static boolean hasWord(AnyValue body, String word) {
     Pattern pattern = Pattern.compile("(?<!\\w)" + Pattern.quote(lower(word)) + "(?!\\w)");
     return leaves(body).anyMatch(leaf -> pattern.matcher(lower(leaf)).find());

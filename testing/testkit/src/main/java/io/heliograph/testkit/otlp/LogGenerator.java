@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Makes log records of all services, half of them in spans. Confined to one thread. */
+/** Generates log records for all services, half of them with a span ID. Confined to one thread. */
 final class LogGenerator {
 
   private final SplittableRandom random;
@@ -26,8 +26,8 @@ final class LogGenerator {
   }
 
   /**
-   * @param perService records of each service
-   * @param spans that some records belong to; may be empty
+   * @param perService the number of records per service
+   * @param spans the spans that records may refer to; may be empty
    */
   List<ResourceLogs> next(int perService, List<SentSpan> spans) {
     List<ResourceLogs> resources = new ArrayList<>();

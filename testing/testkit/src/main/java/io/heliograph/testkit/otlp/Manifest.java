@@ -17,10 +17,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The counts that a backend must report after it has taken some telemetry. Maps have no entry where
- * there is nothing. Immutable.
+ * The counts that a backend must report after ingesting the generated telemetry. Maps omit keys
+ * that do not occur. Immutable.
  *
- * @param traces some of the traces, to be looked at as a whole
+ * @param traces a sample of traces to check in full
  */
 public record Manifest(Spans spans, Records records, Points points, List<TraceCounts> traces) {
 
@@ -32,8 +32,8 @@ public record Manifest(Spans spans, Records records, Points points, List<TraceCo
   private static final int SAMPLED_TRACES = 20;
 
   /**
-   * @param longerThan by nanoseconds
-   * @param byAttribute by a text attribute of the span and its value
+   * @param longerThan the number of spans longer than each duration, in nanoseconds
+   * @param byAttribute span counts by string attribute key and value
    */
   public record Spans(
       long count,
@@ -44,16 +44,16 @@ public record Manifest(Spans spans, Records records, Points points, List<TraceCo
       Map<Long, Long> longerThan,
       Map<String, Map<String, Long>> byAttribute) {}
 
-  /** Spans of one name and kind of a service. */
+  /** A service's spans with the same name and kind. */
   public record Operation(String service, String name, Span.SpanKind kind) {}
 
-  /** Of an operation. */
+  /** The counts of one operation. */
   public record OperationCounts(long spans, long errors) {}
 
   /**
-   * @param withTraceId records that have one
-   * @param words by word, however it is written
-   * @param substrings by text, anywhere in a body or in a string inside of it
+   * @param withTraceId the number of records with a trace ID
+   * @param words record counts by word, ignoring case
+   * @param substrings record counts by substring of any string in the body
    */
   public record Records(
       long count,
@@ -63,7 +63,7 @@ public record Manifest(Spans spans, Records records, Points points, List<TraceCo
       Map<String, Long> words,
       Map<String, Long> substrings) {}
 
-  /** Data points, of all metrics and of each. */
+  /** Data point counts, in total and by metric. */
   public record Points(long count, long exemplars, Map<String, MetricCounts> byMetric) {
 
     public long series() {
@@ -72,13 +72,13 @@ public record Manifest(Spans spans, Records records, Points points, List<TraceCo
   }
 
   /**
-   * Of a metric.
+   * The counts of one metric.
    *
-   * @param type as the query API names it
+   * @param type the metric type, as named in the query API
    */
   public record MetricCounts(String type, String unit, long series, long points) {}
 
-  /** Of a trace. */
+  /** The counts of one trace. */
   public record TraceCounts(
       String traceId, long spans, long errors, long logs, Set<String> services) {}
 

@@ -23,10 +23,10 @@ import io.opentelemetry.proto.trace.v1.Span;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Makes points of every type for all services. Confined to one thread. */
+/** Generates data points of every type for all services. Confined to one thread. */
 final class MetricGenerator {
 
-  /** Two of the first gauge, one of each other metric. */
+  /** Two series for the first gauge, and one for each other metric. */
   static final int SERIES_PER_SERVICE = 8;
 
   private static final long INTERVAL_NANOS = 1_000_000;
@@ -40,10 +40,10 @@ final class MetricGenerator {
   }
 
   /**
-   * One point of each series.
+   * Generates one data point per series.
    *
-   * @param number of the export, from 1
-   * @param spans that exemplars point at; not empty
+   * @param number the export's sequence number, starting at 1
+   * @param spans the spans that exemplars refer to; must not be empty
    */
   List<ResourceMetrics> next(int number, List<SentSpan> spans) {
     return OrderSystem.SERVICES.stream()
@@ -107,7 +107,7 @@ final class MetricGenerator {
         .build();
   }
 
-  /** Without a value now and then, and with attributes of every type. */
+  /** A gauge with attributes of every type. Every third point has no recorded value. */
   private Metric staleGauge(int number) {
     NumberDataPoint.Builder point =
         NumberDataPoint.newBuilder()

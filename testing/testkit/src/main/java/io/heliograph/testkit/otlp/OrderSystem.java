@@ -8,12 +8,12 @@ import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.List;
 
-/** The system whose telemetry is made: a few services, each one resource. Stateless. */
+/** The services of the simulated system, each with one resource. Stateless. */
 public final class OrderSystem {
 
   public static final List<String> SERVICES = List.of("gateway", "orders", "matching", "risk");
 
-  /** A span attribute with few values. */
+  /** A low-cardinality span attribute. */
   public static final String SYMBOL = "order.symbol";
 
   static final String SCHEMA_URL = "https://opentelemetry.io/schemas/1.30.0";

@@ -15,12 +15,12 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
 /**
- * Makes telemetry of the {@link OrderSystem}, with everything that OTLP can carry, and keeps what
- * was made. Equal seeds and times make equal telemetry. Confined to one thread.
+ * Generates telemetry for the {@link OrderSystem} that uses all OTLP features, and retains it as
+ * ground truth. The same seed and time produce the same telemetry. Confined to one thread.
  */
 public final class OtlpTruth {
 
-  /** Of each service, as soon as there are points. */
+  /** The number of series per service after the first metrics export. */
   public static final int SERIES_PER_SERVICE = MetricGenerator.SERIES_PER_SERVICE;
 
   private final TraceGenerator traceGenerator;
@@ -31,7 +31,7 @@ public final class OtlpTruth {
   private final List<SentPoint> points = new ArrayList<>();
 
   /**
-   * @param baseUnixNanos about when everything happened
+   * @param baseUnixNanos the approximate time of all items
    */
   public OtlpTruth(SplittableRandom random, long baseUnixNanos) {
     this.traceGenerator = new TraceGenerator(random.split(), baseUnixNanos);
@@ -39,14 +39,14 @@ public final class OtlpTruth {
     this.metricGenerator = new MetricGenerator(random.split(), baseUnixNanos);
   }
 
-  /** A trace through all services, as one request. */
+  /** Generates a request with one trace through all services. */
   public ExportTraceServiceRequest trace() {
     List<ResourceSpans> made = traceGenerator.next();
     spans.addAll(SentSpan.flat(made));
     return ExportTraceServiceRequest.newBuilder().addAllResourceSpans(made).build();
   }
 
-  /** Records of every service, some in spans of the traces made before. */
+  /** Generates log records for every service. Some refer to spans of earlier traces. */
   public ExportLogsServiceRequest logs(int perService) {
     List<ResourceLogs> made = logGenerator.next(perService, spans);
     records.addAll(SentRecord.flat(made));
@@ -54,9 +54,11 @@ public final class OtlpTruth {
   }
 
   /**
-   * A point of every series, with exemplars of the traces made before; there must be one.
+   * Generates one data point per series. Exemplars refer to earlier traces, so at least one trace
+   * must exist.
    *
-   * @param number of the export, from 1 and rising: points of a series must differ in time
+   * @param number the export's sequence number, starting at 1; must increase, because a series'
+   *     points need distinct timestamps
    */
   public ExportMetricsServiceRequest metrics(int number) {
     List<ResourceMetrics> made = metricGenerator.next(number, spans);
@@ -64,7 +66,7 @@ public final class OtlpTruth {
     return ExportMetricsServiceRequest.newBuilder().addAllResourceMetrics(made).build();
   }
 
-  /** The counts that a backend must report for all this. */
+  /** Returns the counts that a backend must report for all telemetry generated so far. */
   public Manifest manifest() {
     return Manifest.of(spans, records, points);
   }

@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Values and attributes in OTLP's messages. Stateless. */
+/** Builds OTLP values and attributes. Stateless. */
 public final class OtlpValues {
 
   private OtlpValues() {}
@@ -31,7 +31,7 @@ public final class OtlpValues {
     return HexFormat.of().formatHex(id.toByteArray());
   }
 
-  /** The resource's {@code service.name}, or nothing. */
+  /** Returns the resource's {@code service.name}, or an empty string. */
   public static String service(Resource resource) {
     return resource.getAttributesList().stream()
         .filter(attribute -> attribute.getKey().equals("service.name"))
@@ -40,7 +40,7 @@ public final class OtlpValues {
         .orElse("");
   }
 
-  /** Never all zero. */
+  /** Returns a random ID that is not all zeros. */
   static ByteString id(SplittableRandom random, int bytes) {
     byte[] id = new byte[bytes];
     random.nextBytes(id);
@@ -48,7 +48,7 @@ public final class OtlpValues {
     return ByteString.copyFrom(id);
   }
 
-  /** One attribute of every type, the text first. */
+  /** Returns one attribute of every type, starting with the string. */
   static List<KeyValue> everyType(SplittableRandom random) {
     return List.of(
         attribute(OrderSystem.SYMBOL, text("SYM" + random.nextInt(5))),

@@ -17,7 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A data point with what names its series; {@code form} is the metric without points. Immutable.
+ * A data point with its series identity. {@code form} is the metric without its points. Immutable.
  */
 public record SentPoint(
     Resource resource,
@@ -32,8 +32,8 @@ public record SentPoint(
       Resource resource, InstrumentationScope scope, Metric form, List<KeyValue> attributes) {}
 
   /**
-   * The points, one by one. Of a series the attributes are a set, so the resource's and the points'
-   * attributes are sorted here.
+   * Flattens a request into data points. Resource and point attributes are sorted, because their
+   * order is not part of a series' identity.
    */
   public static List<SentPoint> flat(List<ResourceMetrics> resources) {
     List<SentPoint> flat = new ArrayList<>();
@@ -101,7 +101,7 @@ public record SentPoint(
     return form.getName();
   }
 
-  /** As the query API names it. */
+  /** Returns the metric type, as named in the query API. */
   public String type() {
     return form.getDataCase().name().toLowerCase(java.util.Locale.ROOT);
   }

@@ -10,7 +10,7 @@ import java.util.List;
 /** A log record with its resource. Immutable. */
 public record SentRecord(Resource resource, LogRecord record) {
 
-  /** The records, one by one. */
+  /** Flattens a request into log records. */
   public static List<SentRecord> flat(List<ResourceLogs> resources) {
     List<SentRecord> flat = new ArrayList<>();
     for (ResourceLogs resource : resources) {

@@ -9,7 +9,7 @@ import io.opentelemetry.proto.trace.v1.Status;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A span with what encloses it. Immutable. */
+/** A span with its resource and scope. Immutable. */
 public record SentSpan(
     Resource resource,
     String resourceSchema,
@@ -17,7 +17,7 @@ public record SentSpan(
     String scopeSchema,
     Span span) {
 
-  /** The spans, one by one. */
+  /** Flattens a request into spans. */
   public static List<SentSpan> flat(List<ResourceSpans> resources) {
     List<SentSpan> flat = new ArrayList<>();
     for (ResourceSpans resource : resources) {

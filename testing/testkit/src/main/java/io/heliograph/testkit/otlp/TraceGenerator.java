@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Makes traces through all services. Confined to one thread. */
+/** Generates traces that pass through all services. Confined to one thread. */
 final class TraceGenerator {
 
   private static final List<String> OPERATIONS = List.of("place order", "cancel", "match", "check");

@@ -1,8 +1,8 @@
 /**
- * OTLP telemetry of a small system with ground truth. {@link io.heliograph.testkit.otlp.OtlpTruth}
- * makes requests of the three signals, with everything that OTLP can carry, and keeps what is in
- * them; {@link io.heliograph.testkit.otlp.Manifest} says what a backend that has taken them must
- * count. Everything is confined to one thread unless it says otherwise.
+ * Generated OTLP telemetry with ground truth. {@link io.heliograph.testkit.otlp.OtlpTruth}
+ * generates requests for the three signals, using all OTLP features, and retains their content.
+ * {@link io.heliograph.testkit.otlp.Manifest} holds the counts that a backend must report for them.
+ * Classes are confined to one thread unless documented otherwise.
  */
 @NullMarked
 package io.heliograph.testkit.otlp;

@@ -7,9 +7,9 @@ import java.util.SortedMap;
  * A native histogram.
  *
  * @param isFloat whether counts are sent as doubles
- * @param startUnixMillis 0 if it is not known; 1.0 does not send it
- * @param negative counts by the index of their bucket, without empty ones
- * @param bounds of the custom schema -53
+ * @param startUnixMillis 0 if unknown; not sent in remote write 1.0
+ * @param negative the counts of non-empty negative buckets, by bucket index
+ * @param bounds the custom bucket bounds for schema -53
  */
 public record HistogramSample(
     long unixMillis,

@@ -6,9 +6,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A series as a sender of remote write has it.
+ * A series as a remote write client sends it.
  *
- * @param labels with {@code __name__}
+ * @param labels the labels, including {@code __name__}
  */
 public record PrometheusSeries(
     SortedMap<String, String> labels,
@@ -18,9 +18,9 @@ public record PrometheusSeries(
     List<Exemplar> exemplars) {
 
   /**
-   * The sender's metadata of the metric.
+   * A metric's metadata.
    *
-   * @param type its number: 0 unknown, 1 counter, 2 gauge, 3 histogram, 4 gauge histogram, 5
+   * @param type the type's number: 0 unknown, 1 counter, 2 gauge, 3 histogram, 4 gauge histogram, 5
    *     summary, 6 info, 7 state set
    */
   public record Metadata(int type, String help, String unit) {
@@ -29,16 +29,16 @@ public record PrometheusSeries(
   }
 
   /**
-   * A number.
+   * A float sample.
    *
-   * @param startUnixMillis 0 if it is not known; 1.0 does not send it
-   * @param valueBits of a double
+   * @param startUnixMillis 0 if unknown; not sent in remote write 1.0
+   * @param valueBits the raw bits of the double value
    */
   public record Sample(long unixMillis, long startUnixMillis, long valueBits) {}
 
   public record Exemplar(SortedMap<String, String> labels, long unixMillis, double value) {}
 
-  /** A series of a metric without metadata. */
+  /** Creates a series without metadata. */
   public static PrometheusSeries of(Map<String, String> labels, Sample... samples) {
     return new PrometheusSeries(
         new TreeMap<>(labels), Metadata.NONE, List.of(samples), List.of(), List.of());

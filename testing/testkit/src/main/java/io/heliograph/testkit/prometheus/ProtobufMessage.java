@@ -5,7 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Builds a protobuf message field by field, without a definition. Confined to one thread. */
+/** Builds a protobuf message field by field, without a schema. Confined to one thread. */
 public final class ProtobufMessage {
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -28,7 +28,7 @@ public final class ProtobufMessage {
     return write(() -> out.writeInt64(field, value));
   }
 
-  /** A number of type sint32 or sint64. */
+  /** Writes a sint32 or sint64 field. */
   public ProtobufMessage signed(int field, long value) {
     return write(() -> out.writeSInt64(field, value));
   }

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** Encodes requests of remote write as Prometheus does. */
+/** Encodes remote write requests as Prometheus does. */
 public final class RemoteWrite {
 
   private RemoteWrite() {}
 
-  /** A prometheus.WriteRequest. Metadata is sent apart: see {@link #metadata}. */
+  /** Encodes a prometheus.WriteRequest. Metadata is sent separately; see {@link #metadata}. */
   public static byte[] version1(List<PrometheusSeries> series) {
     ProtobufMessage request = new ProtobufMessage();
     for (PrometheusSeries one : series) {
@@ -31,7 +31,9 @@ public final class RemoteWrite {
     return request.toByteArray();
   }
 
-  /** A prometheus.WriteRequest with the metadata of a metric, as senders repeat it each minute. */
+  /**
+   * Encodes a prometheus.WriteRequest with a metric's metadata, which clients resend every minute.
+   */
   public static byte[] metadata(String family, PrometheusSeries.Metadata metadata) {
     return new ProtobufMessage()
         .message(
@@ -119,7 +121,7 @@ public final class RemoteWrite {
         .packed(16, sample.bounds().stream().mapToDouble(Double::doubleValue).toArray());
   }
 
-  /** Writes spans, and behind them deltas or counts. */
+  /** Writes the bucket spans, followed by the deltas or counts. */
   private static void buckets(
       ProtobufMessage message, int field, SortedMap<Integer, Double> counts, boolean isFloat) {
     List<Integer> indexes = new ArrayList<>(counts.keySet());
@@ -142,7 +144,7 @@ public final class RemoteWrite {
     }
   }
 
-  /** Each count less the one before, with the sign in the lowest bit. */
+  /** Returns the zigzag-encoded differences between consecutive counts. */
   private static long[] deltas(SortedMap<Integer, Double> counts) {
     long[] deltas = new long[counts.size()];
     long before = 0;
@@ -155,7 +157,7 @@ public final class RemoteWrite {
     return deltas;
   }
 
-  /** A block of Snappy that has the bytes as they are. */
+  /** Wraps the bytes in a Snappy block without compressing them. */
   public static byte[] snappy(byte[] plain) {
     ByteBuffer block = ByteBuffer.allocate(plain.length + 10).order(ByteOrder.LITTLE_ENDIAN);
     int rest = plain.length;

@@ -1,9 +1,9 @@
 /**
- * Prometheus's remote write from the sender's side.
+ * The client side of Prometheus remote write.
  *
- * <p>Starting point: {@link io.heliograph.testkit.prometheus.RemoteWrite}, which encodes series in
- * both versions. {@link io.heliograph.testkit.prometheus.ProtobufMessage} makes messages that no
- * sender should send.
+ * <p>Start with {@link io.heliograph.testkit.prometheus.RemoteWrite}, which encodes series in both
+ * protocol versions. {@link io.heliograph.testkit.prometheus.ProtobufMessage} can build invalid
+ * messages.
  */
 @NullMarked
 package io.heliograph.testkit.prometheus;

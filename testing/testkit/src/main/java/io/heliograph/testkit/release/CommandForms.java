@@ -10,17 +10,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** How commands can be called: every form as a name, an option with its default as its meaning. */
+/**
+ * Lists the ways to invoke a command, for compatibility checks. Maps each form to its option's
+ * default value, if any.
+ */
 public final class CommandForms {
 
-  /** Of arguments without a bound this many are tried. */
+  /** The maximum number of arguments listed for a variadic parameter. */
   private static final int ARGUMENTS_MAX = 3;
 
   private final SortedMap<String, String> forms = new TreeMap<>();
 
   private CommandForms() {}
 
-  /** The forms of a command and all that it contains. */
+  /** Returns the forms of a command and its subcommands. */
   public static SortedMap<String, String> of(CommandLine command) {
     CommandForms all = new CommandForms();
     all.add(command.getCommandSpec());
@@ -40,7 +43,7 @@ public final class CommandForms {
     command.subcommands().values().forEach(contained -> add(contained.getCommandSpec()));
   }
 
-  /** A line for each number of arguments that is taken, and for each word that one must be of. */
+  /** Adds a form for each accepted number of arguments, and for each value of an enum parameter. */
   private void addArguments(String command, List<PositionalParamSpec> parameters) {
     int least = parameters.stream().mapToInt(parameter -> parameter.arity().min()).sum();
     int most =
@@ -78,7 +81,7 @@ public final class CommandForms {
             .toList();
   }
 
-  /** As it is declared: one that comes from the environment names the variable. */
+  /** Returns the default as declared, without expanding environment variables. */
   private static String standard(OptionSpec option) {
     String declared = option.defaultValueString(false);
     return declared.equals("null") ? "" : declared;

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Names that programs use, each with what it means to them, such as a setting with its default. In
- * a release's file each is a line {@code NAME | MEANING}.
+ * Checks names that other programs depend on, and their meanings, such as a setting and its
+ * default. A release's file has one {@code NAME | MEANING} line per name.
  */
 public final class ReleasedNames {
 
@@ -22,9 +22,10 @@ public final class ReleasedNames {
   private ReleasedNames() {}
 
   /**
-   * The names that a program of any release would miss today, a line each. New names are no loss.
+   * Returns one message for each released name that is now missing or has a different meaning. New
+   * names are allowed.
    *
-   * @param file of the releases' directories
+   * @param file the file name within each release's directory
    */
   public static List<String> lost(String file, SortedMap<String, String> present)
       throws IOException {
@@ -35,7 +36,7 @@ public final class ReleasedNames {
     return lost;
   }
 
-  /** The same for one release. */
+  /** Returns the missing or changed names for one release. */
   public static List<String> lost(
       String release, SortedMap<String, String> released, Map<String, String> present) {
     List<String> lost = new ArrayList<>();

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A module's files for each release: a directory with the name of the release, which is its tag or
- * commit. Files there are written once, by a test run with {@code -Dheliograph.test.release}.
+ * Locates a module's compatibility files. Each release has a directory named after its tag or
+ * commit. The files are written once, by a test run with {@code -Dheliograph.test.release}.
  */
 public final class Releases {
 
-  /** System property with the name of a release that is to be added. */
+  /** The system property that names a release to record. */
   public static final String PROPERTY = "heliograph.test.release";
 
   /** Tests run in their module's directory. */
@@ -21,10 +21,10 @@ public final class Releases {
   private Releases() {}
 
   /**
-   * A file of every release.
+   * Returns the named file from every release.
    *
-   * @param present what the file has in the sources as they are; written if a release is to be
-   *     added
+   * @param present the file's content for the current sources; written if a release is being
+   *     recorded
    */
   public static List<Path> files(String name, byte[] present) throws IOException {
     String added = System.getProperty(PROPERTY, "");
@@ -43,7 +43,7 @@ public final class Releases {
     }
   }
 
-  /** The release that a file is of. */
+  /** Returns the name of the release that a file belongs to. */
   public static String of(Path file) {
     return String.valueOf(file.getName(file.getNameCount() - 2));
   }

@@ -1,9 +1,8 @@
 /**
- * Checks that the names which programs rely on in releases are still there.
+ * Checks that released names, which other programs depend on, still exist.
  *
- * <p>Starting points: {@link io.heliograph.testkit.release.Releases} finds a module's files for
- * each release, {@link io.heliograph.testkit.release.ReleasedNames} compares lists of names with
- * today's.
+ * <p>{@link io.heliograph.testkit.release.Releases} finds a module's files for each release, and
+ * {@link io.heliograph.testkit.release.ReleasedNames} compares them with the current names.
  */
 @NullMarked
 package io.heliograph.testkit.release;

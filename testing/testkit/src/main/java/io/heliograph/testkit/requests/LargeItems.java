@@ -5,7 +5,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The items of a {@link LargeRequest}, each with a long text of its own. */
+/** The items of a {@link LargeRequest}, each with a long random string. */
 final class LargeItems {
 
   static final int COUNT = 1_000;
@@ -15,7 +15,7 @@ final class LargeItems {
   private final RandomGenerator random;
 
   LargeItems(int requestBytes, long unixSeconds, RandomGenerator random) {
-    // Three bytes are four letters.
+    // Base64 encodes three bytes as four characters.
     this.noise = new byte[requestBytes / COUNT * 3 / 4 + 3];
     this.unixSeconds = unixSeconds;
     this.random = random;
@@ -27,9 +27,10 @@ final class LargeItems {
   }
 
   /**
-   * The items in JSON, separated by commas.
+   * Returns the items as comma-separated JSON.
    *
-   * @param item with {@code ID}, {@code TEXT} and {@code NANOS} or {@code MICROS}
+   * @param item a template with the placeholders {@code ID}, {@code TEXT} and {@code NANOS} or
+   *     {@code MICROS}
    */
   String json(String item) {
     return IntStream.rangeClosed(1, COUNT)

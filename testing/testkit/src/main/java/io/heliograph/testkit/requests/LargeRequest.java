@@ -8,20 +8,21 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A request that is as large as exporters with a backlog send them, and valid. It has no more items
- * than a small one, but long texts that can't be compressed.
+ * A valid request as large as those from exporters with a backlog. Its size comes from long,
+ * incompressible strings rather than from many items.
  *
- * @param path on the query port; paths that begin with {@code /v1/} are on OTLP's own, too
- * @param contentType of the body
+ * @param path the path on the query port; paths that begin with {@code /v1/} also exist on the OTLP
+ *     port
+ * @param contentType the body's content type
  */
-@SuppressWarnings("ArrayRecordComponent") // No two are compared.
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record LargeRequest(String path, String contentType, byte[] body) {
 
   /**
-   * One request to each path that takes telemetry.
+   * Returns one request for each ingest path.
    *
-   * @param bytes that each has at least
-   * @param unixSeconds the time of all items
+   * @param bytes the minimum size of each request
+   * @param unixSeconds the timestamp of all items
    */
   public static List<LargeRequest> toEachPath(int bytes, long unixSeconds, RandomGenerator random) {
     LargeItems items = new LargeItems(bytes, unixSeconds, random);

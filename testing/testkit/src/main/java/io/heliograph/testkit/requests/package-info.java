@@ -1,4 +1,4 @@
-/** Requests over HTTP as clients of every protocol send them. */
+/** HTTP requests for every ingest protocol. */
 @NullMarked
 package io.heliograph.testkit.requests;
 

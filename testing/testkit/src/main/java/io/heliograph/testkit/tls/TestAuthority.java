@@ -39,7 +39,7 @@ import org.bouncycastle.util.IPAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A certificate authority that lives in memory. Its certificates (RFC 5280) are valid from
+ * An in-memory certificate authority (CA). Its certificates (RFC 5280) are valid from
  * yesterday for a year, and their keys are on the curve P-256. Thread-safe.
  *
  * {@snippet :
@@ -88,12 +88,12 @@ public final class TestAuthority {
     }
   }
 
-  /** A root. */
+  /** Creates a root CA. */
   public static TestAuthority create(String name) {
     return new TestAuthority(name, null);
   }
 
-  /** An authority below this one. */
+  /** Creates an intermediate CA signed by this one. */
   public TestAuthority intermediate(String name) {
     return new TestAuthority(name, this);
   }
@@ -106,24 +106,28 @@ public final class TestAuthority {
     return new TestCertificate(keys.getPrivate(), List.of(certificate)).certificatePem();
   }
 
-  /** Writes its certificate as NAME.crt. */
+  /** Writes the CA's certificate to NAME.crt. */
   public Path write(Path directory, String name) {
     return TestCertificate.write(directory.resolve(name + ".crt"), certificatePem(), directory);
   }
 
-  /** For localhost, 127.0.0.1 and ::1; good for a client too. */
+  /**
+   * Issues a certificate for localhost, 127.0.0.1 and ::1. Also valid for client authentication.
+   */
   public TestCertificate server() {
     return server("localhost", "127.0.0.1", "::1");
   }
 
-  /** For these names and addresses; good for a client too. */
+  /**
+   * Issues a certificate for the given names and addresses. Also valid for client authentication.
+   */
   public TestCertificate server(String... hosts) {
     Validity current = Validity.current();
     return server("EC", current.from(), current.until(), hosts);
   }
 
   /**
-   * @param algorithm of the key: {@code EC}, {@code RSA} or another that Java makes
+   * @param algorithm the key algorithm: {@code EC}, {@code RSA} or another that Java supports
    */
   public TestCertificate server(String algorithm, Instant from, Instant until, String... hosts) {
     GeneralName[] names =
@@ -136,17 +140,17 @@ public final class TestAuthority {
         new Claim(Extension.subjectAlternativeName, false, new GeneralNames(names)));
   }
 
-  /** For a client only. */
+  /** Issues a certificate for client authentication only. */
   public TestCertificate client(String name) {
     return issue(name, keys("EC"), Validity.current(), purposes(KeyPurposeId.id_kp_clientAuth));
   }
 
-  /** Trusts this authority alone, and shows nothing. */
+  /** Returns a context that trusts only this CA and presents no certificate. */
   public SSLContext context() {
     return context(null);
   }
 
-  /** Trusts this authority alone; for a client or a server that shows {@code own}. */
+  /** Returns a client or server context that trusts only this CA and presents {@code own}. */
   public SSLContext context(@Nullable TestCertificate own) {
     try {
       char[] none = {};
@@ -195,7 +199,7 @@ public final class TestAuthority {
       for (Claim claim : claims) {
         builder.addExtension(claim.type(), claim.isCritical(), claim.value());
       }
-      // Strict verifiers, such as Python's, want the identifiers of both keys.
+      // Strict verifiers, such as Python's, require the subject and authority key identifiers.
       JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
       builder.addExtension(
           Extension.subjectKeyIdentifier, false, identifiers.createSubjectKeyIdentifier(key));

@@ -15,18 +15,18 @@ import java.util.List;
 /**
  * A key and its certificate. Immutable.
  *
- * @param chain the certificate, and the intermediate authorities above it
+ * @param chain the certificate, followed by its intermediate CAs
  */
 public record TestCertificate(PrivateKey key, List<X509Certificate> chain) {
 
-  /** Where {@link #write} has put them. */
+  /** The files created by {@link #write}. */
   public record PemFiles(Path certificate, Path key) {}
 
   public X509Certificate certificate() {
     return chain.getFirst();
   }
 
-  /** The chain. */
+  /** Returns the certificate chain in PEM format. */
   public String certificatePem() {
     StringBuilder text = new StringBuilder();
     try {
@@ -39,7 +39,7 @@ public record TestCertificate(PrivateKey key, List<X509Certificate> chain) {
     return text.toString();
   }
 
-  /** As PKCS #8. */
+  /** Returns the private key in PKCS #8 PEM format. */
   public String keyPem() {
     return pem("PRIVATE KEY", key.getEncoded());
   }

@@ -1,4 +1,4 @@
-/** Certificates and keys that a test makes for itself. */
+/** Generates certificates and keys for tests. */
 @NullMarked
 package io.heliograph.testkit.tls;
 
