@@ -16,10 +16,10 @@ import org.apache.kafka.server.common.MetadataVersion;
 /** One node of a Kafka cluster in this JVM. Thread-safe. */
 final class Broker implements AutoCloseable {
 
-  /** The listener on which controllers talk. */
+  /** The name of the controller listener. */
   static final String CONTROLLER = "CONTROLLER";
 
-  /** Clusters on one machine are kept apart by their ports. */
+  /** A fixed ID suffices, because clusters on one machine use different ports. */
   private static final String CLUSTER_ID = "aGVsaW9ncmFwaC1sb2NhbA";
 
   private final KafkaRaftServer server;
@@ -53,7 +53,7 @@ final class Broker implements AutoCloseable {
           .setIgnoreFormatted(true)
           .run();
     } catch (Exception e) {
-      // Kafka declares no narrower one.
+      // Kafka declares no narrower exception type.
       throw new IllegalStateException("cannot format for Kafka: " + directory, e);
     }
   }

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One node of a small Kafka cluster as a process: broker and controller at once, so that any one of
- * three may go. Its arguments are settings of Kafka's, {@code NAME=VALUE} each; clients connect to
- * the listener {@code CLIENT}, controllers to {@code CONTROLLER}. Prints a line when it serves.
+ * Runs one node of a small Kafka cluster as a process. The node is both broker and controller, so a
+ * cluster of three tolerates the loss of any node. Arguments are Kafka settings in the form {@code
+ * NAME=VALUE}. Clients connect to the {@code CLIENT} listener and controllers to {@code
+ * CONTROLLER}. Prints a line when the node is ready.
  */
 public final class BrokerProgram {
 
@@ -28,12 +29,12 @@ public final class BrokerProgram {
           entry("num.io.threads", "2"),
           entry("background.threads", "2"),
           entry("log.cleaner.dedupe.buffer.size", "2097152"),
-          // Nothing is acknowledged from when a broker goes until its session has ended.
+          // After a broker fails, writes are not acknowledged until its session expires.
           entry("broker.session.timeout.ms", "6000"),
           entry("broker.heartbeat.interval.ms", "1000"),
           entry("replica.lag.time.max.ms", "10000"),
           entry("initial.broker.registration.timeout.ms", "180000"),
-          // It needs the quorum, which is gone when all nodes are stopped together.
+          // Controlled shutdown needs a quorum, which is lost when all nodes stop together.
           entry("controlled.shutdown.enable", "false"));
 
   private static final Duration STOP_PATIENCE = Duration.ofSeconds(20);
@@ -49,14 +50,14 @@ public final class BrokerProgram {
       System.out.println(
           "broker " + settings.get("node.id") + " ready at " + settings.get("listeners"));
     } catch (RuntimeException e) {
-      // Threads that Kafka has started would keep the process.
+      // Exit explicitly, because Kafka's threads would keep the process alive.
       System.err.println(
           "the broker cannot start: " + e + (e.getCause() == null ? "" : ": " + e.getCause()));
       System.exit(1);
     }
   }
 
-  /** The defaults, and over them the arguments. */
+  /** Returns the default settings, overridden by the arguments. */
   static Map<String, String> settings(List<String> arguments) {
     Map<String, String> settings = new HashMap<>(DEFAULTS);
     for (String argument : arguments) {

@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Real brokers in this JVM, on free ports of the loopback address. They are numbered from 1, and
- * have one controller of their own, so that any of them can be stopped. Thread-safe.
+ * Real Kafka brokers in this JVM, on free loopback ports. Brokers are numbered from 1. The
+ * controller is a separate node, so any broker can be stopped. Thread-safe.
  */
 public final class LocalBrokers implements AutoCloseable {
 
@@ -23,7 +23,7 @@ public final class LocalBrokers implements AutoCloseable {
   private final Path directory;
   private final Map<String, String> settings;
 
-  /** By node. */
+  /** Indexed by node ID. */
   private final List<Integer> ports;
 
   private final Map<Integer, Broker> running = new ConcurrentHashMap<>();
@@ -34,14 +34,17 @@ public final class LocalBrokers implements AutoCloseable {
     this.ports = Stream.generate(ReservedPorts::next).limit(count + 1L).toList();
   }
 
-  /** Returns when {@code count} brokers serve, with their data below {@code directory}. */
+  /**
+   * Starts {@code count} brokers with their data in {@code directory}, and waits until they are
+   * ready.
+   */
   public static LocalBrokers start(Path directory, int count) {
     return start(directory, count, Map.of());
   }
 
   /**
-   * The same with settings of Kafka's. Clients connect to the listener {@code CLIENT}, whose
-   * protocol is set by {@code listener.security.protocol.map}.
+   * Starts brokers with additional Kafka settings. Clients connect to the {@code CLIENT} listener,
+   * whose protocol is set by {@code listener.security.protocol.map}.
    */
   public static LocalBrokers start(Path directory, int count, Map<String, String> settings) {
     LocalBrokers brokers = new LocalBrokers(directory, count, settings);
@@ -59,7 +62,7 @@ public final class LocalBrokers implements AutoCloseable {
     }
   }
 
-  /** Starts a broker that was stopped, with the data that it had. */
+  /** Restarts a stopped broker with its existing data. */
   public void start(int id) {
     running.put(id, Broker.start(settingsOf(id)));
   }
@@ -95,7 +98,7 @@ public final class LocalBrokers implements AutoCloseable {
     all.put("num.io.threads", "2");
     all.put("background.threads", "2");
     all.put("log.cleaner.dedupe.buffer.size", "2097152");
-    // A busy machine must not look like a broker that has gone.
+    // Use a long timeout, so that a busy machine does not cause brokers to be fenced.
     all.put("broker.session.timeout.ms", "30000");
     all.put("broker.heartbeat.interval.ms", "200");
     all.put("initial.broker.registration.timeout.ms", "180000");

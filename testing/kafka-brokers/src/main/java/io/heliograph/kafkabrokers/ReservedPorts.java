@@ -11,23 +11,25 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Ports of the loopback address for a program that must be told its port before it listens, or that
- * is started again on it. A port that the system has chosen would not do: while nothing listens
- * there, the system gives it to any other socket. Thread-safe.
+ * Reserves loopback ports for a program that needs its port before it listens, or that restarts on
+ * the same port. An ephemeral port is unsuitable, because the operating system may assign it to
+ * another socket while the program is not listening. Thread-safe.
  */
 public final class ReservedPorts {
 
-  /** Linux chooses from 32768 on, macOS and Windows from 49152. */
+  /** Below the ephemeral range, which starts at 32768 on Linux and 49152 on macOS and Windows. */
   private static final int FIRST = 20_000;
 
   private static final int COUNT = 10_000;
 
-  /** The UDP port of the same number tells all processes that one is reserved. */
+  /** Binding the UDP port with the same number marks a TCP port as reserved for all processes. */
   private static final List<DatagramSocket> CLAIMS = new ArrayList<>();
 
   private ReservedPorts() {}
 
-  /** A free TCP port that no other caller in any process gets, until this process ends. */
+  /**
+   * Returns a free TCP port that no other caller, in any process, gets until this process exits.
+   */
   public static synchronized int next() {
     int start = ThreadLocalRandom.current().nextInt(COUNT);
     for (int i = 0; i < COUNT; i++) {
@@ -44,7 +46,7 @@ public final class ReservedPorts {
   private static boolean tryReserve(int port) {
     InetAddress host = InetAddress.getLoopbackAddress();
     try {
-      // First the claim: the trial below would be in the way of one who has it.
+      // Claim the port first, so that the test bind cannot interfere with its current owner.
       CLAIMS.add(new DatagramSocket(port, host));
       new ServerSocket(port, 1, host).close();
       return true;

@@ -1,8 +1,8 @@
 /**
- * Apache Kafka's own brokers, run on this machine for tests and trials. No program that is shipped
- * has this module.
+ * Runs real Apache Kafka brokers locally, for tests and experiments. This module is not part of any
+ * shipped program.
  *
- * <p>Start reading at {@link io.heliograph.kafkabrokers.LocalBrokers}.
+ * <p>Start with {@link io.heliograph.kafkabrokers.LocalBrokers}.
  */
 @NullMarked
 package io.heliograph.kafkabrokers;
