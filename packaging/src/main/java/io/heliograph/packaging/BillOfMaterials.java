@@ -17,14 +17,14 @@ import org.cyclonedx.model.Metadata;
 import org.cyclonedx.parsers.JsonParser;
 
 /**
- * The components of a package, as CycloneDX 1.6: a flat list, each component once, in the order of
- * their package URLs. It has no time and no serial number, so that equal packages have equal bills.
+ * A package's software bill of materials (SBOM) in CycloneDX 1.6: a flat list of distinct
+ * components, sorted by package URL. It has no timestamp or serial number, so it is reproducible.
  *
  * <p>Not thread-safe.
  */
 final class BillOfMaterials {
 
-  /** Its name in the program's directory. */
+  /** The SBOM's file name in the program's directory. */
   static final String FILE = "sbom.cdx.json";
 
   private final Component subject;
@@ -34,7 +34,7 @@ final class BillOfMaterials {
     this.subject = subject;
   }
 
-  /** An empty bill for something of Heliograph's. */
+  /** Creates an empty SBOM for a Heliograph artifact. */
   static BillOfMaterials of(Component.Type type, String name, String version) {
     String prefix = type == Component.Type.LIBRARY ? "pkg:maven/io.heliograph/" : "pkg:generic/";
     Component subject = component(type, name, version, prefix + name + "@" + version);
@@ -56,7 +56,7 @@ final class BillOfMaterials {
     components.put(component.getBomRef(), component);
   }
 
-  /** Adds the components of another bill. */
+  /** Adds the components from another SBOM file. */
   void addAll(Path file) throws IOException {
     try {
       new JsonParser().parse(file.toFile()).getComponents().forEach(this::add);

@@ -14,8 +14,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarFile;
 
 /**
- * Adds {@code manifest.json} to the tar of an OCI layout. Docker's older image store loads no tar
- * without it; it names the same blobs, and other programs pass over it.
+ * Adds {@code manifest.json} to the tar of an OCI layout, because Docker's classic image store
+ * cannot load the tar without it. The file refers to the existing blobs, and other tools ignore it.
  */
 final class DockerManifest {
 

@@ -25,28 +25,31 @@ import java.util.stream.Stream;
 import org.cyclonedx.model.Component;
 
 /**
- * The OCI image. Its layers are, from the least often changed: the system's files, the runtime, the
- * libraries, Heliograph. All is root's and read-only for the image's user, but for two volumes.
+ * The OCI image. From least to most frequently changed, its layers are the system files, the Java
+ * runtime, the libraries and Heliograph. Except for two volumes, all files are owned by root and
+ * read-only for the image's user.
  *
- * @param program the directory that the archive is made of
- * @param system the files that take the place of a base; empty if there is one
- * @param base {@code scratch}, a registry's image, or {@code tar://FILE}
+ * @param program the program directory, from which the archive is also built
+ * @param system the system files that replace a base image; empty if there is a base image
+ * @param base {@code scratch}, an image in a registry, or {@code tar://FILE}
  */
 record Image(String version, Path program, Path system, String base) {
 
-  /** Numeric, so that Kubernetes can tell that it is not root; as in {@code image/passwd}. */
+  /**
+   * Numeric, so that Kubernetes can verify that the user is not root. Matches {@code image/passwd}.
+   */
   private static final String USER = "10001:10001";
 
   private static final AbsoluteUnixPath ROOT = AbsoluteUnixPath.get("/");
   private static final AbsoluteUnixPath HOME = ROOT.resolve("opt/heliograph");
   private static final AbsoluteUnixPath DATA = ROOT.resolve("var/lib/heliograph");
 
-  /** Libraries unpack their native code there. */
+  /** Libraries extract their native code to this directory. */
   private static final AbsoluteUnixPath TEMPORARY = ROOT.resolve("tmp");
 
   private static final Instant MODIFIED = FileEntriesLayer.DEFAULT_MODIFICATION_TIME;
 
-  /** Writes it as a tar, and Jib's caches beside that. */
+  /** Writes the image as a tar file, with Jib's caches in a directory next to it. */
   void write(List<Component> systemPackages, Path tar) throws IOException, InterruptedException {
     Path scratch = Files.createTempDirectory(tar.toAbsolutePath().getParent(), "image");
     Path bill = scratch.resolve(BillOfMaterials.FILE);
@@ -128,7 +131,7 @@ record Image(String version, Path program, Path system, String base) {
             .build());
   }
 
-  /** The files below a directory that are chosen by their relative paths. */
+  /** Builds a layer from the files in a directory whose relative paths match the predicate. */
   private static FileEntriesLayer.Builder layer(
       String name, Path from, AbsoluteUnixPath to, Predicate<Path> chosen) throws IOException {
     FileEntriesLayer.Builder layer = FileEntriesLayer.builder().setName(name);

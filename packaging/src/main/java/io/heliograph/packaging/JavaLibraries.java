@@ -15,8 +15,9 @@ import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
 
 /**
- * Tells what a jar is. Heliograph's own are known by their names; any other lies in Maven's local
- * repository as {@code GROUP/NAME/VERSION/NAME-VERSION[-CLASSIFIER].jar}, beside its pom.
+ * Identifies JAR files for the SBOM. Heliograph's JARs are recognized by name. Any other JAR must
+ * be in Maven's local repository as {@code GROUP/NAME/VERSION/NAME-VERSION[-CLASSIFIER].jar}, next
+ * to its POM.
  */
 final class JavaLibraries {
 
@@ -77,7 +78,7 @@ final class JavaLibraries {
     return component;
   }
 
-  /** The licences of a pom, or else of the nearest parent that has any. */
+  /** Returns a POM's licences, inherited from the nearest parent if it declares none. */
   private static List<Licenses.Declared> licenses(Element pom, Path repository) throws IOException {
     List<Licenses.Declared> declared =
         children(pom, "licenses").stream()
@@ -122,7 +123,7 @@ final class JavaLibraries {
     return found;
   }
 
-  /** Empty if there is no such child. */
+  /** Returns a child element's text, or an empty string if there is no such child. */
   private static String text(Element parent, String name) {
     List<Element> found = children(parent, name);
     return found.isEmpty() ? "" : found.getFirst().getTextContent().strip();

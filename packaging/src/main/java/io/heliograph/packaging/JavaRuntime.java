@@ -16,10 +16,10 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import org.cyclonedx.model.Component;
 
-/** The runtime that jlink has made of a JDK: what it is, and whom it trusts. */
+/** The SBOM entry and the trust store of the Java runtime that jlink built. */
 final class JavaRuntime {
 
-  /** Where Debian and its like have Mozilla's authorities, apart from the machine's own. */
+  /** Mozilla's CA certificates on Debian-based systems, without locally added CAs. */
   static final Path PUBLIC_AUTHORITIES = Path.of("/usr/share/ca-certificates/mozilla");
 
   private static final String TRUST_STORE = "lib/security/cacerts";
@@ -42,9 +42,9 @@ final class JavaRuntime {
   }
 
   /**
-   * A JDK that a system has installed links to that system's trust store, and jlink copies it. A
-   * package must not make its users trust the private authorities of the machine that built it, so
-   * its runtime gets the public ones alone. A JDK's own store is left as it is.
+   * Replaces the runtime's trust store with the public CAs. A JDK installed by the system links to
+   * the system's trust store, which jlink copies, but a package must not trust the build machine's
+   * local CAs. If the JDK has its own trust store, it is left unchanged.
    */
   static void dropLocalAuthorities(Path jdk, Path publicAuthorities, Path runtime)
       throws IOException {
@@ -66,7 +66,7 @@ final class JavaRuntime {
           store.setCertificateEntry(alias, certificates.generateCertificate(in));
         }
       }
-      // Without a password, as a JDK's own.
+      // No password, like the JDK's own trust store.
       store.store(out, null);
     } catch (GeneralSecurityException e) {
       throw new IOException(publicAuthorities + ": " + e + " (expected: certificates)", e);

@@ -9,18 +9,18 @@ import org.cyclonedx.model.LicenseChoice;
 import org.cyclonedx.model.license.Expression;
 import org.cyclonedx.util.LicenseResolver;
 
-/** Licences by their SPDX identifiers where these are known, else as their authors name them. */
+/** Maps licences to SPDX identifiers where possible, and otherwise keeps the declared names. */
 final class Licenses {
 
-  /** Heliograph's. */
+  /** Heliograph's licence. */
   static final Declared OWN = new Declared("Apache-2.0", "");
 
-  /** The resolver reads its lists anew for each question. */
+  /** A cache, because the resolver rereads its lists on every lookup. */
   private static final Map<String, Optional<String>> identifiers = new ConcurrentHashMap<>();
 
   private Licenses() {}
 
-  /** A licence as an author has named it; the address may be empty. */
+  /** A licence as its author declared it. The URL may be empty. */
   record Declared(String name, String url) {}
 
   static LicenseChoice named(List<Declared> declared) {
@@ -38,7 +38,7 @@ final class Licenses {
     return choice;
   }
 
-  /** Of an SPDX expression, which may be a single identifier. */
+  /** Converts an SPDX expression, which may be a single identifier. */
   static LicenseChoice expression(String text) {
     if (!text.matches(".* (AND|OR|WITH) .*")) {
       return named(List.of(new Declared(text, "")));

@@ -25,7 +25,7 @@ public final class Packager {
 
   private Packager() {}
 
-  /** Runs a step; ends with 1 and a line if a file or a registry is not as it should be. */
+  /** Runs a step. On a file or registry error, prints one line and exits with status 1. */
   public static void main(String[] arguments) throws InterruptedException {
     String version = arguments[1];
     List<String> rest = Arrays.asList(arguments).subList(2, arguments.length);
@@ -47,8 +47,7 @@ public final class Packager {
   }
 
   /**
-   * Completes the program's directory: its bill of materials, and the authorities that its runtime
-   * trusts.
+   * Completes the program directory with its SBOM, the UI licences and the runtime's trust store.
    */
   static void program(String version, Path program, Path jarList, Path uiSources)
       throws IOException {
@@ -66,7 +65,7 @@ public final class Packager {
     JavaRuntime.dropLocalAuthorities(jdk, JavaRuntime.PUBLIC_AUTHORITIES, runtime);
   }
 
-  /** Completes a Maven repository: a bill for each module, and the checksums of all files. */
+  /** Completes a Maven repository with an SBOM per module and checksums for all files. */
   static void client(String version, Path repository, List<String> modules) throws IOException {
     for (String module : modules) {
       Path sources = Path.of(module);

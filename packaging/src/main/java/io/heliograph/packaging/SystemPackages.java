@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.cyclonedx.model.Component;
 
-/** The packages of the building machine that an image without a base has files of. */
+/** The build machine's packages whose files are copied into an image without a base image. */
 final class SystemPackages {
 
   private SystemPackages() {}
 
-  /** Reads lines of distribution, name, version, architecture and source package, with tabs. */
+  /** Reads tab-separated lines of distribution, name, version, architecture and source package. */
   static List<Component> read(Path file) throws IOException {
     return Files.readAllLines(file).stream().map(line -> component(line.split("\t"))).toList();
   }

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 import org.cyclonedx.model.Component;
 
 /**
- * The libraries that the UI's bundle is made from: all in {@code package-lock.json} that are not
- * for development alone. The bundler leaves out any that no page imports. Immutable.
+ * The libraries in the UI bundle: all entries of {@code package-lock.json} except development
+ * dependencies. The list may include libraries that the bundler omits because nothing imports them.
+ * Immutable.
  */
 final class UiLibraries {
 
@@ -31,7 +32,7 @@ final class UiLibraries {
     this.libraries = libraries;
   }
 
-  /** Of the UI's sources, with its libraries installed. */
+  /** Reads the libraries from the UI's source directory, where they must be installed. */
   static UiLibraries read(Path ui) throws IOException {
     JsonNode lock = new ObjectMapper().readTree(ui.resolve("package-lock.json").toFile());
     List<Library> libraries = new ArrayList<>();
@@ -54,7 +55,7 @@ final class UiLibraries {
     return libraries.stream().map(UiLibraries::component).toList();
   }
 
-  /** Their licences and notices, which a bundle does not keep. */
+  /** Returns the libraries' licences and notices, which the bundle does not retain. */
   String licenseTexts() throws IOException {
     StringBuilder text = new StringBuilder();
     for (Library library : libraries) {

@@ -1,9 +1,10 @@
 /**
- * The steps of {@code ./heliograph package} that need a library: bills of materials in CycloneDX,
- * and the image by Jib. The scripts in {@code launcher/package} do the rest and call these.
+ * The steps of {@code ./heliograph package} that need Java libraries: CycloneDX bills of materials
+ * (SBOMs), and the container image, built with Jib. The scripts in {@code launcher/package} call
+ * these steps and do the rest.
  *
- * <p>Starting point: {@link io.heliograph.packaging.Packager}. All runs on the main thread, but for
- * what Jib does.
+ * <p>Start with {@link io.heliograph.packaging.Packager}. Everything except Jib's own work runs on
+ * the main thread.
  */
 @NullMarked
 package io.heliograph.packaging;
