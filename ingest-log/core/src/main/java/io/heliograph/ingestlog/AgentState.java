@@ -4,17 +4,17 @@ import static java.util.Objects.requireNonNull;
 
 import io.heliograph.storage.LogPosition;
 
-/** How a consumer agent does. */
+/** The state of a consumer agent. */
 public sealed interface AgentState {
 
-  /** It applies frames, or waits for some. */
+  /** The agent is applying frames or waiting for new ones. */
   record Running() implements AgentState {}
 
   /**
-   * Storage refuses for now; the agent tries again.
+   * Storage is temporarily unavailable; the agent retries.
    *
-   * @param position the frame it is at
-   * @param cause what storage said last
+   * @param position the frame that is being retried
+   * @param cause the most recent storage error
    */
   record Stalled(LogPosition position, Throwable cause) implements AgentState {
     public Stalled {
@@ -24,10 +24,10 @@ public sealed interface AgentState {
   }
 
   /**
-   * The consumer can't go on; the agent has stopped. Other consumers are not affected.
+   * The consumer cannot continue and the agent has stopped. Other consumers are not affected.
    *
-   * @param position the frame it stopped at
-   * @param cause what the consumer threw
+   * @param position the frame at which the agent stopped
+   * @param cause the exception that the consumer threw
    */
   record Failed(LogPosition position, Throwable cause) implements AgentState {
     public Failed {
@@ -36,6 +36,6 @@ public sealed interface AgentState {
     }
   }
 
-  /** It was closed. */
+  /** The agent was closed. */
   record Closed() implements AgentState {}
 }

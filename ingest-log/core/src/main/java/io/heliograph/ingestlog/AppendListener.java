@@ -1,13 +1,13 @@
 package io.heliograph.ingestlog;
 
-/** Is told what became of an append. */
+/** Receives the result of an append. */
 @FunctionalInterface
 public interface AppendListener {
 
   /**
-   * Called once for each append, for successful ones in the order of their positions. Runs on the
-   * log's own thread, or within the call of {@link IngestLog#append} when the answer is known at
-   * once: it must be quick, must not block, and must not throw.
+   * Called once per append; successful appends are reported in position order. Runs on the log's
+   * own thread, or inside {@link IngestLog#append} if the result is known immediately, so it must
+   * be fast, must not block and must not throw.
    */
   void completed(AppendResult result);
 }

@@ -9,9 +9,9 @@ import java.time.Duration;
 public sealed interface AppendResult {
 
   /**
-   * The frame is durable: it survives a power loss, and every consumer will be given it.
+   * The frame is durable: it survives a power loss, and every consumer will receive it.
    *
-   * @param position the frame's place in the log
+   * @param position the frame's position in the log
    */
   record Appended(LogPosition position) implements AppendResult {
     public Appended {
@@ -20,11 +20,11 @@ public sealed interface AppendResult {
   }
 
   /**
-   * The frame was not accepted and must not be acknowledged. It may still turn up in the log, as a
-   * request may whose acknowledgement the client never saw.
+   * The frame was rejected and must not be acknowledged. It may still appear in the log, like a
+   * request whose acknowledgement never reached the client.
    *
-   * @param reason why
-   * @param retryAfter how long the client should wait before it tries again
+   * @param reason why the frame was rejected
+   * @param retryAfter how long the client should wait before retrying
    */
   record Refused(Reason reason, Duration retryAfter) implements AppendResult {
     public Refused {
@@ -33,17 +33,17 @@ public sealed interface AppendResult {
     }
   }
 
-  /** Why a frame was refused. */
+  /** Why a frame was rejected. */
   enum Reason {
     /** The log has reached its maximum size. */
     NO_SPACE,
     /** The disk has less free space than the configured minimum. */
     DISK_FULL,
-    /** The log could not make the frame durable, or has not been able to for a while. */
+    /** The log could not make the frame durable, or its recent writes have been failing. */
     FAILING,
     /** The log is closed. */
     CLOSED,
-    /** The frame is one that only the holder of the lease may write, and this server is not. */
+    /** Only the lease holder may write this frame, and this server does not hold the lease. */
     NO_LEASE
   }
 }

@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The progress of a log's consumers: frames that all have checkpointed, which the log may drop, and
- * frames that were set aside. Every consumer is registered before the first one is started; one
- * that has failed still counts, since it will need its frames when it is repaired. Thread-safe.
+ * Tracks the progress of a log's consumers: the frames that all of them have checkpointed, which
+ * the log may delete, and the dead-lettered frames. All consumers are registered before the first
+ * one starts. A failed consumer still counts, because it will need its frames once it is repaired.
+ * Thread-safe.
  */
 public final class Checkpoints {
 
@@ -14,7 +15,7 @@ public final class Checkpoints {
   private final SetAsideFrames setAside;
   private final List<LogConsumer> consumers = new CopyOnWriteArrayList<>();
 
-  /** For consumers that stop if a frame breaks them. */
+  /** Creates an instance without dead-lettering: a consumer that fails on a frame stops. */
   public Checkpoints(IngestLog log) {
     this(log, SetAsideFrames.NONE);
   }
@@ -32,7 +33,7 @@ public final class Checkpoints {
     consumers.add(consumer);
   }
 
-  /** The least offset that some consumer still needs; 0 if there is no consumer. */
+  /** The lowest offset that any consumer still needs; 0 if there are no consumers. */
   public long neededOffset(int partition) {
     return consumers.stream()
         .mapToLong(consumer -> consumer.checkpointedOffset(partition))
@@ -40,7 +41,7 @@ public final class Checkpoints {
         .orElse(0);
   }
 
-  /** Lets the log drop what every consumer has checkpointed. */
+  /** Allows the log to delete the frames that every consumer has checkpointed. */
   void truncate(int partition) {
     log.truncateBefore(partition, neededOffset(partition));
   }

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that reads one partition for one consumer, from the consumer's checkpoint on, and
- * hands it the frames in order. Agents are independent: a consumer that is slow, stalled or broken
- * holds up nobody else, except that the log must keep its frames.
+ * A thread that reads one partition from a consumer's checkpoint and delivers the frames to that
+ * consumer in order. Agents are independent: a slow, stalled or failed consumer does not delay the
+ * others, but the log must retain its frames.
  *
  * <p>Thread-safe; the consumer is confined to the agent's thread.
  */
@@ -30,17 +30,17 @@ public final class ConsumerAgent implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ConsumerAgent.class);
 
-  /** How often a snapshot is begun whose files are replaced while they are linked. */
+  /** Maximum attempts at a snapshot whose files are replaced while they are being linked. */
   private static final int SNAPSHOT_ATTEMPTS = 40;
 
-  /** Between two of them: ingest goes on, and a partition that is being renamed gets its name. */
+  /** Pause between attempts, so that ingestion continues and a partition rename can finish. */
   private static final Duration SNAPSHOT_PAUSE = Duration.ofMillis(50);
 
   /**
-   * How an agent paces itself.
+   * An agent's timing settings.
    *
-   * @param tickInterval longest time between two calls of {@link LogConsumer#tick}
-   * @param retryInterval pause before a refused frame is handed over again
+   * @param tickInterval maximum time between two calls of {@link LogConsumer#tick}
+   * @param retryInterval pause before a rejected frame is delivered again
    */
   public record Options(Duration tickInterval, Duration retryInterval) {
 
@@ -78,7 +78,7 @@ public final class ConsumerAgent implements AutoCloseable {
   /**
    * Opens a reader at the consumer's checkpoint and starts the agent's thread.
    *
-   * @param checkpoints what the consumer is registered with
+   * @param checkpoints the tracker that the consumer is registered with
    * @param nanoTime monotonic clock that paces the ticks
    * @throws IllegalArgumentException if the consumer is ahead of the log
    */
@@ -109,12 +109,12 @@ public final class ConsumerAgent implements AutoCloseable {
     return delivery.appliedOffset();
   }
 
-  /** Whether readers see everything that had been acknowledged when the agent was started. */
+  /** Whether all frames acknowledged before the agent started are visible to queries. */
   public boolean hasCaughtUp() {
     return delivery.hasCaughtUp();
   }
 
-  /** The warning that answers carry until then. */
+  /** The warning that query results carry until the consumer has caught up. */
   public static String behindWarning(String consumer) {
     return consumer
         + " may be missing: the server still reads what it had received before it started";
@@ -129,26 +129,26 @@ public final class ConsumerAgent implements AutoCloseable {
   }
 
   /**
-   * Waits until every frame below {@code endOffset} has been applied and readers see it.
+   * Waits until every frame below {@code endOffset} has been applied and is visible to queries.
    *
-   * @return whether it has been; false after the time-out, and at once when the agent has stopped
+   * @return true on success; false after the timeout, or immediately if the agent has stopped
    */
   public boolean awaitApplied(long endOffset, Duration timeout) throws InterruptedException {
     return delivery.awaitVisible(endOffset, timeout);
   }
 
-  /** Has the consumer begin to make durable what it has applied. */
+  /** Requests that the consumer start a checkpoint of the frames that it has applied. */
   public void wantCheckpoint() {
     delivery.wantCheckpoint();
   }
 
   /**
-   * Links the consumer's files as of a checkpoint. Frames wait only during {@link
+   * Links the consumer's files as of a checkpoint. Frame delivery pauses only during {@link
    * StoreSnapshot#capture}.
    *
    * @param patience how long to wait for the frame that is being applied
-   * @throws IOException if the disk refuses, or the consumer does not get between two frames
-   * @throws StorageException if the consumer knows its files to be damaged
+   * @throws IOException on a disk error, or if the consumer does not finish its frame in time
+   * @throws StorageException if the consumer has detected corruption in its files
    */
   public void snapshot(FileLinks links, Duration patience)
       throws IOException, InterruptedException {
@@ -184,7 +184,7 @@ public final class ConsumerAgent implements AutoCloseable {
         task.get(patience.toNanos(), TimeUnit.NANOSECONDS);
       } catch (TimeoutException | InterruptedException e) {
         if (!delivery.withdraw(task)) {
-          // It has begun: the caller must not delete what it still adds to.
+          // The task has started. Wait for it, or the caller could delete files in use.
           Uninterruptibles.getUninterruptibly(task);
         }
         throw e;
@@ -204,7 +204,7 @@ public final class ConsumerAgent implements AutoCloseable {
       }
       state = new AgentState.Closed();
     } catch (Throwable e) {
-      // The outermost loop of the thread: whatever the consumer threw ends this agent only.
+      // The thread's outermost loop: any exception from the consumer stops only this agent.
       fail(e);
     } finally {
       delivery.endWaits();
@@ -251,8 +251,8 @@ public final class ConsumerAgent implements AutoCloseable {
   }
 
   /**
-   * Stops the agent after the call that is under way. What was applied and not checkpointed is left
-   * to the consumer's own closing. Idempotent.
+   * Stops the agent after the call in progress. The consumer is responsible for its uncheckpointed
+   * data when it is closed itself. Idempotent.
    */
   @Override
   public void close() {

@@ -13,22 +13,21 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer's notes on the log that it follows: which log that is, what time it is there, and
- * which frames are missing. The consumer commits the bytes of {@link #encode} together with its
- * position.
+ * A consumer's state about the log that it follows: the log's identity, the log's time and the
+ * missing frames. The consumer commits the output of {@link #encode} together with its position.
  *
- * <p>Confined to the consumer's thread, but for {@link #gaps} and {@link #missing(long, long)}.
+ * <p>Confined to the consumer's thread, except for {@link #gaps} and {@link #missing(long, long)}.
  */
 public final class FollowedLog {
 
   private @Nullable UUID incarnation;
 
-  /** By partition: the log's time, as the frames tell that the consumer was given. */
+  /** The log's time per partition, derived from the frames delivered to the consumer. */
   private final Map<Integer, Long> times = new ConcurrentSkipListMap<>();
 
   private final MissingFrames missing;
 
-  /** The notes of a consumer that never had a log. */
+  /** Creates the state of a consumer that has never followed a log. */
   public FollowedLog() {
     this(new MissingFrames());
   }
@@ -40,7 +39,7 @@ public final class FollowedLog {
   /**
    * Reads the bytes that {@link #encode} wrote.
    *
-   * @throws io.heliograph.storage.encoding.DamagedBytesException if it is something else
+   * @throws io.heliograph.storage.encoding.DamagedBytesException if the bytes are corrupt
    */
   public static FollowedLog decode(ByteInput in) {
     UUID incarnation = in.u8() == 0 ? null : in.uuid();
@@ -54,7 +53,7 @@ public final class FollowedLog {
     return log;
   }
 
-  /** Appends what {@link #decode} reads. */
+  /** Appends this state in the format that {@link #decode} reads. */
   public void encode(ByteOutput out) {
     UUID known = incarnation;
     out.u8(known == null ? 0 : 1);
@@ -69,58 +68,62 @@ public final class FollowedLog {
     missing.encode(out);
   }
 
-  /** The log that was followed last; empty if there never was one. */
+  /** The most recently followed log; empty if there was none. */
   public Optional<UUID> incarnation() {
     return Optional.ofNullable(incarnation);
   }
 
-  /** Notes which log it is from now on. */
+  /** Records the identity of the log that is followed from now on. */
   public void follow(UUID newIncarnation) {
     incarnation = newIncarnation;
   }
 
   /**
-   * The time in a partition, as far as the consumer has come, in nanoseconds since the epoch; 0
+   * The log's time at the consumer's position in a partition, in nanoseconds since the epoch; 0
    * before the first frame.
    */
   public long unixNanos(int partition) {
     return times.getOrDefault(partition, 0L);
   }
 
-  /** Notes the time of a frame that the consumer is given, of whatever kind. */
+  /** Records the receive time of a delivered frame of any kind. */
   public void given(int partition, long receivedUnixNanos) {
     times.merge(partition, receivedUnixNanos, LogTime::after);
     missing.end(partition, receivedUnixNanos);
   }
 
-  /** Notes that frames are missing. A gap that is reported again after a restart counts once. */
+  /** Records a gap. A gap that is reported again after a restart counts once. */
   public void missing(LogEntry.Gap gap) {
     missing.add(gap, unixNanos(gap.partition()));
   }
 
-  /** Forgets what is missing from before a time: retention has taken all else of then. */
+  /**
+   * Removes the gaps that ended before the given time, because retention has deleted all other data
+   * of that period.
+   */
   public void forget(long beforeUnixNanos) {
     missing.forget(beforeUnixNanos);
   }
 
-  /** The missing frames; gaps that touch in time are one. Any thread. */
+  /** The gaps; those that overlap or touch in time are merged. Thread-safe. */
   public List<LogEntry.Gap> gaps() {
     return missing.gaps();
   }
 
   /**
-   * Warnings for answers about items of these times, a line each; empty if they lack nothing. Any
-   * thread.
+   * Returns one warning per gap that may affect query results in a time range; empty if the range
+   * is complete. Thread-safe.
    *
-   * @param endUnixNanos the time after the greatest
+   * @param endUnixNanos end of the range, exclusive
    */
   public List<String> missing(long startUnixNanos, long endUnixNanos) {
     return missing.between(startUnixNanos, endUnixNanos);
   }
 
   /**
-   * The same without the gaps that ended more than {@code retention} before the log's time. They
-   * are hidden, not forgotten, so a clock that is ahead for a while loses none. Any thread.
+   * Returns the warnings for a time range, omitting gaps that ended more than {@code retention}
+   * before the log's time. These gaps are only hidden, so none is lost if the clock is temporarily
+   * ahead. Thread-safe.
    *
    * @param retention zero for no limit
    */

@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * How long it took to make frames durable: counts by time, four classes to each doubling, so a
- * percentile is at most a quarter too high. Thread-safe.
+ * A histogram of the time taken to make frames durable. It has four buckets per power of two, so a
+ * percentile is at most 25% too high. Thread-safe.
  */
 public final class ForceLatency {
 
@@ -32,7 +32,7 @@ public final class ForceLatency {
     return (1L << exponent) + step;
   }
 
-  /** The time that {@code fraction} of the forces did not exceed; 0 if there was none. */
+  /** The latency that {@code fraction} of the fsyncs did not exceed; 0 if there were none. */
   public long quantileNanos(double fraction) {
     long total = 0;
     for (int i = 0; i < CLASSES; i++) {

@@ -5,7 +5,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 
-/** A view of a log that changes a part of it. Closing it does nothing. Thread-safe. */
+/**
+ * A log that delegates to another log, for subclasses that override some methods. Closing it does
+ * nothing. Thread-safe.
+ */
 public abstract class ForwardingLog implements IngestLog {
 
   private final IngestLog log;

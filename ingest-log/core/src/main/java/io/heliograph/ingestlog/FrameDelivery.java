@@ -8,12 +8,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames of one partition on their way to one consumer, from the consumer's checkpoint on, one
- * step at a time. A step that fails is made again by the next call: neither is a frame passed over
- * nor is one that was taken handed over again. Only after a frame that broke the consumer do others
- * come again: from its checkpoint on, and without that one.
+ * Delivers the frames of one partition to one consumer, one step at a time, starting at the
+ * consumer's checkpoint. The next call retries a failed step, so no frame is skipped and no
+ * accepted frame is delivered twice. Frames are delivered again only after a rollback: from the
+ * checkpoint, and without the frame that caused the failure.
  *
- * <p>Confined to the consumer's thread, but for the methods that say otherwise.
+ * <p>Confined to the consumer's thread, except where a method says otherwise.
  */
 public final class FrameDelivery implements AutoCloseable {
 
@@ -29,32 +29,32 @@ public final class FrameDelivery implements AutoCloseable {
 
   private volatile Source source;
 
-  /** Whether the consumer has returned to its checkpoint, and the source has not yet. */
+  /** Whether the consumer has rolled back to its checkpoint but the source is not yet reopened. */
   private boolean hasRolledBack;
 
-  /** The entry that was read and not yet taken. */
+  /** The entry that was read but that the consumer has not yet accepted. */
   private @Nullable LogEntry inHand;
 
   private boolean hasPollFailed;
   private long nextTickNanos;
 
-  /** Whether somebody waits to see what was applied already. */
+  /** Whether a caller is waiting for applied frames to become visible. */
   private volatile boolean publishWanted;
 
-  /** Whether somebody waits for what was applied to be durable. */
+  /** Whether a caller is waiting for applied frames to be checkpointed. */
   private volatile boolean checkpointWanted;
 
-  /** Tasks of other threads, to be run on the consumer's thread, between two frames. */
+  /** Tasks from other threads, to run on the consumer's thread between two frames. */
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
   /**
-   * Where the frames come from.
+   * The reader that supplies the frames.
    *
-   * @param endAtStart where the log ended when the reader was opened
+   * @param endAtStart the log's end offset when the reader was opened
    */
   private record Source(LogReader reader, long endAtStart) {
 
-    /** Begins at the consumer's checkpoint. */
+    /** Opens a reader at the consumer's checkpoint. */
     static Source open(IngestLog log, int partition, LogConsumer consumer) {
       consumer.follow(log.incarnation(), partition, log.startOffset(partition));
       long endAtStart = log.endOffset(partition);
@@ -90,8 +90,9 @@ public final class FrameDelivery implements AutoCloseable {
   /**
    * Opens a reader at the consumer's checkpoint.
    *
-   * @param checkpoints what the consumer is registered with
-   * @param tickInterval longest time between two calls of {@link LogConsumer#tick}, steps provided
+   * @param checkpoints the tracker that the consumer is registered with
+   * @param tickInterval maximum time between two calls of {@link LogConsumer#tick}, as long as the
+   *     caller keeps stepping
    * @param nanoTime monotonic clock that paces the ticks
    * @throws IllegalArgumentException if the consumer is ahead of the log
    */
@@ -106,11 +107,11 @@ public final class FrameDelivery implements AutoCloseable {
   }
 
   /**
-   * Ticks the consumer if that is due, otherwise hands it the next frame or gap. If somebody waits
-   * for what was applied, that is made visible, or durable, first.
+   * Ticks the consumer if a tick is due, otherwise delivers the next frame or gap. A requested
+   * publish or checkpoint runs first.
    *
-   * @param patience how long to wait for a frame if there is none
-   * @throws RuntimeException what the consumer or the log threw
+   * @param patience how long to wait for a frame if none is available
+   * @throws RuntimeException if the consumer or the log throws it
    */
   public void step(Duration patience) {
     try {
@@ -179,7 +180,7 @@ public final class FrameDelivery implements AutoCloseable {
 
   private void publish() {
     consumer.publish(partition, applied.offset());
-    // Callers that wanted it until now need no more than that: frames are applied on this thread.
+    // This satisfies all requests so far, because frames are applied on this thread.
     publishWanted = false;
     visible.advance(applied.offset());
   }
@@ -190,7 +191,7 @@ public final class FrameDelivery implements AutoCloseable {
     nextTickNanos = nanoTime.getAsLong() + tickNanos;
   }
 
-  /** Whether the next entry may follow; if not, the consumer has returned to its checkpoint. */
+  /** Delivers an entry. Returns false if the consumer has rolled back to its checkpoint. */
   private boolean hand(LogEntry entry) {
     return switch (entry) {
       case LogEntry.Delivered frame -> guard.apply(frame);
@@ -202,29 +203,29 @@ public final class FrameDelivery implements AutoCloseable {
     };
   }
 
-  /** Every frame below this offset has been applied, or is not for this consumer. Any thread. */
+  /** Every frame below this offset has been applied, or is not for this consumer. Thread-safe. */
   public long appliedOffset() {
     return applied.offset();
   }
 
   /**
-   * Whether readers see every frame that the log had when this was opened, or when the consumer
-   * began again. Any thread.
+   * Whether queries see every frame that the log had when this delivery was opened, or when the
+   * consumer last rolled back. Thread-safe.
    */
   public boolean hasCaughtUp() {
     return visible.offset() >= source.endAtStart();
   }
 
   /**
-   * Waits until every frame below {@code endOffset} has been applied and readers see it. Any
-   * thread.
+   * Waits until every frame below {@code endOffset} has been applied and is visible to queries.
+   * Thread-safe.
    *
-   * @return whether it has been; false after the time-out, and when there are no more steps
+   * @return true on success; false after the timeout, or if delivery has ended
    */
   boolean awaitVisible(long endOffset, Duration timeout) throws InterruptedException {
     long deadline = nanoTime.getAsLong() + timeout.toNanos();
     if (applied.offset() < endOffset) {
-      // Frames that are not for the consumer don't end its wait for the next one.
+      // Frames of kinds that the consumer does not read do not wake its reader.
       wakeUp();
     }
     if (!applied.await(endOffset, timeout.toNanos())) {
@@ -237,45 +238,48 @@ public final class FrameDelivery implements AutoCloseable {
     return visible.await(endOffset, deadline - nanoTime.getAsLong());
   }
 
-  /** Has what was applied made durable by the next step, not when its time comes. Any thread. */
+  /** Makes the next step start a checkpoint, ahead of the regular schedule. Thread-safe. */
   void wantCheckpoint() {
     checkpointWanted = true;
     wakeUp();
   }
 
-  /** Has a step run a task that throws nothing, while the consumer is sound. Any thread. */
+  /**
+   * Queues a task for a step in which the consumer is healthy. The task must not throw.
+   * Thread-safe.
+   */
   void submit(Runnable task) {
     tasks.add(task);
     wakeUp();
   }
 
-  /** Takes a task back; false if it has begun. Any thread. */
+  /** Removes a queued task; returns false if it has already started. Thread-safe. */
   boolean withdraw(Runnable task) {
     return tasks.remove(task);
   }
 
-  /** Ends the patience of the step that is under way, or else of the next one. Any thread. */
+  /** Ends the wait of the step in progress, or else of the next step. Thread-safe. */
   void wakeUp() {
     source.reader().wakeUp();
   }
 
-  /** There are no more steps: nobody needs to wait longer. */
+  /** Releases all waiting threads, because no more steps will run. */
   void endWaits() {
     applied.end();
     visible.end();
   }
 
-  /** Whether a frame was refused and is to be handed over again; a tick may come in between. */
+  /** Whether a rejected frame is waiting to be delivered again; a tick may come first. */
   boolean holdsFrame() {
     return inHand != null;
   }
 
-  /** Whether the log could not be read the last time; a tick may come in between. */
+  /** Whether the last read from the log failed; a tick may come before the retry. */
   boolean hasPollFailed() {
     return hasPollFailed;
   }
 
-  /** The frame that is in hand, otherwise the next one. */
+  /** The position of the pending frame, or else of the next frame. */
   LogPosition position() {
     return inHand instanceof LogEntry.Delivered(LogPosition position, IngestFrame ignored)
         ? position

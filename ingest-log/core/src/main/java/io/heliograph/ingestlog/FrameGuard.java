@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands frames to a consumer, and sets aside any that breaks it. The consumer returns to its last
- * checkpoint then. Confined to the consumer's thread.
+ * Delivers frames to a consumer and dead-letters any frame on which the consumer fails. The
+ * consumer then rolls back to its last checkpoint. Confined to the consumer's thread.
  */
 final class FrameGuard {
 
@@ -22,7 +22,7 @@ final class FrameGuard {
   private final LogConsumer consumer;
   private final SetAsideFrames aside;
 
-  /** The consumer's exception; null unless it still has to return to its checkpoint. */
+  /** The consumer's exception while its rollback is pending; otherwise null. */
   private @Nullable Throwable breakage;
 
   FrameGuard(LogConsumer consumer, SetAsideFrames aside) {
@@ -30,17 +30,18 @@ final class FrameGuard {
     this.aside = aside;
   }
 
-  /** Whether the last frame has to be handed over again before the consumer can do anything. */
+  /** Whether the last frame must be retried before any other call to the consumer. */
   boolean isBroken() {
     return breakage != null;
   }
 
   /**
-   * Hands over a frame, or passes over it if it was set aside.
+   * Delivers a frame, or skips it if it was dead-lettered.
    *
-   * @return whether the next frame may follow; if not, the consumer has returned to its checkpoint
-   * @throws RuntimeException what the consumer threw, if it can't be helped; or {@link
-   *     StorageException}: the frame can be handed over again
+   * @return true if the next frame may follow; false if the consumer has rolled back to its
+   *     checkpoint
+   * @throws RuntimeException the consumer's exception if recovery is impossible, or a {@link
+   *     StorageException} after which the frame can be retried
    */
   boolean apply(Delivered frame) {
     if (breakage == null) {
@@ -61,7 +62,10 @@ final class FrameGuard {
     return false;
   }
 
-  /** Other errors are not the frame's: of the machine, or of how the program was built. */
+  /**
+   * Applies the frame and returns the failure that it caused, or null. Other errors propagate,
+   * because they come from the machine or the build and not from the frame.
+   */
   private @Nullable Throwable breakageBy(Delivered frame) {
     try {
       consumer.apply(frame.frame(), frame.position());
@@ -92,7 +96,7 @@ final class FrameGuard {
   private void passOver(Delivered frame, String place) {
     LogPosition position = frame.position();
     long received = frame.frame().receivedUnixNanos();
-    // The next frame that breaks the consumer needn't take it back farther than here.
+    // Checkpoint here, so that the next failing frame causes no rollback past this position.
     consumer.checkpoint(position.partition(), position.offset());
     consumer.missing(
         new Gap(

@@ -1,6 +1,8 @@
 package io.heliograph.ingestlog;
 
-/** The kind of a frame's content: received data, or a change that all stores must see alike. */
+/**
+ * The kind of a frame's content: telemetry, or a change that all stores must see in the same order.
+ */
 public enum FrameKind {
   /** An {@code ExportTraceServiceRequest}. */
   TRACES(1),
@@ -8,17 +10,17 @@ public enum FrameKind {
   LOGS(2),
   /** An {@code ExportMetricsServiceRequest}. */
   METRICS(3),
-  /** Only that time has passed: its received time. Every consumer is given these. */
+  /** Carries only its receive time, so that time advances. Every consumer receives these. */
   TIME(4),
-  /** Rows of a tenant are to be deleted, of all frames before this one. */
+  /** Deletes rows of a tenant that came from earlier frames. */
   DELETION(5),
-  /** A document is put or deleted. */
+  /** Writes or deletes a document. */
   DOCUMENT(6),
-  /** To how many lanes the frames behind it are dealt. */
+  /** Sets the number of lanes (indexing workers) for subsequent frames. */
   LANES(7),
-  /** A server of several tells how it is, and claims, renews or gives up the lease. */
+  /** A cluster server reports its status, and claims, renews or releases the lease. */
   HEARTBEAT(8),
-  /** Another frame, which counts only if its writer still has the lease at this offset. */
+  /** Wraps another frame, which is valid only if its writer holds the lease at this offset. */
   FENCED(9);
 
   private final int code;
@@ -41,7 +43,7 @@ public enum FrameKind {
     return code <= METRICS.code;
   }
 
-  /** The number that stands for this kind on disk and on the wire; it never changes. */
+  /** The code of this kind on disk and on the wire; it never changes. */
   public int code() {
     return code;
   }

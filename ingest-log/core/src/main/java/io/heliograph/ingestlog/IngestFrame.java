@@ -7,25 +7,24 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One acknowledged request: the raw OTLP bytes of an export, as received, or another change; and
- * its metadata.
+ * One entry of the log, with its metadata: the raw OTLP bytes of an export request, or another
+ * change.
  *
- * <p>The bytes are shared, never copied. A caller that appends a frame gives its payload array
- * away: it must not change afterwards. A caller that is handed a frame by the log may read the
- * payload until the call returns (or, with a {@link LogReader}, until the next poll), and must not
- * change it.
+ * <p>The bytes are shared, never copied. A caller that appends a frame must not modify the payload
+ * array afterwards. A caller that receives a frame from the log may read the payload until the call
+ * returns (with a {@link LogReader}, until the next poll), and must not modify it.
  *
- * @param kind what the payload is
- * @param tenant who sent it, a valid {@link TenantName}
+ * @param kind the type of the payload
+ * @param tenant the tenant that sent it, a valid {@link TenantName}
  * @param receivedUnixNanos when the receiver had the whole request, in nanoseconds since the epoch
  * @param formatVersion version of the payload's encoding, chosen by the receiver, 0 to 65,535
  * @param payload array that holds the uncompressed export request
  * @param payloadOffset index of the payload's first byte in {@code payload}
  * @param payloadLength the payload's length in bytes, at most {@link #PAYLOAD_BYTES_MAX}
- * @param requestId by which whoever waits for what becomes of the change, or asks again, knows it;
- *     null if nobody does
+ * @param requestId identifies the change for a caller that waits for its outcome or retries it;
+ *     null if no caller does
  */
-// The array is the point: frames pass from socket to store without a copy, and are never compared.
+// The array is deliberate: frames pass from socket to store without a copy, and are never compared.
 @SuppressWarnings("ArrayRecordComponent")
 public record IngestFrame(
     FrameKind kind,
@@ -40,10 +39,12 @@ public record IngestFrame(
   /** An OTLP export request's protobuf bytes. Some of its items may not be valid. */
   public static final int OTLP_PROTOBUF = 1;
 
-  /** The same, of which the receiver found every item valid: nobody needs to check them again. */
+  /**
+   * An OTLP export request whose items the receiver found all valid, so stores need not check them.
+   */
   public static final int VALID_OTLP_PROTOBUF = 2;
 
-  /** The largest request a receiver accepts, 64 MiB, and what translating it may add. */
+  /** The receiver's maximum request size, 64 MiB, plus room for growth during translation. */
   public static final int PAYLOAD_BYTES_MAX = 80 << 20;
 
   public IngestFrame {
@@ -67,7 +68,7 @@ public record IngestFrame(
     }
   }
 
-  /** An export request. */
+  /** Creates the frame of an export request. */
   public IngestFrame(
       Signal signal,
       String tenant,
@@ -87,7 +88,7 @@ public record IngestFrame(
         null);
   }
 
-  /** The same frame with another received time. */
+  /** Returns this frame with a different receive time. */
   IngestFrame receivedAt(long unixNanos) {
     return unixNanos == receivedUnixNanos
         ? this
@@ -102,16 +103,16 @@ public record IngestFrame(
             requestId);
   }
 
-  /** The same frame with another payload. */
+  /** Returns this frame with a different payload. */
   public IngestFrame withPayload(byte[] array, int offset, int length) {
     return new IngestFrame(
         kind, tenant, receivedUnixNanos, formatVersion, array, offset, length, requestId);
   }
 
   /**
-   * For a log that takes no longer payloads.
+   * Checks the payload against a log's size limit.
    *
-   * @throws IllegalArgumentException if this one is longer
+   * @throws IllegalArgumentException if the payload is longer
    */
   public void requirePayloadAtMost(int bytesMax) {
     if (payloadLength > bytesMax) {
@@ -120,7 +121,7 @@ public record IngestFrame(
     }
   }
 
-  /** Whether the payload is an OTLP export request, be all its items valid or not. */
+  /** Whether the payload is an OTLP export request, with or without invalid items. */
   public boolean isOtlp() {
     return formatVersion == OTLP_PROTOBUF || isValidOtlp();
   }

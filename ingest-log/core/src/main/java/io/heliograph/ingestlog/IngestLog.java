@@ -7,17 +7,18 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The durable order of everything received: append, and read from an offset. Local files by
- * default; a cluster puts Apache Kafka behind the same port, so nothing here speaks of files.
+ * The write-ahead log: a durable, ordered sequence of all received data that is read by offset. The
+ * default implementation uses local files and a cluster uses Apache Kafka, so this interface does
+ * not refer to files.
  *
- * <p>A frame is appended when it is durable, never before, and only durable frames are read. A
- * reader is given the frames of one partition in the order of their offsets. Thread-safe.
+ * <p>An append succeeds only once the frame is durable, and readers see only durable frames. A
+ * reader receives the frames of one partition in offset order. Thread-safe.
  */
 public interface IngestLog extends AutoCloseable {
 
   /**
-   * Identity of the log's content. It changes when the log is created anew; offsets that were noted
-   * under another incarnation mean nothing in this one.
+   * The identity of the log's content. It changes when the log is recreated; offsets from another
+   * incarnation are meaningless in this one.
    */
   UUID incarnation();
 
@@ -25,23 +26,26 @@ public interface IngestLog extends AutoCloseable {
   int partitions();
 
   /**
-   * The greatest size of a frame's payload, in bytes; never less than 64 KiB. A longer request has
-   * to be cut.
+   * The maximum size of a frame's payload in bytes, at least 64 KiB. A longer request must be
+   * split.
    */
   default int payloadBytesMax() {
     return IngestFrame.PAYLOAD_BYTES_MAX;
   }
 
   /**
-   * Appends {@code frame} to a partition of the log's choice. Returns without waiting for the disk;
-   * the listener is told the outcome. Any number of appends may be under way: the caller bounds the
-   * bytes it has in flight.
+   * Appends {@code frame} to a partition that the log chooses. Returns without waiting for the disk
+   * and reports the result to the listener. The log does not limit appends in flight: the caller
+   * must limit their bytes.
    *
    * @throws IllegalArgumentException if the payload is longer than {@link #payloadBytesMax}
    */
   void append(IngestFrame frame, AppendListener listener);
 
-  /** As {@link #append(IngestFrame, AppendListener)}, for callers that are few. */
+  /**
+   * Like {@link #append(IngestFrame, AppendListener)}, but returns a future. For low-volume
+   * callers.
+   */
   default CompletableFuture<AppendResult> append(IngestFrame frame) {
     CompletableFuture<AppendResult> result = new CompletableFuture<>();
     append(frame, result::complete);
@@ -51,11 +55,11 @@ public interface IngestLog extends AutoCloseable {
   /**
    * Opens a reader of one partition. The caller closes it.
    *
-   * @param fromOffset the least offset to be read; if the log has dropped it, the reader begins
-   *     with a {@link LogEntry.Gap}
-   * @param kinds what to read; frames of other kinds are passed over
-   * @throws IllegalArgumentException if {@code fromOffset} is past the end: it is from another
-   *     incarnation, or acknowledged frames are gone
+   * @param fromOffset the lowest offset to read; if the log has deleted it, the reader starts with
+   *     a {@link LogEntry.Gap}
+   * @param kinds the kinds to read; other frames are skipped
+   * @throws IllegalArgumentException if {@code fromOffset} is past the end, which means that it is
+   *     from another incarnation or that acknowledged frames were lost
    */
   LogReader openReader(int partition, long fromOffset, Set<FrameKind> kinds);
 
@@ -68,16 +72,16 @@ public interface IngestLog extends AutoCloseable {
   long startOffset(int partition);
 
   /**
-   * All durable frames of the partition that this process knows of have offsets below this one, and
-   * later frames have not. Does not wait.
+   * The offset after all durable frames of the partition that this process knows of. Later frames
+   * get this offset or a higher one. Does not block.
    */
   long endOffset(int partition);
 
   /**
-   * An offset above every frame that was acknowledged before the call, by whichever server. A log
-   * that several servers write has to ask for it.
+   * Returns an offset above every frame that any server acknowledged before the call. A log shared
+   * by several servers needs a remote call for this.
    *
-   * @return empty if the log has not said so within {@code patience}
+   * @return empty if the offset could not be determined within {@code patience}
    */
   default OptionalLong acknowledgedOffset(int partition, Duration patience)
       throws InterruptedException {
@@ -85,15 +89,15 @@ public interface IngestLog extends AutoCloseable {
   }
 
   /**
-   * Allows the log to drop frames below {@code offset}. It drops what it can drop cheaply, which
-   * may be less or nothing.
+   * Allows the log to delete frames below {@code offset}. The log deletes only where that is cheap,
+   * so it may keep some or all of them.
    */
   void truncateBefore(int partition, long offset);
 
-  /** The log's size and health, now. */
+  /** The log's current size and health. */
   LogStatistics statistics();
 
-  /** Refuses further appends, makes those under way durable, then releases the log. Idempotent. */
+  /** Rejects further appends, makes those in flight durable, then releases the log. Idempotent. */
   @Override
   void close();
 }

@@ -7,8 +7,8 @@ import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.engine.lane.Lane;
 
 /**
- * The payload of a frame of {@link FrameKind#LANES}: to how many lanes the frames behind it are
- * dealt. A log without one has a single lane.
+ * The payload of a {@link FrameKind#LANES} frame: the number of lanes (indexing workers) for
+ * subsequent frames. A log without such a frame has one lane.
  */
 public final class Lanes {
 
@@ -16,7 +16,7 @@ public final class Lanes {
 
   private Lanes() {}
 
-  /** The frame that sets the number. Its payload is a varint. */
+  /** Creates the frame that sets the lane count. Its payload is a varint. */
   public static IngestFrame frame(int count, long unixNanos) {
     ByteOutput payload = new ByteOutput(8);
     payload.varint(count);
@@ -25,10 +25,10 @@ public final class Lanes {
   }
 
   /**
-   * The number that a frame sets.
+   * Returns the lane count that a frame sets.
    *
-   * @throws IllegalArgumentException if there can't be so many
-   * @throws io.heliograph.storage.encoding.DamagedBytesException if it has no number
+   * @throws IllegalArgumentException if the count is out of range
+   * @throws io.heliograph.storage.encoding.DamagedBytesException if the payload is not a varint
    */
   public static int count(IngestFrame frame) {
     long count =

@@ -8,23 +8,23 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * A store that lives on the log. It is handed frames in order, and says how much of them it has
- * made durable itself. Normal operation and replay after a crash are the same calls: after a
- * restart the frames from {@link #checkpointedOffset} on come again.
+ * A store that consumes the log. It receives frames in order and reports how far it has made them
+ * durable in its own files. Normal operation and crash recovery use the same calls: after a
+ * restart, frames are replayed from {@link #checkpointedOffset}.
  *
- * <p>All methods are called on the one thread of the consumer's {@link ConsumerAgent}, unless they
- * say otherwise.
+ * <p>All methods are called on the thread of the consumer's {@link ConsumerAgent}, unless they say
+ * otherwise.
  */
 public interface LogConsumer {
 
   /** Short name for threads, logs and metrics, such as {@code traces}. */
   String name();
 
-  /** The frames that are handed to {@link #apply}. */
+  /** The kinds of frames that are passed to {@link #apply}. */
   Set<FrameKind> kinds();
 
   /**
-   * How many frames were left out since the start, wholly or in part, by reason. Called from any
+   * The number of frames dropped since startup, wholly or in part, by reason. Called from any
    * thread.
    */
   default Map<String, Long> leftOut() {
@@ -33,105 +33,106 @@ public interface LogConsumer {
 
   /**
    * The first offset whose frame the consumer would need again after a crash. Never decreases. The
-   * log may drop what is below. Called from any thread.
+   * log may delete the frames below it. Called from any thread.
    */
   long checkpointedOffset(int partition);
 
   /**
-   * The least offset whose frame would be new to the consumer; a frame below it may be passed over
-   * as one that was applied. A log that begins anew must not give out such an offset. {@link
-   * #checkpointedOffset} does not tell: after a restart it may be 0 until frames were applied.
-   * Called from any thread.
+   * The lowest offset whose frame would be new to the consumer, which may skip frames below it as
+   * already applied. A recreated log must not assign such lower offsets. {@link
+   * #checkpointedOffset} is no substitute: after a restart it may be 0 until frames have been
+   * applied. Called from any thread.
    */
   long passedOffset(int partition);
 
   /**
-   * Takes one frame. The payload may be read until the call returns; what is kept must be copied.
+   * Applies one frame. The payload is valid until the call returns; the consumer must copy any
+   * bytes that it keeps.
    *
-   * <p>An exception of {@link io.heliograph.storage.file.StorageUnavailableException} or {@link
-   * io.heliograph.storage.file.CapacityExceededException} says that the frame was not taken and may
-   * be handed over again later: the agent stalls and retries. Any other exception is a bug or
-   * damage that a retry won't cure: the frame is set aside, and the consumer has to {@link
-   * #rollBack}; if it can't, or too many frames were set aside, the agent stops at this frame and
-   * reports failure. A record that can't be stored is the consumer's own to count and leave out,
-   * not a reason to throw.
+   * <p>{@link io.heliograph.storage.file.StorageUnavailableException} and {@link
+   * io.heliograph.storage.file.CapacityExceededException} mean that the frame was not applied: the
+   * agent stalls and retries it. Any other exception indicates a bug or corruption that a retry
+   * will not fix: the frame is dead-lettered and the consumer must {@link #rollBack}. If it cannot,
+   * or if too many frames have been dead-lettered, the agent stops at this frame and reports
+   * failure. The consumer should count and drop a record that it cannot store, rather than throw.
    *
-   * <p>{@link RollBackException} says that the consumer, through no fault of the frame, has to
-   * return to its checkpoint before it can go on. All other methods that are called on the agent's
-   * thread may throw it, too.
+   * <p>{@link RollBackException} means that the consumer must roll back to its checkpoint for a
+   * reason unrelated to the frame. All other methods called on the agent's thread may also throw
+   * it.
    */
   void apply(IngestFrame frame, LogPosition position);
 
   /**
-   * Is told, before its first frame, where the log ended when it was opened. Until it shows readers
-   * every frame below that offset, its answers lack something that was acknowledged, and say so.
-   * Nothing to do for a consumer whose readers ask {@link ConsumerAgent#hasCaughtUp} instead.
+   * Called before the first frame with the log's end offset at the time it was opened. Until all
+   * frames below that offset are visible, the consumer must flag its query results as incomplete. A
+   * consumer whose readers check {@link ConsumerAgent#hasCaughtUp} instead can ignore this call.
    *
-   * @param why for people: {@link ConsumerAgent#behindWarning}
+   * @param why the warning for users, from {@link ConsumerAgent#behindWarning}
    */
   default void behind(int partition, long endOffset, String why) {}
 
   /**
-   * Is told which log it reads, before {@link #checkpointedOffset} is asked for where to begin. One
-   * that knows another incarnation goes on with this log: its offsets are above all that the
-   * consumer has passed, and what it still lacked of the other log is told as a gap. One that never
-   * had a log begins at {@code startOffset}, and lacks nothing. {@link FollowedLog} notes all this.
+   * Identifies the log to be read. Called before {@link #checkpointedOffset} determines the
+   * starting offset. A consumer that followed another incarnation continues with this log: its
+   * offsets are above all that the consumer has passed, and unread frames of the old log are
+   * reported as a gap. A consumer that has never followed a log starts at {@code startOffset},
+   * without a gap. {@link FollowedLog} keeps this state.
    *
-   * @param startOffset first frame that the log still has
+   * @param startOffset the first offset that the log still has
    */
   default void follow(UUID incarnation, int partition, long startOffset) {}
 
   /**
-   * Is told that frames are missing which may have been meant for it. After a restart it may be
-   * told again.
+   * Reports missing frames that may have been meant for this consumer. The same gap may be reported
+   * again after a restart.
    */
   default void missing(LogEntry.Gap gap) {}
 
   /**
-   * Returns to the last checkpoint, as a restart does: {@link #follow} and {@link #behind} are
-   * called next, and frames from {@link #checkpointedOffset} on come again. Called after {@link
-   * #apply} has thrown what a retry won't cure; the frame that it was given then does not come
-   * again, and is told as a gap.
+   * Rolls back to the last checkpoint, as a restart does: {@link #follow} and {@link #behind} are
+   * called next, and frames are replayed from {@link #checkpointedOffset}. Called after {@link
+   * #apply} has thrown an exception that a retry will not fix. The frame that caused it is not
+   * replayed but reported as a gap.
    *
-   * @throws UnsupportedOperationException by a consumer that needs a restart
+   * @throws UnsupportedOperationException if the consumer can only recover by a restart
    */
   default void rollBack() {
     throw new UnsupportedOperationException(name() + ": can't roll back (expected: a restart)");
   }
 
   /**
-   * Called regularly, busy or idle, and at least every {@link ConsumerAgent.Options#tickInterval}
-   * unless a call takes longer: the place to cut by quiet time and to checkpoint. Exceptions mean
-   * what they mean in {@link #apply}.
+   * Called at least every {@link ConsumerAgent.Options#tickInterval}, busy or idle, unless a call
+   * takes longer. The consumer flushes idle data and checkpoints here. Exceptions are handled as in
+   * {@link #apply}.
    *
    * @param appliedOffset every frame below it has been applied or is of another signal; a consumer
-   *     that holds nothing back may take it as its checkpointed offset
+   *     with no buffered data may use it as its checkpointed offset
    */
   default void tick(int partition, long appliedOffset) {}
 
   /**
-   * Shows readers everything that was applied, because somebody waits for it. When they see it
-   * otherwise is the consumer's own affair. Nothing to do where a frame is visible as soon as it is
-   * applied. Exceptions mean what they mean in {@link #apply}.
+   * Makes all applied frames visible to queries, because a caller is waiting. At other times the
+   * consumer decides when frames become visible. A consumer whose frames are visible immediately
+   * can ignore this call. Exceptions are handled as in {@link #apply}.
    *
    * @param appliedOffset every frame below it has been applied or is of another signal
    */
   default void publish(int partition, long appliedOffset) {}
 
   /**
-   * Begins to make everything durable that was applied, because somebody waits for it; otherwise
-   * that has its own time. May be called again until {@link #checkpointedOffset} says so.
-   * Exceptions mean what they mean in {@link #apply}.
+   * Starts to make all applied frames durable ahead of the regular schedule, because a caller is
+   * waiting. May be called repeatedly until {@link #checkpointedOffset} has advanced. Exceptions
+   * are handled as in {@link #apply}.
    *
    * @param appliedOffset every frame below it has been applied or is of another signal
    */
   default void checkpoint(int partition, long appliedOffset) {}
 
   /**
-   * Begins a snapshot of the consumer's files as of a checkpoint, for another server to go on from.
-   * Called from any thread.
+   * Starts a snapshot of the consumer's files as of a checkpoint, from which another server can
+   * start. Called from any thread.
    *
-   * @throws UnsupportedOperationException by a consumer whose files can't be copied while it runs
+   * @throws UnsupportedOperationException if the consumer's files cannot be copied while it runs
    */
   default StoreSnapshot snapshot(FileLinks links) {
     throw new UnsupportedOperationException(name() + ": has no snapshots (expected: a store)");

@@ -21,17 +21,17 @@ public sealed interface LogEntry {
   }
 
   /**
-   * Frames that the log should hold and can't deliver. Their signals and tenants are not known, so
-   * every reader is told.
+   * Frames that the log should hold but cannot deliver. Their signals and tenants are unknown, so
+   * every reader receives the gap.
    *
-   * @param fromOffset offset of the first frame that is missing
-   * @param toOffset offset after the last one
-   * @param reason why they are missing
-   * @param detail where it was found, for an operator
-   * @param afterUnixNanos when the frames before them were received; 0 if the reader has read none:
-   *     its consumer may know
-   * @param beforeUnixNanos when the next frame was received; {@link Long#MAX_VALUE} if there is
-   *     none yet: the consumer is given it next
+   * @param fromOffset offset of the first missing frame
+   * @param toOffset offset after the last missing frame
+   * @param reason why the frames are missing
+   * @param detail where the gap was found, for operators
+   * @param afterUnixNanos receive time of the preceding frames; 0 if the reader has read none, in
+   *     which case its consumer may know the time
+   * @param beforeUnixNanos receive time of the next frame; {@link Long#MAX_VALUE} if there is none
+   *     yet, in which case the consumer learns the time from its next frame
    */
   record Gap(
       int partition,
@@ -52,19 +52,19 @@ public sealed interface LogEntry {
     }
   }
 
-  /** No frame to deliver for now. */
+  /** No frame is currently available. */
   record Nothing() implements LogEntry {
-    /** The only one needed. */
+    /** The shared instance. */
     public static final Nothing NOTHING = new Nothing();
   }
 
   /** Why frames are missing. */
   enum GapReason {
-    /** Acknowledged frames whose bytes are damaged or gone; what is left of them is quarantined. */
+    /** Acknowledged frames whose bytes are corrupt or lost. Any remaining bytes are quarantined. */
     CORRUPT(1, "damaged ingest log"),
-    /** Frames that the log had dropped, or lost with the log before it. */
+    /** Frames that the log has deleted, or that were lost with a previous log. */
     TRUNCATED(2, "no longer in the ingest log"),
-    /** A frame that broke the consumer and was set aside. */
+    /** A frame on which the consumer failed and that was dead-lettered. */
     SET_ASIDE(3, "set aside");
 
     private final int code;
@@ -75,7 +75,7 @@ public sealed interface LogEntry {
       this.description = description;
     }
 
-    /** The number that stands for this reason on disk; it never changes. */
+    /** The code of this reason on disk; it never changes. */
     int code() {
       return code;
     }
@@ -90,7 +90,7 @@ public sealed interface LogEntry {
       };
     }
 
-    /** The text that a message has before the detail. */
+    /** The text that precedes the detail in a message. */
     public String description() {
       return description;
     }

@@ -3,16 +3,17 @@ package io.heliograph.ingestlog;
 import io.heliograph.storage.DiskSpace;
 
 /**
- * A log's size and health. Counts begin when the log is opened.
+ * A log's size and health. Counters start when the log is opened.
  *
- * @param bytes space that the log takes now
- * @param budgetBytes space that it may take
- * @param forceNanosP99 99th percentile of the time of a force, in nanoseconds; 0 if there was none
- * @param corruptFrames acknowledged frames found damaged or missing
+ * @param bytes the log's current size
+ * @param budgetBytes the log's maximum size
+ * @param forceNanosP99 99th percentile of the fsync latency, in nanoseconds; 0 if there was no
+ *     fsync
+ * @param corruptFrames acknowledged frames that were found corrupt or missing
  * @param tornBytes bytes of unacknowledged frames that were discarded when the log was opened
- * @param freeBytes free space of the disk; {@link Long#MAX_VALUE} if it does not say
- * @param freeBytesReserve what is left to others: with less free, appends are refused
- * @param isFailing whether appends are refused because the log can't be written
+ * @param freeBytes free disk space; {@link Long#MAX_VALUE} if unknown
+ * @param freeBytesReserve minimum free disk space, below which appends are rejected
+ * @param isFailing whether appends are rejected because the log cannot be written
  */
 public record LogStatistics(
     long bytes,
@@ -24,12 +25,12 @@ public record LogStatistics(
     long freeBytesReserve,
     boolean isFailing) {
 
-  /** Whether appends are refused because the log may take no more space. */
+  /** Whether appends are rejected because the log has reached its maximum size. */
   public boolean isBudgetUsedUp() {
     return bytes >= budgetBytes;
   }
 
-  /** Whether appends are refused because the disk is as full as it may be. */
+  /** Whether appends are rejected because free disk space is down to the reserve. */
   public boolean isDiskFull() {
     return new DiskSpace(() -> freeBytes, freeBytesReserve).isFull();
   }

@@ -9,19 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The gaps that a consumer was told of. Gaps of a partition that touch in time are one, so that a
- * disk that loses much makes no long list. Confined to the consumer's thread, but for {@link #gaps}
- * and {@link #between}.
+ * The gaps that were reported to a consumer. Gaps of a partition that overlap or touch in time are
+ * merged, so that the list stays short after heavy data loss. Confined to the consumer's thread,
+ * except for {@link #gaps} and {@link #between}.
  */
 final class MissingFrames {
 
-  /** Items are taken to have been received at most so much later than their own time. */
+  /** The assumed maximum delay between an item's event time and its receive time. */
   private static final long LATENESS_NANOS = Duration.ofMinutes(5).toNanos();
 
-  /** The time of a gap that has no frame behind it yet. */
+  /** The end time of a gap that no frame follows yet. */
   private static final long OPEN = Long.MAX_VALUE;
 
-  /** In the order in which they were met. */
+  /** In the order in which they were found. */
   private volatile List<Gap> gaps = List.of();
 
   List<Gap> gaps() {
@@ -78,7 +78,7 @@ final class MissingFrames {
         Math.max(after, before));
   }
 
-  /** A frame came: if the last gap had none behind it, this is the one. */
+  /** Ends the last gap at this frame's receive time, if that gap is still open. */
   void end(int partition, long receivedUnixNanos) {
     int last = gaps.isEmpty() ? -1 : lastOf(partition);
     if (last >= 0 && gaps.get(last).beforeUnixNanos() == OPEN) {

@@ -8,18 +8,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcomes of changes, for the callers that requested them through the log. A caller registers
- * before the change is appended. Thread-safe.
+ * Passes the outcomes of changes to the callers that requested them through the log. A caller
+ * registers before it appends the change. Thread-safe.
  *
- * @param <T> a consumer's report on a change that it has made, or has refused
+ * @param <T> a consumer's report on a change that it has applied or rejected
  */
 public final class Outcomes<T> {
 
   private final Map<UUID, CompletableFuture<T>> awaited = new ConcurrentHashMap<>();
 
   /**
-   * Completes when the consumer has dealt with the change of this request. Nobody waits any more
-   * once it is completed or cancelled.
+   * Returns a future that completes when the consumer has processed this request's change.
+   * Completing or cancelling the future removes the registration.
    */
   public CompletableFuture<T> await(UUID requestId) {
     CompletableFuture<T> outcome = new CompletableFuture<>();
@@ -29,15 +29,15 @@ public final class Outcomes<T> {
   }
 
   /**
-   * Tells the waiting caller, if there is one.
+   * Passes the outcome to the waiting caller, if there is one.
    *
-   * @param requestId of the frame
+   * @param requestId the frame's request ID
    */
   public void complete(@Nullable UUID requestId, T outcome) {
     tell(requestId, future -> future.complete(outcome));
   }
 
-  /** Tells the waiting caller why the change could not be made. */
+  /** Passes the cause of a failed change to the waiting caller, if there is one. */
   public void fail(@Nullable UUID requestId, Throwable cause) {
     tell(requestId, future -> future.completeExceptionally(cause));
   }
@@ -49,7 +49,7 @@ public final class Outcomes<T> {
     }
   }
 
-  /** Cancels what is still waited for: the consumer has ended. */
+  /** Cancels all pending futures, because the consumer has stopped. */
   public void cancel() {
     awaited.values().forEach(outcome -> outcome.cancel(false));
   }

@@ -8,15 +8,15 @@ import java.util.concurrent.ArrayBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a Zstandard frame of a payload where that pays. It runs on the appending threads, so that
- * it uses as many cores as the receiver does. Thread-safe.
+ * Compresses a payload into a Zstandard frame if the saving is worthwhile. Runs on the appending
+ * threads, so that it uses as many cores as the receiver does. Thread-safe.
  */
 public final class PayloadCompressor implements AutoCloseable {
 
-  /** One of Zstandard's fast levels, which are negative. ADR 2 says why this one. */
+  /** One of Zstandard's fast levels, which are negative. ADR 2 explains the choice. */
   private static final int LEVEL = -3;
 
-  /** Payloads below this are stored as they are: a call costs more than it saves. */
+  /** Smaller payloads are stored uncompressed, because compression costs more than it saves. */
   private static final int COMPRESSED_BYTES_MIN = 4096;
 
   /** A payload is stored compressed if that saves at least one part in this many. */
@@ -28,7 +28,7 @@ public final class PayloadCompressor implements AutoCloseable {
   private final ArrayBlockingQueue<Compressor> idle =
       new ArrayBlockingQueue<>(Runtime.getRuntime().availableProcessors());
 
-  /** A compression context with room for its output. Confined to the thread that took it. */
+  /** A compression context with an output buffer. Confined to the thread that took it. */
   private static final class Compressor {
 
     private final ZstdCompressCtx context = new ZstdCompressCtx();
@@ -40,7 +40,7 @@ public final class PayloadCompressor implements AutoCloseable {
         return scratch;
       }
       if (bound > SCRATCH_BYTES_MAX) {
-        // No more than would be stored: a large payload has no room for more beside it.
+        // Allocate only as much as would be stored, to limit memory use for a large payload.
         return new byte[mostStored(payloadLength)];
       }
       scratch = new byte[bound];
@@ -48,7 +48,7 @@ public final class PayloadCompressor implements AutoCloseable {
     }
   }
 
-  /** The compressed payload; null if it is better stored as it is. */
+  /** Returns the compressed payload, or null if it is better stored uncompressed. */
   public byte @Nullable [] compress(IngestFrame frame) {
     if (!pays(frame)) {
       return null;
@@ -79,7 +79,7 @@ public final class PayloadCompressor implements AutoCloseable {
     return payloadLength - payloadLength / SAVING_FRACTION;
   }
 
-  /** Metrics shrink by two fifths only, and that would be a seventh of all the CPU they take. */
+  /** Metrics are not compressed: they shrink by only 40%, at a seventh of their total CPU cost. */
   private static boolean pays(IngestFrame frame) {
     return frame.kind() != FrameKind.METRICS && frame.payloadLength() >= COMPRESSED_BYTES_MIN;
   }

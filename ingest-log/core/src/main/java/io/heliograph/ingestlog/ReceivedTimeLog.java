@@ -2,14 +2,14 @@ package io.heliograph.ingestlog;
 
 import java.util.function.LongUnaryOperator;
 
-/** A log that corrects received times which come from a wrong wall clock. Thread-safe. */
+/** A log that corrects receive times that come from a wrong wall clock. Thread-safe. */
 public final class ReceivedTimeLog extends ForwardingLog {
 
   private final LongUnaryOperator receivedTime;
 
   /**
-   * @param log stays the caller's to close
-   * @param receivedTime maps a frame's received time to the one that is recorded
+   * @param log the delegate, which the caller closes
+   * @param receivedTime maps a frame's receive time to the time that is recorded
    */
   public ReceivedTimeLog(IngestLog log, LongUnaryOperator receivedTime) {
     super(log);
@@ -18,7 +18,7 @@ public final class ReceivedTimeLog extends ForwardingLog {
 
   @Override
   public void append(IngestFrame frame, AppendListener listener) {
-    // Heartbeats carry the uncorrected clock: the servers vote with them.
+    // Heartbeats carry the uncorrected clock, because the servers use them to vote on the time.
     boolean isKept = frame.kind() == FrameKind.HEARTBEAT;
     super.append(
         isKept ? frame : frame.receivedAt(receivedTime.applyAsLong(frame.receivedUnixNanos())),

@@ -1,16 +1,16 @@
 package io.heliograph.ingestlog;
 
 /**
- * Thrown by a consumer that has to return to its last checkpoint before it can go on, such as after
- * a write that failed half-way. It is told to {@link LogConsumer#rollBack}, and is given the frames
- * from there on again, without exception.
+ * Thrown by a consumer that must roll back to its last checkpoint before it can continue, for
+ * example after a partial write. The agent calls {@link LogConsumer#rollBack} and replays all
+ * frames from the checkpoint, skipping none.
  */
 public final class RollBackException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param cause what left the consumer in a state that it can't go on from
+   * @param cause the failure that left the consumer unable to continue
    */
   public RollBackException(String message, Throwable cause) {
     super(message, cause);

@@ -6,17 +6,19 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.FilterCodec;
 
 /**
- * The payload of a frame of {@link FrameKind#DELETION}: which rows of its tenant are to go. It
- * deletes only rows of earlier frames.
+ * The payload of a {@link FrameKind#DELETION} frame: which rows of the frame's tenant to delete.
+ * Only rows from earlier frames are deleted.
  *
- * @param signal whose store has them
- * @param filter which rows, or which series
- * @param startUnixNanos least time of a row
- * @param endUnixNanos the time after the greatest; {@link Long#MAX_VALUE} for no end
+ * @param signal the signal whose store has the rows
+ * @param filter selects the rows or series
+ * @param startUnixNanos start of the time range, inclusive
+ * @param endUnixNanos end of the time range, exclusive; {@link Long#MAX_VALUE} for no end
  */
 public record RowDeletion(Signal signal, Filter filter, long startUnixNanos, long endUnixNanos) {
 
-  /** Format version of such frames: a byte for the signal, 8 bytes each for the times, filter. */
+  /**
+   * The payload's format version: 1 byte for the signal, 8 bytes for each time, then the filter.
+   */
   public static final int FORMAT = 1;
 
   /** The frame's payload. */
@@ -32,7 +34,7 @@ public record RowDeletion(Signal signal, Filter filter, long startUnixNanos, lon
   /**
    * Decodes a frame's payload.
    *
-   * @throws io.heliograph.storage.encoding.DamagedBytesException if it is something else
+   * @throws io.heliograph.storage.encoding.DamagedBytesException if the payload is corrupt
    */
   public static RowDeletion of(IngestFrame frame) {
     ByteInput in = new ByteInput(frame.payload(), frame.payloadOffset(), frame.payloadLength());

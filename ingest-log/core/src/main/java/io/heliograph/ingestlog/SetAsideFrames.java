@@ -3,10 +3,13 @@ package io.heliograph.ingestlog;
 import io.heliograph.storage.LogPosition;
 import java.util.Optional;
 
-/** Keeps the frames that broke their consumers, and that these are not given again. Thread-safe. */
+/**
+ * The dead-letter store: keeps frames on which a consumer failed, so that they are not delivered to
+ * it again. Thread-safe.
+ */
 public interface SetAsideFrames {
 
-  /** Has room for none: a consumer that breaks stops. */
+  /** Keeps no frames, so a consumer that fails on a frame stops. */
   SetAsideFrames NONE =
       new SetAsideFrames() {
         @Override
@@ -25,17 +28,17 @@ public interface SetAsideFrames {
         }
       };
 
-  /** Where a frame of a consumer is kept, for people; empty if it was not set aside. */
+  /** The location of a consumer's dead-lettered frame, for messages; empty if there is none. */
   Optional<String> find(String consumer, LogPosition position);
 
-  /** Whether the consumer has fewer frames here than it may have. */
+  /** Whether the consumer is below its limit of dead-lettered frames. */
   boolean hasRoom(String consumer);
 
   /**
-   * Keeps a frame durably.
+   * Stores a frame durably.
    *
-   * @param error what the consumer threw
-   * @throws io.heliograph.storage.file.StorageUnavailableException if the disk refuses
+   * @param error the exception that the consumer threw
+   * @throws io.heliograph.storage.file.StorageUnavailableException on a disk error
    */
   void add(String consumer, LogPosition position, IngestFrame frame, Throwable error);
 }

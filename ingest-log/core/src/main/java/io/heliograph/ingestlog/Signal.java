@@ -17,12 +17,12 @@ public enum Signal {
     this.label = label;
   }
 
-  /** The name that people read, such as {@code traces}; also the name of the signal's store. */
+  /** The display name, such as {@code traces}; also the name of the signal's store. */
   public String label() {
     return label;
   }
 
-  /** The number that stands for this signal on disk and on the wire; it never changes. */
+  /** The code of this signal on disk and on the wire; it never changes. */
   public int code() {
     return code;
   }

@@ -11,10 +11,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Appends a time frame to the log every 10 s, so that consumers know what time it is when nothing
- * else comes. While the log refuses frames, or its disk hangs, time stands still there.
+ * Appends a time frame to the log every 10 s, so that time advances for consumers when no other
+ * frames arrive. The log's time stops while the log rejects frames or its disk hangs.
  *
- * <p>Has a thread of its own, which nobody waits for.
+ * <p>Runs on its own thread, so it never blocks other work.
  */
 public final class TimeFrames implements AutoCloseable {
 
@@ -30,7 +30,7 @@ public final class TimeFrames implements AutoCloseable {
   private final Thread thread = Thread.ofVirtual().name("time-frames").unstarted(this::run);
   private long lastNanos;
 
-  /** Whether a frame has no answer yet. */
+  /** Whether an append is in flight. */
   private volatile boolean isUnderWay;
 
   TimeFrames(
@@ -43,10 +43,10 @@ public final class TimeFrames implements AutoCloseable {
   }
 
   /**
-   * Begins; the first frame comes after the first 10 s.
+   * Starts the thread, which appends the first frame after 10 s.
    *
    * @param nanoTime monotonic clock that paces the frames
-   * @param onResult is called for each frame with whether the log rejected it
+   * @param onResult called for each frame, with true if the log rejected it
    */
   public static TimeFrames start(
       IngestLog log, InstantSource clock, LongSupplier nanoTime, Consumer<Boolean> onResult) {
@@ -55,7 +55,7 @@ public final class TimeFrames implements AutoCloseable {
     return frames;
   }
 
-  /** The frame that says it is this time. */
+  /** Creates a time frame for the given instant. */
   public static IngestFrame frame(Instant time) {
     long unixNanos = UnixNanos.of(time);
     return new IngestFrame(FrameKind.TIME, TENANT, unixNanos, 0, new byte[0], 0, 0, null);
@@ -69,9 +69,9 @@ public final class TimeFrames implements AutoCloseable {
   }
 
   /**
-   * Appends a frame if it is time.
+   * Appends a frame if one is due.
    *
-   * @return how long until the next one
+   * @return the time until the next frame is due
    */
   Duration step() {
     long left = lastNanos + INTERVAL.toNanos() - nanoTime.getAsLong();

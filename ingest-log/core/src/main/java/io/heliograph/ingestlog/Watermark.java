@@ -6,8 +6,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * An offset that grows and that threads can wait for. One thread at a time advances it; it pays for
- * a lock only while somebody waits. Thread-safe.
+ * An increasing offset that threads can wait for. One thread at a time advances it, and takes a
+ * lock only if another thread is waiting. Thread-safe.
  */
 public final class Watermark {
 
@@ -26,7 +26,8 @@ public final class Watermark {
   }
 
   /**
-   * Moves to {@code newOffset}, which is not below the present one, and wakes the waiting threads.
+   * Moves to {@code newOffset}, which is not below the current offset, and wakes the waiting
+   * threads.
    */
   public void advance(long newOffset) {
     if (newOffset != offset) {
@@ -35,21 +36,21 @@ public final class Watermark {
     }
   }
 
-  /** Moves back: what was reached is to be reached again. */
+  /** Moves the watermark back, for a replay. */
   void fallBack(long newOffset) {
     offset = newOffset;
   }
 
-  /** It will not advance any more: nobody needs to wait longer. */
+  /** Marks the watermark as final and releases all waiting threads. */
   public void end() {
     ended = true;
     wakeWaiters();
   }
 
-  /** Lets waiting threads see whether they are called off. */
+  /** Wakes the waiting threads, so that they check for cancellation. */
   public void wakeWaiters() {
-    // The write before and this read are both volatile: a waiter that isn't counted yet will see
-    // what was written.
+    // The preceding write and this read are both volatile, so a waiter that is not counted yet will
+    // see the write.
     if (waiters.get() > 0) {
       lock.lock();
       try {
@@ -61,7 +62,7 @@ public final class Watermark {
   }
 
   /**
-   * Waits until the watermark reaches {@code target}, ends, or the time is over.
+   * Waits until the watermark reaches {@code target}, ends, or the timeout expires.
    *
    * @return whether it reached the target
    */
@@ -70,9 +71,9 @@ public final class Watermark {
   }
 
   /**
-   * The same, for a wait that can be called off.
+   * Waits for {@code target}, with support for cancellation.
    *
-   * @param isCalledOff looked at before each wait, and again after {@link #wakeWaiters}
+   * @param isCalledOff checked before each wait, and again after {@link #wakeWaiters}
    */
   public boolean await(long target, long timeoutNanos, BooleanSupplier isCalledOff)
       throws InterruptedException {

@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Appends a frame that was set aside to the log again, once. Before that, the file is renamed and
- * says in its name where the log ended: after a crash, the frame's request ID is looked for behind
- * that place. Confined to one thread.
+ * Appends a dead-lettered frame to the log again, exactly once. The file is first renamed to
+ * include the log's end offsets. After a crash, the log is searched from these offsets for the
+ * frame's request ID. Confined to one thread.
  */
 final class FrameReturn {
 
@@ -31,7 +31,7 @@ final class FrameReturn {
 
   private final IngestLog log;
 
-  /** Its name without a mark. */
+  /** The file's name without the suffix that marks an append in progress. */
   private final String name;
 
   private Path file;
@@ -44,16 +44,19 @@ final class FrameReturn {
     this.name = mark < 0 ? found : found.substring(0, mark);
   }
 
-  /** Whether an earlier start was interrupted here. */
+  /** Whether an earlier attempt to append this frame was interrupted. */
   boolean hasBegun() {
     return !file.getFileName().toString().equals(name);
   }
 
-  /** Whether the frame is in the log again; if not, the log has refused it. */
+  /**
+   * Appends the frame. Returns true if the file is no longer needed, false if the log rejected it.
+   */
   boolean run() throws IOException {
     IngestFrame frame = SetAsideFile.readFrame(file);
     if (frame.kind() == FrameKind.DELETION) {
-      // It would hit rows that came since. Its requester was not told that it was done.
+      // A late deletion would remove rows that arrived since. Its requester never got a
+      // confirmation.
       return true;
     }
     if (hasBegun() && isInLog(frame)) {
@@ -97,7 +100,8 @@ final class FrameReturn {
 
   private boolean isInLog(IngestFrame frame, int partition, long fromOffset) {
     if (log.startOffset(partition) > fromOffset) {
-      // Consumers have had what came first behind that place, and that was this frame.
+      // The log has deleted the first frame after that offset, which was this frame, so consumers
+      // have processed it.
       return true;
     }
     try (LogReader reader = log.openReader(partition, fromOffset, Set.of(frame.kind()))) {
@@ -111,7 +115,7 @@ final class FrameReturn {
     return false;
   }
 
-  /** Deletes the file: the frame comes from the log again. */
+  /** Deletes the file, because the log will deliver the frame again. */
   void finish() throws IOException {
     Files.delete(file);
     forceDirectory();

@@ -6,14 +6,14 @@ import io.heliograph.storage.encoding.ByteOutput;
 import java.util.UUID;
 
 /**
- * The metadata of a frame that was set aside, without its payload.
+ * The metadata of a dead-lettered frame, without its payload.
  *
- * @param consumer name of the consumer that it broke
- * @param incarnation of the log that it was in
- * @param position where it was there
- * @param returnId request ID under which it will be appended again
- * @param build the build of the program that it broke
- * @param summary a line for people: what it is, and what the consumer threw
+ * @param consumer name of the consumer that failed
+ * @param incarnation the log that contained the frame
+ * @param position the frame's position in that log
+ * @param returnId request ID under which the frame will be appended again
+ * @param build the build of the server that failed
+ * @param summary one line for operators, with the frame and the consumer's exception
  */
 record Label(
     String consumer,
@@ -23,7 +23,7 @@ record Label(
     String build,
     String summary) {
 
-  /** Texts are cut, so that a label has less than this. */
+  /** Upper bound on the encoded size; the summary is truncated to stay below it. */
   static final int BYTES_MAX = 16 << 10;
 
   private static final int SUMMARY_LENGTH_MAX = 2_000;

@@ -24,10 +24,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A directory with a file for each frame that was set aside. Thread-safe. */
+/** A directory with one file per dead-lettered frame. Thread-safe. */
 public final class SetAsideDirectory implements SetAsideFrames {
 
-  /** More than these, and it is not the frames that are to blame. */
+  /** The limit per consumer. More failures suggest a faulty consumer rather than bad frames. */
   public static final int FRAMES_MAX = 16;
 
   static final String SUFFIX = ".frame";
@@ -46,11 +46,11 @@ public final class SetAsideDirectory implements SetAsideFrames {
   }
 
   /**
-   * Reads what there is; the directory is made with the first frame.
+   * Reads the existing files. The directory is created when the first frame is added.
    *
-   * @param incarnation of the log that consumers read now
-   * @param build of the program
-   * @throws StorageUnavailableException if it can't be read
+   * @param incarnation the log that consumers currently read
+   * @param build the build of this server
+   * @throws StorageUnavailableException if the directory cannot be read
    */
   public static SetAsideDirectory open(Path directory, UUID incarnation, String build) {
     SetAsideDirectory opened = new SetAsideDirectory(directory, incarnation, build);
@@ -68,7 +68,7 @@ public final class SetAsideDirectory implements SetAsideFrames {
     return opened;
   }
 
-  /** A frame that is not known to be durable is passed over from here on. */
+  /** Makes the files found durable, because consumers skip their frames from now on. */
   private static void force(Path directory) {
     try {
       DurableFiles.forceDirectory(directory);
@@ -92,10 +92,10 @@ public final class SetAsideDirectory implements SetAsideFrames {
   }
 
   /**
-   * Appends to the log again what another build of the program could not bear. To be called before
-   * the consumers are given anything.
+   * Appends to the log again the frames on which a different build failed. Must be called before
+   * the consumers receive any frame.
    *
-   * @param consumers as they were opened
+   * @param consumers the consumers, freshly opened
    */
   public void giveBack(IngestLog log, List<? extends LogConsumer> consumers) {
     for (LogConsumer consumer : consumers) {
@@ -165,7 +165,7 @@ public final class SetAsideDirectory implements SetAsideFrames {
     labels.put(file, label);
   }
 
-  /** The frames that were set aside, by consumer: a line each for people, with the file. */
+  /** The dead-lettered frames by consumer, as one line each with the file and a summary. */
   public Map<String, List<String>> summaries() {
     Map<String, List<String>> summaries = new TreeMap<>();
     new TreeMap<>(labels)
@@ -177,9 +177,10 @@ public final class SetAsideDirectory implements SetAsideFrames {
   }
 
   /**
-   * Reads every byte of a directory that no process uses, and names each frame, damaged or not.
+   * Reads every byte of a directory that no process is using, and reports each frame, corrupt or
+   * not.
    *
-   * @param lines takes a line for each
+   * @param lines receives one line per frame
    */
   public static void verify(Path directory, Consumer<String> lines) throws IOException {
     for (Path file : files(directory)) {

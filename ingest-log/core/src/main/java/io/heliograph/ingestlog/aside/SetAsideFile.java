@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /**
- * A file with one frame: what the server has to know of it, then the frame.
+ * A file with one dead-lettered frame: its metadata (the label), then the frame.
  *
  * <pre>
  * ┌───────┬─────────┬─────────────┬───────┬─────┬───────┬─────┐
@@ -27,7 +27,7 @@ import java.util.UUID;
  * └───────┴─────────┴─────────────┴───────┴─────┴───────┴─────┘
  * </pre>
  *
- * <p>Each checksum is CRC32C of all bytes before it, the second one from the first one on.
+ * <p>Both checksums are CRC32C. The first covers all bytes before it, the second covers the frame.
  */
 final class SetAsideFile {
 
@@ -73,9 +73,9 @@ final class SetAsideFile {
   }
 
   /**
-   * Reads no more than the label.
+   * Reads only the label.
    *
-   * @throws CorruptFileException if that is damaged
+   * @throws CorruptFileException if the label is corrupt
    */
   static Label readLabel(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
@@ -107,9 +107,9 @@ final class SetAsideFile {
   }
 
   /**
-   * The frame as it can be appended again.
+   * Reads the frame, ready to be appended again.
    *
-   * @throws CorruptFileException if anything of the file is damaged
+   * @throws CorruptFileException if any part of the file is corrupt
    */
   static IngestFrame readFrame(Path file) throws IOException {
     byte[] bytes = Files.readAllBytes(file);

@@ -1,6 +1,7 @@
 /**
- * Frames that broke a consumer: kept in files of their own, and appended to the log again by a
- * later version of the program. docs/format/set-aside.md has the format and the rules.
+ * Dead-lettered frames. A frame on which a consumer fails is kept in its own file, and a later
+ * version of the server appends it to the log again. docs/format/set-aside.md describes the format
+ * and the rules.
  *
  * <p>Starting point: {@link io.heliograph.ingestlog.aside.SetAsideDirectory}. Thread-safe.
  */

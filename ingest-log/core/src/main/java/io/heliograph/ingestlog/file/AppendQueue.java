@@ -7,7 +7,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Frames that wait for the writer. Not bounded here: the receiver bounds the bytes it has in
+ * The queue of frames for the writer. It is unbounded, because the receiver limits the bytes in
  * flight. Thread-safe.
  */
 final class AppendQueue {
@@ -17,7 +17,7 @@ final class AppendQueue {
   private final ArrayDeque<PendingAppend> waiting = new ArrayDeque<>();
   private boolean closed;
 
-  /** Whether the frame was taken; false once the queue is closed. */
+  /** Adds a frame; returns false once the queue is closed. */
   boolean offer(PendingAppend append) {
     lock.lock();
     try {
@@ -35,8 +35,8 @@ final class AppendQueue {
   }
 
   /**
-   * Waits for frames and takes all there are, at least one and up to {@code bytesMax}. Returns an
-   * empty list after the time-out, and at once when the queue is closed and empty.
+   * Waits for frames and removes as many as fit in {@code bytesMax}, but at least one. Returns an
+   * empty list after the timeout, or immediately if the queue is closed and empty.
    */
   List<PendingAppend> take(int bytesMax, long timeoutNanos) {
     lock.lock();
@@ -76,7 +76,7 @@ final class AppendQueue {
     }
   }
 
-  /** Whether nothing will ever be taken again. */
+  /** Whether the queue is closed and empty. */
   boolean isFinished() {
     lock.lock();
     try {

@@ -26,15 +26,15 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * An {@link IngestLog} of one partition in local files. Only one may be open on a directory at a
- * time; the caller sees to that. Thread-safe.
+ * An {@link IngestLog} with one partition, in local files. The caller must ensure that only one
+ * instance is open per directory. Thread-safe.
  */
 public final class FileIngestLog implements IngestLog {
 
   /** The only partition. */
   static final int PARTITION = 0;
 
-  /** Size of the writes that a group is handed to the kernel in. */
+  /** Size of the individual write calls for a group. */
   private static final int STAGING_BYTES = 128 << 10;
 
   private final FileIngestLogConfig config;
@@ -71,17 +71,16 @@ public final class FileIngestLog implements IngestLog {
   }
 
   /**
-   * Opens the log in {@code directory}, which is created if need be, and recovers what a crash
-   * left.
+   * Opens the log in {@code directory}, creating it if necessary, and runs crash recovery.
    *
-   * @param nextOffsetMin least offset that new frames may be given: the greatest that any consumer
-   *     has checkpointed, so that no consumer passes over new frames even if the disk has lost
-   *     frames it reported to be durable
-   * @param random source of the numbers that mark the segments; must not be guessable by clients
+   * @param nextOffsetMin the lowest offset for new frames. This is the highest offset that any
+   *     consumer has checkpointed, so that no consumer skips new frames even if the disk has lost
+   *     frames that it reported as durable
+   * @param random source of the segment markers; must be unpredictable to clients
    * @param nanoTime monotonic clock
-   * @throws io.heliograph.storage.file.CorruptFileException if the newest segment can't be
+   * @throws io.heliograph.storage.file.CorruptFileException if the newest segment cannot be
    *     identified
-   * @throws StorageUnavailableException if the directory can't be read or written
+   * @throws StorageUnavailableException if the directory cannot be read or written
    */
   public static FileIngestLog open(
       FileIngestLogConfig config,
@@ -175,17 +174,17 @@ public final class FileIngestLog implements IngestLog {
   }
 
   /**
-   * Keeps the frames from an offset on, although all consumers have checkpointed them. They are let
-   * go when they take more than half the budget, or the log or the disk is nearly full. To be
-   * called before the first {@link #truncateBefore}.
+   * Retains the frames from an offset on, even if all consumers have checkpointed them. They are
+   * deleted anyway when they exceed half of the log's maximum size, or when the log or the disk is
+   * nearly full. Must be called before the first {@link #truncateBefore}.
    *
-   * @param offset asked by any thread; must not wait
+   * @param offset called from any thread; must not block
    */
   public void keepFrom(LongSupplier offset) {
     kept.keepFrom(requireNonNull(offset, "offset"));
   }
 
-  /** The durable frames as they are stored. */
+  /** Gives access to the durable frames in their stored form. */
   public Excerpts excerpts() {
     return new Excerpts(chain);
   }

@@ -9,15 +9,16 @@ import java.time.Duration;
 /**
  * Settings of a {@link FileIngestLog}.
  *
- * @param segmentBytes size after which a segment is closed and may later be dropped as a whole
- * @param budgetBytes greatest size of all segments together; appends are refused beyond
+ * @param segmentBytes size at which a segment is closed; segments are deleted as a whole
+ * @param budgetBytes maximum total size of all segments, above which appends are rejected
  * @param freeBytesReserve space that the log leaves free on its file store
- * @param groupBytesMax frames are grouped for one force up to this many bytes; a larger frame makes
- *     a group of its own
+ * @param groupBytesMax maximum bytes of the frames that share one fsync; a larger frame forms its
+ *     own group
  * @param compression how payloads are stored
- * @param retryAfter how long a client is told to wait when its frame is refused
- * @param retryIntervalMax longest pause between two attempts to write again after failures
- * @param payloadBytesMax what a frame may hold; longer requests become several frames
+ * @param retryAfter how long a client should wait after its frame is rejected
+ * @param retryIntervalMax maximum backoff between write attempts after failures
+ * @param payloadBytesMax maximum payload size of a frame; longer requests are split into several
+ *     frames
  */
 public record FileIngestLogConfig(
     long segmentBytes,
@@ -31,10 +32,12 @@ public record FileIngestLogConfig(
 
   private static final long SEGMENT_BYTES_MAX = 1L << 30;
 
-  /** Any request but one with enormous items can be cut into frames of this size. */
+  /** Any request can be split into frames of this size, unless a single item is larger. */
   private static final int PAYLOAD_BYTES_MIN = 64 << 10;
 
-  /** How many segments must fit into the budget, so that dropping some makes room. */
+  /**
+   * The number of segments that must fit in the maximum size, so that deleting some frees space.
+   */
   private static final int SEGMENTS_MIN = 4;
 
   public static final FileIngestLogConfig DEFAULT =
@@ -47,7 +50,7 @@ public record FileIngestLogConfig(
           Duration.ofSeconds(5),
           Duration.ofSeconds(5));
 
-  /** Settings of a log whose frames hold what any frame may. */
+  /** Creates settings with the highest possible limit on payload size. */
   public FileIngestLogConfig(
       long segmentBytes,
       long budgetBytes,

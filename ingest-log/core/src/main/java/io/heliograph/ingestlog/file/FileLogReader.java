@@ -21,12 +21,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the durable frames of a {@link FileIngestLog}. Confined to one thread, but for {@link
+ * Reads the durable frames of a {@link FileIngestLog}. Confined to one thread, except for {@link
  * #wakeUp}.
  */
 final class FileLogReader implements LogReader {
 
-  /** An array that a large payload made grow beyond this is let go with it. */
+  /** A buffer that has grown beyond this size for a large payload is released after use. */
   private static final int KEPT_BYTES_MAX = 4 << 20;
 
   private final SegmentChain chain;
@@ -39,13 +39,13 @@ final class FileLogReader implements LogReader {
   private SegmentCursor cursor;
   private long nextOffset;
 
-  /** Greatest received time of the frames that were passed; 0 before the first. */
+  /** The latest receive time of the frames read so far; 0 before the first. */
   private long receivedUnixNanos;
 
-  /** Whether bytes since the last frame were no frame: only then are missing offsets a gap. */
+  /** Whether corrupt bytes followed the last frame. Only then do missing offsets count as a gap. */
   private boolean damaged;
 
-  /** Whether the present wait, or else the next one, is called off. */
+  /** Whether the current wait, or else the next one, is cancelled. */
   private volatile boolean wokenUp;
 
   FileLogReader(SegmentChain chain, Quarantine quarantine, long fromOffset, Set<FrameKind> kinds) {
@@ -81,7 +81,10 @@ final class FileLogReader implements LogReader {
     return later == null ? LogEntry.Nothing.NOTHING : later;
   }
 
-  /** The frame before is done with: a large one would take memory until the next comes. */
+  /**
+   * Releases the previous frame's buffers if they are large, so that an idle reader holds little
+   * memory.
+   */
   private void letGo() {
     if (decompressed.length > KEPT_BYTES_MAX) {
       decompressed = new byte[0];
@@ -106,7 +109,7 @@ final class FileLogReader implements LogReader {
     follower.end().wakeWaiters();
   }
 
-  /** The next frame or gap; null if the log has no more for now. */
+  /** The next frame or gap; null if the reader is at the end of the log. */
   private @Nullable LogEntry next() {
     long start = chain.startOffset();
     if (nextOffset < start) {
@@ -117,7 +120,7 @@ final class FileLogReader implements LogReader {
       return missing(segment.baseOffset());
     }
     while (true) {
-      // In this order: a value that is read earlier can only be older than a later one.
+      // The order matters: each value read must be at least as recent as the one before.
       boolean sealed = segment.isSealed();
       long segmentEnd = segment.endOffset();
       long durablePosition = segment.durablePosition();
@@ -133,7 +136,7 @@ final class FileLogReader implements LogReader {
         }
         case DAMAGE -> {
           if (nextOffset < chain.startOffset()) {
-            // The segment was dropped meanwhile, and its file may be another one's.
+            // The segment was deleted concurrently, and its file may have been reused.
             return next();
           }
           damaged = true;

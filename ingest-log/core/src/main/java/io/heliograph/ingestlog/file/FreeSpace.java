@@ -4,15 +4,15 @@ import io.heliograph.storage.DiskSpace;
 import java.util.function.LongSupplier;
 
 /**
- * The disk's free space above the reserve. While that is plenty, the disk is not asked for each
- * group. Confined to the log's writer thread.
+ * The free disk space above the reserve. While there is plenty, the value is cached instead of
+ * being queried for each group. Confined to the log's writer thread.
  */
 final class FreeSpace {
 
-  /** How long an answer of plenty is believed. */
+  /** How long the value is cached while there is plenty of space. */
   static final long BELIEVED_NANOS = 20_000_000L;
 
-  /** More than a disk takes in that time. */
+  /** More than can be written to a disk while the value is cached. */
   static final long PLENTY_BYTES = 1L << 30;
 
   private final LongSupplier usableBytes;
@@ -28,14 +28,14 @@ final class FreeSpace {
   }
 
   /**
-   * The part of the reserve that frames other than export requests may use: time must pass, and
-   * users must be able to log in, silence alerts and delete data on a full disk.
+   * The part of the reserve that frames other than export requests may use: the log's time must
+   * advance, and users must be able to log in, silence alerts and delete data on a full disk.
    */
   long controlBytes() {
     return Math.max(0, reserveBytes - new DiskSpace(usableBytes, reserveBytes).exhaustedBytes());
   }
 
-  /** Negative if the reserve is not there. */
+  /** The free bytes above the reserve; negative if free space is below the reserve. */
   long roomBytes() {
     long now = nanoTime.getAsLong();
     if (roomBytes < PLENTY_BYTES || now - askedNanos >= BELIEVED_NANOS) {

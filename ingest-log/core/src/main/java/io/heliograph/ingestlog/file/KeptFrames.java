@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps frames that no consumer needs until they are copied, but never so many that appends would
- * be refused. Thread-safe.
+ * Retains frames that consumers no longer need until they are shipped to the object store, but
+ * never so many that appends would be rejected. Thread-safe.
  */
 final class KeptFrames {
 
@@ -31,7 +31,9 @@ final class KeptFrames {
     keptOffset = offset;
   }
 
-  /** The offset below which frames go, if consumers need none below {@code neededOffset}. */
+  /**
+   * The offset below which frames are deleted, if consumers need none below {@code neededOffset}.
+   */
   long dropsBefore(long neededOffset) {
     long kept = keptOffset.getAsLong();
     if (kept >= neededOffset) {

@@ -5,10 +5,10 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Where a log lives and what it depends on.
+ * A log's location and dependencies.
  *
  * @param directory holds the segments and nothing else
- * @param random source of markers and incarnations; what it yields must not be guessable by clients
+ * @param random source of markers and incarnations; must be unpredictable to clients
  * @param nanoTime monotonic clock
  */
 record LogSetup(

@@ -22,27 +22,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes groups of frames, makes each durable with one force, and answers. Confined to the log's
- * writer thread, but for what the methods say.
+ * Writes groups of frames, makes each group durable with one fsync (group commit), and reports the
+ * results. Confined to the log's writer thread, except where a method says otherwise.
  */
 final class LogWriter implements Runnable {
 
   /*
-   * A group is whatever waits when the force before it has returned: an idle log forces each frame
-   * at once, a busy one shares a force among many. Nothing is answered with success before the force
-   * has returned.
+   * A group consists of the frames that are waiting when the previous fsync returns: an idle log
+   * fsyncs each frame immediately, and a busy log shares one fsync among many. No append succeeds
+   * before its fsync has returned.
    *
-   * A write or force that fails is not repeated. After a failed force the kernel may take the lost
-   * pages for clean, so that a second one would succeed without writing. The group is refused, the
-   * segment is closed for good, and the next group begins a new segment, whose header says that the
-   * old one ends before the refused group. What is left of that group in the old file is void from
-   * then on, and its offsets are given to new frames. If that fails too, the log is failing: it
-   * refuses appends at the door and tries a new segment by itself, at growing intervals.
+   * A failed write or fsync is not retried. After a failed fsync the kernel may mark the lost pages
+   * clean, so a second fsync would succeed without writing them. Instead, the group is rejected and
+   * the segment is closed permanently. The next group starts a new segment, whose header records
+   * that the old one ends before the rejected group. Any bytes of that group in the old file are
+   * then ignored, and its offsets are reused. If that write also fails, the log is failing: it
+   * rejects appends without queueing them, and tries to create a segment with exponential backoff.
    */
 
   private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
 
-  /** Failures in a row that make the log refuse at the door. */
+  /** Consecutive failures that are tolerated before appends are rejected without queueing. */
   private static final int FAILURES_TOLERATED = 1;
 
   private static final long RETRY_NANOS_MIN = 50_000_000L;
@@ -60,7 +60,7 @@ final class LogWriter implements Runnable {
   private final FreeSpace freeSpace;
   private final ForceLatency forceLatency = new ForceLatency();
 
-  /** Null after a failure, until a new segment could be begun. */
+  /** Null after a failure, until a new segment has been created. */
   private @Nullable SegmentWriter writer;
 
   private Segment segment;
@@ -72,9 +72,10 @@ final class LogWriter implements Runnable {
   private volatile boolean failing;
 
   /**
-   * @param writer of the chain's last segment; owned from here on. Null if that one is sealed
-   * @param staging what the bytes of segments pass through
-   * @param store where the segments are
+   * @param writer the writer of the chain's last segment, which this object now owns; null if that
+   *     segment is sealed
+   * @param staging the buffer for writes to segments
+   * @param store the file store of the segments
    */
   LogWriter(
       LogSetup setup,
@@ -98,7 +99,7 @@ final class LogWriter implements Runnable {
     this.lastSequence = segment.sequence();
   }
 
-  /** Whether appends are to be refused at the door. Read by any thread. */
+  /** Whether appends must be rejected without queueing. Thread-safe. */
   boolean isFailing() {
     return failing;
   }
@@ -120,7 +121,7 @@ final class LogWriter implements Runnable {
       }
       finish();
     } catch (Throwable e) {
-      // The outermost loop of the thread: a bug must not leave appends without an answer.
+      // The thread's outermost loop: a bug must not leave appends without a result.
       LOG.error("log writer failed: no frame will be appended any more", e);
       failing = true;
       queue.close();
@@ -166,7 +167,7 @@ final class LogWriter implements Runnable {
     return bytes;
   }
 
-  /** Refuses what the budget or the disk has no room for. */
+  /** Rejects the frames that do not fit in the log's maximum size or on disk; returns the rest. */
   private List<PendingAppend> admit(List<PendingAppend> group) {
     long budgetRoom = budgetRoom();
     long diskRoom = diskRoom();
@@ -201,13 +202,13 @@ final class LogWriter implements Runnable {
     return admitted;
   }
 
-  /** Bytes that the budget has left for frames, less the header of a new segment. */
+  /** Bytes left for frames within the log's maximum size, less the header of a new segment. */
   private long budgetRoom() {
     long spareBytes = chain.spares().count() * setup.config().segmentBytes();
     return setup.config().budgetBytes() - chain.bytes() - spareBytes - SegmentLayout.FRAMES_START;
   }
 
-  /** The same for the disk. */
+  /** Bytes left for frames on the disk, less the header of a new segment. */
   private long diskRoom() {
     return freeSpace.roomBytes() - SegmentLayout.FRAMES_START;
   }
@@ -223,7 +224,7 @@ final class LogWriter implements Runnable {
     }
   }
 
-  /** The disk's free space; {@link Long#MAX_VALUE} if it does not say. Read by any thread. */
+  /** The free disk space; {@link Long#MAX_VALUE} if unknown. Thread-safe. */
   long usableBytes() {
     return DiskSpace.usableBytes(store);
   }
@@ -249,7 +250,7 @@ final class LogWriter implements Runnable {
     }
   }
 
-  /** A segment with room for {@code bytes}; null if none could be begun. */
+  /** A segment with room for {@code bytes}; null if none could be created. */
   private @Nullable SegmentWriter writable(long bytes) {
     SegmentWriter open = writer;
     if (open != null
@@ -328,7 +329,7 @@ final class LogWriter implements Runnable {
     try {
       append.listener().completed(result);
     } catch (RuntimeException e) {
-      // A listener is another module's: its bug must not stop the log.
+      // Listeners belong to other modules, and a bug in one must not stop the log.
       LOG.error("append listener failed: {}", result, e);
     }
   }
@@ -358,7 +359,10 @@ final class LogWriter implements Runnable {
     }
   }
 
-  /** Records that the last group is durable, so that later damage to it is known for what it is. */
+  /**
+   * Records that the last group is durable, so that later corruption is not mistaken for a torn
+   * write.
+   */
   private void finish() {
     SegmentWriter open = writer;
     if (open != null && !segment.isEmpty()) {

@@ -1,9 +1,11 @@
 package io.heliograph.ingestlog.file;
 
-/** How payloads are stored. What is chosen applies to new frames; every reader reads all kinds. */
+/** How payloads are stored. The setting applies to new frames; readers support all formats. */
 public enum PayloadCompression {
-  /** As received. */
+  /** Uncompressed. */
   NONE,
-  /** Zstandard at a fast level, for payloads of 4 KiB and more that get smaller by an eighth. */
+  /**
+   * Zstandard at a fast level, for payloads of at least 4 KiB that shrink by at least an eighth.
+   */
   ZSTD
 }

@@ -6,7 +6,7 @@ import io.heliograph.ingestlog.PayloadCompressor;
 import io.heliograph.ingestlog.file.chain.RecentPayloads;
 import io.heliograph.ingestlog.file.segment.FrameLayout;
 
-/** Turns ingest frames into what is stored, on the appending threads. Thread-safe. */
+/** Converts ingest frames to their stored form, on the appending threads. Thread-safe. */
 final class PayloadEncoder implements AutoCloseable {
 
   private final PayloadCompression compression;

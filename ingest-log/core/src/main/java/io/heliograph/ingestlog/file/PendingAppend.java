@@ -9,16 +9,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A frame that is ready to be written, all but its offset.
+ * A frame that is ready to be written, except that it has no offset yet.
  *
  * @param requestId as in the ingest frame
  * @param stored array with the bytes to write
- * @param storedOffset index of the first
- * @param storedLength number of them
- * @param payloadLength length of the payload they decompress to
+ * @param storedOffset index of the first byte
+ * @param storedLength number of bytes
+ * @param payloadLength length of the uncompressed payload
  * @param payloadCrc see {@link FrameLayout#payloadCrc}
- * @param uncompressed the payload as it came; null if that is what is stored, or not known
- * @param listener is told the outcome
+ * @param uncompressed the original payload; null if it is stored uncompressed or is not available
+ * @param listener receives the result
  */
 // The arrays are passed on, never compared.
 @SuppressWarnings("ArrayRecordComponent")

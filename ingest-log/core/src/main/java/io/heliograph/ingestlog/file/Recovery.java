@@ -28,26 +28,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the segments of a directory and begins a new one. No existing segment is ever written to.
+ * Opens the segments of a directory and starts a new one. Existing segments are never written to.
  * Confined to one thread.
  */
 final class Recovery {
 
   /*
-   * A segment's header says where the one before it ends, so the newest segment tells how much of
-   * each older one counts, whatever a failed write left behind it. Only the newest has nobody who
-   * says so; it is scanned. Its intact frames above the watermark go into the new segment, which
-   * cuts it at the watermark. The new segment gets its name when all of it is durable: a crash
-   * during recovery leaves everything as it was.
+   * A segment's header records where the previous segment ends, so the valid length of each older
+   * segment is known even if a failed write left bytes after it. Only the newest segment has no
+   * successor and must be scanned. Its intact frames above the watermark are copied to the new
+   * segment, whose header ends the old one at the watermark. The new segment gets its final name
+   * only when it is durable, so a crash during recovery changes nothing.
    *
-   * Segments that the chain leaves out are remains of failed attempts without any durable frame,
-   * and are deleted. If a segment is missing within the chain, the older ones are kept, and
-   * readers are told of the gap.
+   * Segments that are not in the chain are left over from failed attempts, hold no durable frames,
+   * and are deleted. If a segment is missing from the middle of the chain, the older ones are kept
+   * and readers receive a gap.
    */
 
   private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
 
-  /** Covers the header of a segment, in blocks of any file system. */
+  /** Enough disk space for a segment header, with the block size of any file system. */
   private static final long NEW_SEGMENT_BYTES = 128 << 10;
 
   private final Path directory;
@@ -57,21 +57,21 @@ final class Recovery {
   private final long nextOffsetMin;
   private long tornBytes;
 
-  /** A segment file that is intact as to its header. */
+  /** A segment file with an intact header. */
   private record SegmentFile(Path path, SegmentHeader header) {}
 
   /**
-   * The log as it was found.
+   * The result of recovery.
    *
-   * @param segments oldest first; the last one is new and being written
-   * @param writer of the last segment; null if the disk had no space for a new one
+   * @param segments oldest first; the last one is new and open for writing
+   * @param writer the writer of the last segment; null if the disk had no space for a new one
    * @param tornBytes bytes of unacknowledged frames that were discarded
    */
   record Recovered(List<Segment> segments, @Nullable SegmentWriter writer, long tornBytes) {}
 
   /**
-   * @param staging what the bytes of the new segment pass through
-   * @param nextOffsetMin least offset that new frames may be given
+   * @param staging the buffer for writes to the new segment
+   * @param nextOffsetMin the lowest offset for new frames
    */
   Recovery(LogSetup setup, ByteBuffer staging, Quarantine quarantine, long nextOffsetMin) {
     this.directory = setup.directory();
@@ -82,7 +82,8 @@ final class Recovery {
   }
 
   /**
-   * @throws CorruptFileException if the newest segment's header is lost, or is another log's
+   * @throws CorruptFileException if the newest segment's header is corrupt or belongs to another
+   *     log
    */
   Recovered run() throws IOException {
     DurableFiles.createDirectories(directory);
@@ -118,7 +119,7 @@ final class Recovery {
     return files;
   }
 
-  /** Null if an older segment's header is lost: its frames are then a gap. */
+  /** Returns null if an older segment's header is corrupt; its frames then become a gap. */
   private @Nullable SegmentFile readHeader(Path path, boolean newest) throws IOException {
     ByteBuffer bytes = SegmentBytes.read(path, 0, SegmentLayout.FRAMES_START);
     try {
@@ -135,7 +136,7 @@ final class Recovery {
 
   private Recovered create() throws IOException {
     UUID incarnation = new UUID(random.nextLong(), random.nextLong());
-    // Consumers that had another log are told by the offset that is left out.
+    // Skip one offset, so that consumers of a previous log see a gap.
     long baseOffset = nextOffsetMin == 0 ? 0 : nextOffsetMin + 1;
     SegmentHeader header =
         new SegmentHeader(incarnation, 1, baseOffset, random.nextLong(), Predecessor.NONE);
@@ -209,7 +210,7 @@ final class Recovery {
     return scan;
   }
 
-  /** Puts a file in front of the chain, if the chain has a place for it. */
+  /** Prepends a file to the chain, or adds it to {@code leftOut} if the chain skips it. */
   private void link(SegmentFile file, Deque<Segment> chain, List<Path> leftOut) {
     SegmentHeader header = file.header();
     Segment next = chain.getFirst();

@@ -15,12 +15,12 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one new segment. After any {@link IOException} it must be closed and its file never be
- * written or forced again. Confined to one thread.
+ * Writes one new segment. After any {@link IOException} it must be closed and its file must never
+ * be written or fsynced again. Confined to one thread.
  */
 final class SegmentWriter implements AutoCloseable {
 
-  /** As many as a page of the kernel's cache has. */
+  /** One page of the kernel's page cache, filled with zeros. */
   private static final ByteBuffer ZEROS = ByteBuffer.allocate(4096).asReadOnlyBuffer();
 
   private final Path directory;
@@ -29,7 +29,7 @@ final class SegmentWriter implements AutoCloseable {
   private final ByteBuffer staging;
   private final byte[] frameHeader = new byte[FrameLayout.HEADER_BYTES_MAX];
 
-  /** Up to here the file holds what another segment left. */
+  /** The length of the old content, if the file is reused from another segment. */
   private final long usedBytes;
 
   private long position;
@@ -48,11 +48,11 @@ final class SegmentWriter implements AutoCloseable {
   }
 
   /**
-   * Creates the segment under a temporary name, where frames can be added before {@link #publish}.
+   * Creates the segment under a temporary name. Frames can be added before {@link #publish}.
    *
-   * @param spare the file of a dropped segment to write it over, which takes the disk less than a
-   *     new file; null if there is none
-   * @param staging direct buffer that the bytes pass through; the caller owns it
+   * @param spare the file of a deleted segment to overwrite, which is cheaper than a new file; null
+   *     if there is none
+   * @param staging direct buffer for writes; the caller owns it
    */
   static SegmentWriter create(
       Path directory, SegmentHeader header, @Nullable Path spare, ByteBuffer staging)
@@ -93,7 +93,7 @@ final class SegmentWriter implements AutoCloseable {
     return directory.resolve(SegmentLayout.fileName(header.sequence()));
   }
 
-  /** Byte position after what was added. */
+  /** The byte position after the last added frame. */
   long position() {
     return position;
   }
@@ -133,11 +133,11 @@ final class SegmentWriter implements AutoCloseable {
     }
   }
 
-  /** Hands everything that was added to the kernel. */
+  /** Writes all buffered bytes to the file, without an fsync. */
   void flush() throws IOException {
     long end = position;
     if (end < usedBytes && staging.position() > 0) {
-      // The last page is written whole: the kernel would read what it had before.
+      // Write the whole last page, or the kernel would first read its old content from disk.
       stage(ZEROS.slice(0, (int) (-end & ZEROS.capacity() - 1)));
       drain();
       position = end;
@@ -152,22 +152,20 @@ final class SegmentWriter implements AutoCloseable {
     staging.clear();
   }
 
-  /** Hands everything to the kernel and waits until it is on disk. */
+  /** Writes all buffered bytes and fsyncs the file. */
   void force() throws IOException {
     flush();
     channel.force(false);
   }
 
-  /**
-   * Cuts off a previous segment's bytes, and the padding of the last page, which may exceed them.
-   */
+  /** Truncates the file after the last frame, removing old content and the last page's padding. */
   void cutRest() throws IOException {
     if (position < channel.size()) {
       channel.truncate(position);
     }
   }
 
-  /** Closes and removes what was not published. */
+  /** Closes the file and deletes it if it was not published. */
   void abandon() {
     close();
     try {
@@ -177,13 +175,13 @@ final class SegmentWriter implements AutoCloseable {
     }
   }
 
-  /** Never fails: what mattered was forced before. */
+  /** Never fails: all data that matters has already been fsynced. */
   @Override
   public void close() {
     try {
       channel.close();
     } catch (IOException e) {
-      // Nothing depends on it.
+      // Safe to ignore: durability does not depend on closing.
     }
   }
 }

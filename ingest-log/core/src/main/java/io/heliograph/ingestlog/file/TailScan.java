@@ -13,21 +13,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out what a segment holds for which no later segment says where it ends. Confined to one
- * thread.
+ * Scans a segment whose end is not recorded in a later segment's header. Confined to one thread.
  */
 final class TailScan {
 
   /*
    * Every frame records the offset below which all frames were durable when it was written. The
-   * greatest of these is the watermark: a frame below it had been forced before something else was
-   * written, and may have been acknowledged. So a hole below the watermark is damage to acknowledged
-   * data. A hole at or above it is what a crash leaves of a group whose force had not returned.
+   * highest of these is the watermark: a frame below it was fsynced before a later write, and may
+   * have been acknowledged. A hole below the watermark is therefore corruption of acknowledged
+   * data. A hole at or above it is a torn write: a crash interrupted the group before its fsync
+   * returned.
    *
-   * The watermark is late by one group: the last group that was forced, and perhaps acknowledged, has
-   * nothing behind it that says so. Hence frames above the watermark are never dropped if they are
-   * intact, even behind a hole. They are written again into the next segment, because being readable
-   * does not make them durable.
+   * The watermark lags by one group, because no later frame confirms the last group that was
+   * fsynced and possibly acknowledged. Intact frames above the watermark are therefore never
+   * dropped, even after a hole. They are copied to the next segment, because a readable frame is
+   * not necessarily durable.
    */
 
   private final Path path;
@@ -47,7 +47,7 @@ final class TailScan {
   /** An intact frame. */
   private record Found(long offset, long start, long end) {}
 
-  /** Bytes that are no frame, and the offsets that may have been theirs. */
+  /** A range of corrupt bytes, and the offsets that it may have contained. */
   record Damage(long start, long end, long fromOffset, long toOffset) {}
 
   private TailScan(Path path, SegmentHeader header) {
@@ -115,7 +115,7 @@ final class TailScan {
     return watermark;
   }
 
-  /** Byte position up to which the segment counts. */
+  /** The byte position up to which the segment is valid. */
   long cutPosition() {
     if (lastOffsetBelow == watermark - 1) {
       return endOfLastBelow;
@@ -137,8 +137,8 @@ final class TailScan {
   }
 
   /**
-   * Bytes that are left of frames that were not acknowledged. Of those behind the last intact frame
-   * only the first one counts: what follows may be from before the file was this segment's.
+   * The remaining bytes of unacknowledged frames. After the last intact frame only the first torn
+   * frame counts, because later bytes may be old content of a reused file.
    */
   long tornBytes() {
     long cut = cutPosition();
@@ -154,7 +154,7 @@ final class TailScan {
     return Math.max(watermark, lastOffset + 1);
   }
 
-  /** The byte position after the last intact frame, be it below the watermark or above. */
+  /** The byte position after the last intact frame, whether below or above the watermark. */
   long endPosition() {
     return above.isEmpty() ? cutPosition() : above.getLast().end();
   }
@@ -163,7 +163,7 @@ final class TailScan {
     return sizeBytes;
   }
 
-  /** Hands over the intact frames at or above the watermark, in order. */
+  /** Visits the intact frames at or above the watermark, in order. */
   void forEachSurvivor(SurvivorVisitor visitor) throws java.io.IOException {
     if (above.isEmpty()) {
       return;
@@ -205,7 +205,7 @@ final class TailScan {
         nobody);
   }
 
-  /** Is handed a frame that is to be written again. */
+  /** Receives a frame that must be written again. */
   interface SurvivorVisitor {
     void visit(PendingAppend frame, long offset) throws java.io.IOException;
   }

@@ -1,14 +1,14 @@
 /**
  * The ingest log in local files: segments of checksummed frames, written in groups that share one
- * force. The format is described in {@code docs/format/ingest-log.md}.
+ * fsync. The format is described in {@code docs/format/ingest-log.md}.
  *
  * <p>Starting points: {@link io.heliograph.ingestlog.file.FileIngestLog}, then {@code LogWriter}
- * for the way in, {@code FileLogReader} for the way out and {@code Recovery} for what happens when
- * a log is opened. The packages below: {@code segment} is the format, {@code chain} is shared by
- * the writer and the readers, {@code excerpt} cuts the log into pieces that can be kept elsewhere.
+ * for writing, {@code FileLogReader} for reading and {@code Recovery} for opening a log.
+ * Subpackages: {@code segment} is the format, {@code chain} is shared by the writer and the
+ * readers, {@code excerpt} splits the log into pieces that can be stored elsewhere.
  *
  * <p>One thread writes. Appending threads only compress, checksum and enqueue. Every reader has its
- * own channel and sees what the writer has published as durable.
+ * own channel and sees the frames that the writer has published as durable.
  */
 @NullMarked
 package io.heliograph.ingestlog.file;

@@ -12,15 +12,15 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The notes on its log that a page store commits: which frames it lacks, and which deletions it has
- * not yet carried out. Confined to the consumer's thread, but for {@link #missing}.
+ * The log state that a page store commits: its missing frames and its pending deletions. Confined
+ * to the consumer's thread, except for {@link #missing}.
  */
 final class FollowedLogNotes implements LogNotes {
 
   private volatile FollowedLog log = new FollowedLog();
   private final List<NotedDeletion> deletions = new ArrayList<>();
 
-  /** The longest retention of any tenant; zero if one keeps its rows for ever. */
+  /** The longest retention of any tenant; zero if any tenant keeps its rows forever. */
   private final Duration longestAge;
 
   FollowedLogNotes(Retention retention) {
@@ -29,12 +29,12 @@ final class FollowedLogNotes implements LogNotes {
     this.longestAge = ages.contains(Duration.ZERO) ? Duration.ZERO : Collections.max(ages);
   }
 
-  /** The log as it was committed, and what was noted since. */
+  /** The committed log state, plus the changes since. */
   FollowedLog log() {
     return log;
   }
 
-  /** The pending deletions, in the order of the log; may be changed. */
+  /** The pending deletions in log order, as a mutable list. */
   List<NotedDeletion> deletions() {
     return deletions;
   }
@@ -64,7 +64,7 @@ final class FollowedLogNotes implements LogNotes {
 
   @Override
   public List<String> missing(TimeRange range) {
-    // A store without a partition to drop is never told to forget.
+    // Filter by age here: forget() is never called if the store has no partition to drop.
     return log.missing(range.startUnixNanos(), range.endUnixNanos(), longestAge);
   }
 

@@ -10,11 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shows a store the items of its frames: the items that the receiver counted as accepted, by the
- * same validator. docs/format/ingest-log.md says which there are in a frame that can't be read.
+ * Passes the valid items of a frame to a store. It uses the receiver's validator, so these are
+ * exactly the items that the receiver accepted. docs/format/ingest-log.md defines which items of a
+ * malformed frame are used.
  *
- * <p>Such a frame is counted, and the store goes on behind it: stopped, it would come to the same
- * frame at each start. Thread-safe.
+ * <p>A malformed frame is counted and the store continues after it. A store that stopped would fail
+ * on the same frame at every start. Thread-safe.
  */
 public final class FrameReader {
 
@@ -24,7 +25,7 @@ public final class FrameReader {
   @FunctionalInterface
   public interface Items<V> {
 
-    /** Shows the valid items of a request to {@code visitor}. */
+    /** Passes the valid items of a request to {@code visitor}. */
     void show(ItemValidator validator, byte[] payload, int offset, int length, V visitor);
   }
 
@@ -33,7 +34,7 @@ public final class FrameReader {
 
   private final AtomicLongMap<String> leftOut = AtomicLongMap.create();
 
-  /** Shows the frame's items to {@code visitor}, in order and each once. */
+  /** Passes the frame's items to {@code visitor}, in order and each once. */
   public <V> void read(IngestFrame frame, LogPosition position, Items<V> items, V visitor) {
     if (!frame.isOtlp()) {
       leaveOut("unknown_format", frame, position, "payload format " + frame.formatVersion());
@@ -51,17 +52,20 @@ public final class FrameReader {
     }
   }
 
-  /** Counts a frame that is left out because the store has as many tenants as it may have. */
+  /** Counts a frame that is dropped because the store has reached its tenant limit. */
   public void refuseTenant(IngestFrame frame, LogPosition position) {
     leaveOut("tenant_limit", frame, position, "too many tenants");
   }
 
-  /** Counts a frame that asks for a change in a way that only another version knows. */
+  /** Counts a change frame whose format this version does not support. */
   void refuseChange(IngestFrame frame, LogPosition position, Exception reason) {
     leaveOut("unknown_format", frame, position, reason.toString());
   }
 
-  /** Logs the first, second, fourth, eighth and so on: there may be a whole log of such frames. */
+  /**
+   * Counts a dropped frame. Logs only when the count is a power of two, because there may be very
+   * many.
+   */
   private void leaveOut(String reason, IngestFrame frame, LogPosition position, String detail) {
     long count = leftOut.incrementAndGet(reason);
     if (Long.bitCount(count) == 1) {
@@ -69,7 +73,7 @@ public final class FrameReader {
     }
   }
 
-  /** Frames that were left out, wholly or in part, by reason. Any thread. */
+  /** The number of frames that were dropped, wholly or in part, by reason. Thread-safe. */
   public Map<String, Long> leftOut() {
     return Map.copyOf(leftOut.asMap());
   }

@@ -12,11 +12,11 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /**
- * A deletion that a store has begun, kept with its checkpoints until it is done: the log may forget
- * the frame. Immutable.
+ * A deletion that a store has started. It is saved with the store's checkpoints until it completes,
+ * so the log may delete the frame. Immutable.
  *
- * @param position of the frame, the first whose rows stay
- * @param frame with a payload of its own
+ * @param position the frame's position; only rows of earlier frames are deleted
+ * @param frame the frame, with its own copy of the payload
  */
 record NotedDeletion(LogPosition position, IngestFrame frame) {
 

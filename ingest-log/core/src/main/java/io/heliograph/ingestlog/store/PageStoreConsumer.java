@@ -40,46 +40,47 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds a page store from the log: frames go to the shards of their tenants and lanes, checkpoints
- * and retention are looked after, and what was applied becomes visible. How a frame becomes rows is
- * the {@link Intake}'s affair.
+ * Feeds a page store from the log: routes frames to shards by tenant and lane, runs checkpoints and
+ * retention, and makes applied frames visible. The {@link Intake} converts frames to rows.
  *
- * <p>Once a change has failed the shards may hold rows both in pages and live, or a part of a
- * frame: nothing is taken before {@link #rollBack}, and what was not committed comes again.
+ * <p>After a failed change, the shards may hold a partial frame, or the same rows both in pages and
+ * in memory. No frame is then accepted until {@link #rollBack}, after which uncommitted frames are
+ * replayed.
  *
- * <p>Confined to the consumer's thread, but for what {@link LogConsumer} lets any thread call.
+ * <p>Confined to the consumer's thread, except for the methods that {@link LogConsumer} allows on
+ * any thread.
  *
  * @param <R> the store's rows
  */
 public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer, AutoCloseable {
 
   /**
-   * How frames become rows. Called on the consumer's thread unless it says otherwise; closed with
-   * the store.
+   * Converts frames to rows. Called on the consumer's thread unless a method says otherwise, and
+   * closed with the store.
    */
   public interface Intake<R extends ShardRows> extends AutoCloseable {
 
-    /** Makes the rows of a new shard. Lanes of the same index never work at the same time. */
+    /** Creates the rows of a new shard. Lanes with the same index never run concurrently. */
     R newRows(Lane lane);
 
     /**
-     * Says what each lane gets of a frame.
+     * Divides a frame among the lanes.
      *
-     * @param frame can be read until the lanes have added their rows
-     * @param lanes how many there are
-     * @param reader shows the frame's items, on any thread
-     * @return one part at least, and at most one a lane
+     * @param frame readable until the lanes have added their rows
+     * @param lanes the number of lanes
+     * @param reader reads the frame's items, on any thread
+     * @return at least one part, and at most one per lane
      */
     List<LanePart<R>> deal(IngestFrame frame, LogPosition position, int lanes, FrameReader reader);
 
     /**
-     * Which rows a deletion hits, and how the others are written.
+     * Returns the edit that selects the rows to delete and rewrites the others.
      *
      * @throws IllegalArgumentException if the filter is malformed
      */
     PageEdit deletion(Filter filter, TimeRange range);
 
-    /** Called with each tick: the place to have pages cut by time. */
+    /** Called on each tick, for flushing pages by time. */
     default void tick(PageStore<R> store) {}
 
     @Override
@@ -125,7 +126,7 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
     this.publishedNanos = nanoTime.getAsLong();
   }
 
-  /** Opens the store in {@code directory}, made if missing, rolled back to its last checkpoint. */
+  /** Opens or creates the store in {@code directory}, at its last checkpoint. */
   public static <R extends ShardRows> PageStoreConsumer<R> open(
       Signal signal,
       Path directory,
@@ -154,17 +155,19 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
     return deletions.outcomes();
   }
 
-  /** How many frames readers see, for callers that wait for more. Any thread. */
+  /**
+   * The number of frames that are visible to queries, for callers that wait for more. Thread-safe.
+   */
   public Watermark visibleFrames() {
     return visibleFrames;
   }
 
-  /** The frames that the store lacks. Any thread. */
+  /** The gaps in the store's data. Thread-safe. */
   public List<LogEntry.Gap> gaps() {
     return notes.log().gaps();
   }
 
-  /** The warnings about gaps that a read of a range carries. Any thread. */
+  /** The gap warnings for a query over a time range. Thread-safe. */
   public List<String> gapWarnings(TimeRange range) {
     return notes.missing(range);
   }
@@ -231,7 +234,7 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
     try {
       count = Lanes.count(frame);
     } catch (DamagedBytesException | IllegalArgumentException e) {
-      // Lanes change no answer: the store goes on with its present lanes.
+      // The lane count does not affect query results, so the store keeps its current lanes.
       reader.refuseChange(frame, position, e);
       return;
     }
@@ -240,7 +243,7 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
 
   private void take(IngestFrame frame, LogPosition position) {
     if (!store.admits(frame.tenant())) {
-      // One tenant too many must not hold up all others.
+      // A tenant above the limit must not block the others.
       reader.refuseTenant(frame, position);
       return;
     }
@@ -257,7 +260,7 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
     store.behind(partition, endOffset, why);
   }
 
-  /** Nothing before a log's begin is missing to a store that is new, or older than the contract. */
+  /** A new store, or one that predates the log contract, has no gap before the log's start. */
   @Override
   public void follow(UUID incarnation, int partition, long startOffset) {
     store.beginAt(partition, startOffset);
@@ -310,10 +313,10 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
     });
   }
 
-  /** Frames of other signals count as applied, too. */
+  /** Publishes the applied frames. Frames of other signals also count as applied. */
   private void show(int partition, long appliedOffset) {
     store.applied(partition, appliedOffset);
-    // After a roll-back there may be fewer for a while.
+    // After a rollback the frame count may be temporarily lower.
     store.publish(ends -> visibleFrames.advance(Math.max(visibleFrames.offset(), ends.frames())));
     publishedNanos = nanoTime.getAsLong();
   }
@@ -335,7 +338,7 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
     }
   }
 
-  /** Makes everything that was applied durable. */
+  /** Makes all applied frames durable. */
   public void checkpoint() {
     change(store::checkpoint);
   }
@@ -352,7 +355,7 @@ public final class PageStoreConsumer<R extends ShardRows> implements LogConsumer
         store.checkpoint();
       }
     } finally {
-      // The intake last: until the store is closed, lanes may use it.
+      // Close the intake last, because lanes may use it until the store is closed.
       try (intake) {
         store.close();
       } finally {

@@ -5,7 +5,7 @@ import io.heliograph.storage.paging.SearchableFrames;
 import io.heliograph.storage.search.SearchSnapshot;
 import java.time.Duration;
 
-/** The frames that a consumer has shown to the readers of its page store. Thread-safe. */
+/** The frames that a consumer has made visible in its page store. Thread-safe. */
 public final class PublishedFrames implements SearchableFrames {
 
   private final PageStoreConsumer<?> consumer;

@@ -13,9 +13,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deletions that a page store is told of by the log. Each is noted before the store's
- * checkpoint passes its frame, begun again after a restart, and reported to its requester when it
- * is done. Confined to the consumer's thread, but for {@link #outcomes}.
+ * Runs the deletions that a page store receives from the log. Each is recorded before the store's
+ * checkpoint passes its frame, resumed after a restart, and reported to its requester on
+ * completion. Confined to the consumer's thread, except for {@link #outcomes}.
  */
 final class RowDeletions {
 
@@ -33,12 +33,14 @@ final class RowDeletions {
     this.edits = edits;
   }
 
-  /** Their outcomes. Any thread. */
+  /** The outcomes of the deletions. Thread-safe. */
   Outcomes<DeletedRows> outcomes() {
     return outcomes;
   }
 
-  /** Takes a frame of the store's signal: everything before it is committed, and so is a note. */
+  /**
+   * Commits all earlier frames together with a record of this deletion, then starts the deletion.
+   */
   void take(IngestFrame frame, LogPosition position) {
     NotedDeletion deletion = NotedDeletion.of(frame, position);
     notes.deletions().add(deletion);
@@ -47,7 +49,7 @@ final class RowDeletions {
     begin(deletion);
   }
 
-  /** Goes on with what was noted when the store was opened or rolled back. */
+  /** Restarts the pending deletions after the store was opened or rolled back. */
   void resume() {
     List.copyOf(notes.deletions()).forEach(this::begin);
   }
@@ -67,7 +69,7 @@ final class RowDeletions {
             .whenComplete((rows, failure) -> tell(deletion, rows, failure));
   }
 
-  /** One that has failed stays noted: for the store to try again, or for the next start. */
+  /** Removes a finished deletion. A failed one stays recorded, for a retry or the next start. */
   private void forget(NotedDeletion deletion) {
     notes.deletions().remove(deletion);
     store.notesChanged();
@@ -77,7 +79,7 @@ final class RowDeletions {
       NotedDeletion deletion, @Nullable DeletedRows rows, @Nullable Throwable failure) {
     if (failure instanceof CancellationException
         || (failure != null && failure.getCause() instanceof CancellationException)) {
-      // The store was closed or rolled back: it begins again.
+      // The store was closed or rolled back, so the deletion will be restarted.
       return;
     }
     if (rows != null) {

@@ -1,10 +1,9 @@
 /**
- * Code that the stores on the log share: how frames are read, and how a store that keeps rows in
- * pages follows the log.
+ * Code shared by the stores that consume the log: reading frames, and feeding a page store.
  *
- * <p>Starting points: {@link io.heliograph.ingestlog.store.FrameReader} for every store, {@link
- * io.heliograph.ingestlog.store.PageStoreConsumer} for stores built on a page store. Both are
- * confined to the thread of the store's consumer.
+ * <p>Starting points: {@link io.heliograph.ingestlog.store.FrameReader} for every store, which is
+ * thread-safe, and {@link io.heliograph.ingestlog.store.PageStoreConsumer} for stores built on a
+ * page store, which is confined to the thread of the store's consumer.
  */
 @NullMarked
 package io.heliograph.ingestlog.store;

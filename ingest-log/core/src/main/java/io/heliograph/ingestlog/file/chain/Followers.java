@@ -8,22 +8,22 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The readers that are open, and what each wants. None is woken by exports that it does not read:
- * to wake a thread costs as much as several items. Thread-safe.
+ * The open readers and the frame kinds that each reads. A reader is not woken for export requests
+ * of other signals, because waking a thread costs as much as ingesting several items. Thread-safe.
  */
 public final class Followers {
 
   /**
    * One reader.
    *
-   * @param end of the log when its last frames came: what it waits for when it has read all there
-   *     is
+   * @param end the log's end offset when the last frames for this reader arrived; the reader waits
+   *     on it after reading all available frames
    */
   public record Follower(Set<FrameKind> kinds, Watermark end) {}
 
   private final List<Follower> all = new CopyOnWriteArrayList<>();
 
-  /** Tells of the frames that become durable from now on; earlier ones are there to be read. */
+  /** Registers a reader for notifications about frames that become durable from now on. */
   public Follower add(Set<FrameKind> kinds) {
     Follower follower = new Follower(kinds, new Watermark(0));
     all.add(follower);
@@ -34,7 +34,7 @@ public final class Followers {
     all.remove(follower);
   }
 
-  /** How many read frames of a kind. */
+  /** The number of readers of a frame kind. */
   public int count(FrameKind kind) {
     int count = 0;
     for (Follower follower : all) {
@@ -43,9 +43,12 @@ public final class Followers {
     return count;
   }
 
-  /** Frames of these kinds are durable, the last one below the offset. The writer's thread. */
+  /**
+   * Notifies readers of new durable frames of these kinds below the offset. Called on the writer's
+   * thread.
+   */
   void tell(long endOffset, Set<FrameKind> kinds) {
-    // Frames that are no exports are few, and most readers want them.
+    // Frames other than export requests are rare, and most readers need them.
     boolean isForAll = false;
     for (FrameKind kind : kinds) {
       isForAll |= !kind.isExport();

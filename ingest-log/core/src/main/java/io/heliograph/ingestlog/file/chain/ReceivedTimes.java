@@ -4,7 +4,7 @@ import io.heliograph.ingestlog.file.segment.SegmentCursor;
 import io.heliograph.ingestlog.file.segment.SegmentCursor.Step;
 import io.heliograph.storage.file.StorageUnavailableException;
 
-/** Looks ahead of a reader for when frames were received. Confined to one thread. */
+/** Reads ahead of a reader to find the receive times of frames. Confined to one thread. */
 public final class ReceivedTimes {
 
   private final SegmentChain chain;
@@ -14,10 +14,10 @@ public final class ReceivedTimes {
   }
 
   /**
-   * When the first frame at or after an offset was received, whatever its kind; {@link
-   * Long#MAX_VALUE} if there is none yet, or none can be read.
+   * Returns the receive time of the first frame of any kind at or after an offset; {@link
+   * Long#MAX_VALUE} if there is none yet or none is readable.
    *
-   * @param start where to begin: a segment, and a byte position at which a frame of it ends
+   * @param start the segment to start in; the start position must be a frame boundary in it
    */
   public long ofFirst(long offset, Segment start, long startPosition) {
     long position = startPosition;
@@ -28,7 +28,7 @@ public final class ReceivedTimes {
           return cursor.frame().receivedUnixNanos();
         }
       } catch (StorageUnavailableException e) {
-        // It was dropped meanwhile, or the disk refuses: only the time stays unknown.
+        // The segment was deleted concurrently or the disk failed. The time remains unknown.
         return Long.MAX_VALUE;
       }
       position = 0;

@@ -3,22 +3,22 @@ package io.heliograph.ingestlog.file.chain;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Payloads that were stored compressed a moment ago, for readers that follow closely: they needn't
- * decompress them. Each is kept until all have taken it. Thread-safe.
+ * Caches the uncompressed payloads of recently written frames, so that readers that keep up need
+ * not decompress them. A payload is removed once all its readers have taken it. Thread-safe.
  */
 public final class RecentPayloads {
 
-  /** Payloads that are kept, and how far a reader may be behind; a power of two. */
+  /** The number of cached payloads, and thus how far a reader may lag; a power of two. */
   private static final int SLOTS = 256;
 
   private static final long BYTES_MAX = 8 << 20;
 
-  /** Where a frame's payload is. */
+  /** The location of a frame's payload in an array. */
   // The array is passed on, never compared.
   @SuppressWarnings("ArrayRecordComponent")
   public record Payload(byte[] array, int start, int length) {}
 
-  /** By the low bits of the frame's offset. */
+  /** Indexed by the low bits of the frame's offset. */
   private final @Nullable Payload[] payloads = new @Nullable Payload[SLOTS];
 
   private final long[] offsets = new long[SLOTS];
@@ -26,9 +26,9 @@ public final class RecentPayloads {
   private long bytes;
 
   /**
-   * Keeps a frame's payload, if there is one and there aren't too many bytes.
+   * Caches a frame's payload, unless it is null or the cache is full.
    *
-   * @param takers readers that want it
+   * @param takers the number of readers that will read it
    */
   public synchronized void add(long offset, @Nullable Payload payload, int takers) {
     int slot = (int) offset & SLOTS - 1;

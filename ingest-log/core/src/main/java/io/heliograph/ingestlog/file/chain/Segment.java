@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * One segment of the log as its readers see it: which of its bytes are durable. The writer
- * publishes here after each force. Thread-safe; changed by the writer's thread alone.
+ * One segment of the log as its readers see it, with the length of its durable part. The writer
+ * updates it after each fsync. Thread-safe; modified only by the writer's thread.
  */
 public final class Segment {
 
@@ -23,12 +23,12 @@ public final class Segment {
   private volatile boolean sealed;
   private volatile boolean reusable;
 
-  /** By kind: the offset after its last frame. Ahead of the durable position, never behind. */
+  /** The offset after the last frame of each kind. Updated before the durable position. */
   private final Map<FrameKind, AtomicLong> kindEnds = new EnumMap<>(FrameKind.class);
 
   /**
    * @param durablePosition byte position after the last durable frame
-   * @param endOffset offset after it; any kind may have frames up to there
+   * @param endOffset offset after that frame; frames of any kind may exist below it
    */
   public Segment(Path path, SegmentHeader header, long durablePosition, long endOffset) {
     this.path = path;
@@ -64,7 +64,7 @@ public final class Segment {
     return endOffset;
   }
 
-  /** Whether it will not grow any more. Read this before the position. */
+  /** Whether the segment will no longer grow. Read this before the position. */
   public boolean isSealed() {
     return sealed;
   }
@@ -87,7 +87,7 @@ public final class Segment {
   }
 
   /**
-   * @param kinds of the frames that are new
+   * @param kinds the kinds of the new frames
    */
   public void publish(long newDurablePosition, long newEndOffset, Set<FrameKind> kinds) {
     kinds.forEach(kind -> endOf(kind).set(newEndOffset));
@@ -99,7 +99,7 @@ public final class Segment {
     sealed = true;
   }
 
-  /** Seals a segment whose writes all succeeded: its file may become another segment's. */
+  /** Seals a segment whose writes all succeeded, so its file may be reused for another segment. */
   public void sealReusable() {
     reusable = true;
     seal();
@@ -109,7 +109,7 @@ public final class Segment {
     return reusable;
   }
 
-  /** This segment as the next one's header names it; an empty one is left out of the chain. */
+  /** This segment as the next segment's header records it. The chain skips an empty segment. */
   public SegmentHeader.Predecessor asPredecessor() {
     return isEmpty()
         ? header.predecessor()

@@ -16,14 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The segments that the log consists of, oldest first. The writer adds at the end, truncation takes
- * from the front; readers look at a snapshot. Thread-safe.
+ * The segments of the log, oldest first. The writer adds at the end, truncation removes from the
+ * front, and readers use a snapshot. Thread-safe.
  */
 public final class SegmentChain {
 
   private static final Logger LOG = LoggerFactory.getLogger(SegmentChain.class);
 
-  /** Recovery deletes what it finds under such a name. */
+  /** Recovery deletes files with this suffix. */
   private static final String SPARE_SUFFIX = ".spare" + DurableFiles.TEMPORARY_SUFFIX;
 
   private final Path directory;
@@ -37,7 +37,9 @@ public final class SegmentChain {
   /** Never empty. */
   private volatile List<Segment> segments;
 
-  /** Held while files are deleted, so that they go in order. Taken before {@link #lock}. */
+  /**
+   * Held while deleting files, so that they are deleted in order. Acquired before {@link #lock}.
+   */
   private final ReentrantLock deletion = new ReentrantLock();
 
   private final ArrayDeque<Segment> condemned = new ArrayDeque<>();
@@ -65,7 +67,7 @@ public final class SegmentChain {
     return followers;
   }
 
-  /** Tells readers that frames of these kinds are durable, the last one below the offset. */
+  /** Notifies readers of new durable frames of these kinds below the offset. */
   public void advanceEnd(long newEndOffset, Set<FrameKind> kinds) {
     endOffset = newEndOffset;
     followers.tell(newEndOffset, kinds);
@@ -119,7 +121,7 @@ public final class SegmentChain {
     return null;
   }
 
-  /** Adds a segment that is published. A last one without frames is replaced and deleted. */
+  /** Adds a published segment. If the last segment is empty, it is replaced and deleted. */
   public void add(Segment segment) {
     Segment replaced = null;
     lock.lock();
@@ -186,8 +188,8 @@ public final class SegmentChain {
     } else {
       Files.deleteIfExists(path);
     }
-    // One at a time: after a crash the files that are left have no gap among them. And a file must
-    // have lost its name for good before it is written over.
+    // Fsync after each file, so that a crash leaves no gap among the remaining files. A rename must
+    // also be durable before the file is overwritten.
     DurableFiles.forceDirectory(directory);
     if (isSpare) {
       spares.add(spare);

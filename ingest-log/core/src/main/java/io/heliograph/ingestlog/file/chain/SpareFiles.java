@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Files of dropped segments, for new ones to be written over: to force bytes in place takes half
- * the CPU that it takes to make a file longer. Segments are dropped several at a time, when the
- * last store checkpoints, so a busy log needs as many as it fills until the next time. Thread-safe.
+ * Files of deleted segments, kept for reuse: an fsync of overwritten bytes costs half the CPU of
+ * one that extends the file. Several segments are deleted at once when the last store checkpoints,
+ * so a busy log needs as many spare files as it fills between checkpoints. Thread-safe.
  */
 public final class SpareFiles {
 
@@ -21,10 +21,10 @@ public final class SpareFiles {
 
   public static final int MAX = 16;
 
-  /** So many are kept however long they wait. */
+  /** The number of files that are kept even if they stay unused. */
   public static final int KEPT = 2;
 
-  /** Longer than stores take from one checkpoint to the next. */
+  /** Longer than the interval between the stores' checkpoints. */
   public static final Duration UNUSED_MAX = Duration.ofMinutes(3);
 
   private record Spare(Path path, long sinceNanos) {}
@@ -47,14 +47,14 @@ public final class SpareFiles {
   }
 
   /**
-   * The newest, so that unneeded files grow old. It is the caller's from now on; null if none is
-   * left.
+   * Removes and returns the newest file, so that surplus files expire. The caller then owns it.
+   * Returns null if there is none.
    */
   public synchronized @Nullable Path take() {
     return spares.isEmpty() ? null : spares.removeLast().path();
   }
 
-  /** Deletes the files that have waited too long. */
+  /** Deletes the files that have been unused for too long. */
   void deleteUnused() {
     for (Path file = takeUnused(); file != null; file = takeUnused()) {
       delete(file);

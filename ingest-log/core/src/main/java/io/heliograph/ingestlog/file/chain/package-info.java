@@ -1,9 +1,9 @@
 /**
- * The state that the log's writer shares with its readers: the segments, how far each is durable,
- * who waits for frames, and the latest payloads.
+ * The state that the log's writer shares with its readers: the segments, their durable lengths, the
+ * waiting readers and the most recent payloads.
  *
- * <p>Starting point: {@link io.heliograph.ingestlog.file.chain.SegmentChain}. The writer publishes
- * here after each force; any thread reads.
+ * <p>Starting point: {@link io.heliograph.ingestlog.file.chain.SegmentChain}. The writer updates
+ * this state after each fsync; any thread may read it.
  */
 @NullMarked
 package io.heliograph.ingestlog.file.chain;

@@ -4,8 +4,8 @@ import io.heliograph.ingestlog.file.chain.Segment;
 import io.heliograph.ingestlog.file.segment.SegmentLayout;
 
 /**
- * An offset of a {@code FileIngestLog}, and where its frame is if that is known, so that a segment
- * needn't be read from its start. Valid until the log is closed. Immutable.
+ * An offset in a {@code FileIngestLog} and, if known, the file position of its frame, which avoids
+ * scanning the segment from the start. Valid until the log is closed. Immutable.
  */
 public final class Bookmark {
 
@@ -22,7 +22,7 @@ public final class Bookmark {
     this.position = position;
   }
 
-  /** The bookmark of an offset whose frame has to be looked for. */
+  /** Returns a bookmark for an offset whose file position is unknown. */
   public static Bookmark at(long offset) {
     return new Bookmark(offset, NOWHERE, 0);
   }

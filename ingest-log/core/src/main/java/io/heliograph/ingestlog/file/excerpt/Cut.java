@@ -6,9 +6,9 @@ public sealed interface Cut permits Excerpt, Cut.Lost, Cut.Nothing {
   /** Where the next cut begins. */
   Bookmark end();
 
-  /** Frames that are damaged or were dropped, up to the bookmark. */
+  /** The frames up to the bookmark are corrupt or were deleted. */
   record Lost(Bookmark end) implements Cut {}
 
-  /** No frame for now. The bookmark has the same offset. */
+  /** No new frame is available. The bookmark's offset is unchanged. */
   record Nothing(Bookmark end) implements Cut {}
 }

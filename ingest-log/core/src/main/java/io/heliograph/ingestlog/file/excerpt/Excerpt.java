@@ -10,8 +10,8 @@ import java.util.LongSummaryStatistics;
 import java.util.Objects;
 
 /**
- * Intact frames that follow each other in one segment, behind a header with which {@link
- * ExcerptReader} can read them anywhere. Their bytes stay in the segment's file. Immutable.
+ * Consecutive intact frames of one segment, preceded by a header that lets {@link ExcerptReader}
+ * read them without the log. The frames' bytes stay in the segment's file. Immutable.
  */
 public final class Excerpt implements Cut {
 
@@ -24,7 +24,7 @@ public final class Excerpt implements Cut {
   private final boolean isOnlyTime;
 
   /**
-   * @param received of the frames; owned from here on
+   * @param received statistics of the frames' receive times; this object takes ownership
    */
   Excerpt(
       SegmentChain chain,
@@ -43,7 +43,7 @@ public final class Excerpt implements Cut {
     this.isOnlyTime = isOnlyTime;
   }
 
-  /** It has every frame from this offset to the offset of its {@link #end}. */
+  /** The first offset. The excerpt has every frame from here to the offset of its {@link #end}. */
   public long fromOffset() {
     return header.fromOffset();
   }
@@ -53,12 +53,12 @@ public final class Excerpt implements Cut {
     return new Bookmark(header.toOffset(), segment.sequence(), endPosition);
   }
 
-  /** The least received time of its frames. */
+  /** The earliest receive time of its frames. */
   public long earliestUnixNanos() {
     return received.getMin();
   }
 
-  /** The greatest received time of its frames. */
+  /** The latest receive time of its frames. */
   public long latestUnixNanos() {
     return received.getMax();
   }
@@ -72,7 +72,10 @@ public final class Excerpt implements Cut {
     return ExcerptLayout.FRAMES_START + endPosition - startPosition;
   }
 
-  /** Reads a range of its bytes; the caller closes it. Fails once the log has dropped them. */
+  /**
+   * Opens a stream over a byte range; the caller closes it. Fails if the log has deleted the
+   * segment.
+   */
   public InputStream open(long offset, long length) throws IOException {
     Objects.checkFromToIndex(offset, offset + length, sizeBytes());
     int headerFrom = (int) Math.min(offset, ExcerptLayout.FRAMES_START);

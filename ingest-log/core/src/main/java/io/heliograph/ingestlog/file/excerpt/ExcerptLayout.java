@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An excerpt of the log: its header twice, then frames as their segment has them.
+ * An excerpt of the log: its header twice, then the frames as stored in their segment.
  *
  * <pre>
  *  0       8         12    16            32       40           48            56         64
@@ -19,14 +19,17 @@ import org.jspecify.annotations.Nullable;
  * └───────┴─────────┴─────┴─────────────┴────────┴────────────┴─────────────┴──────────┘
  * </pre>
  *
- * <p>The checksum is CRC32C of the header without itself.
+ * <p>The checksum is CRC32C of the header excluding the checksum field.
  */
 final class ExcerptLayout {
 
   /** "HGSHPLOG". */
   static final long MAGIC = 0x474F_4C50_4853_4748L;
 
-  /** Frames have the layout of segments of version 2: a new version there is a new one here. */
+  /**
+   * Frames use the layout of segment version 2, so a new segment version requires a new version
+   * here.
+   */
   static final int VERSION = 1;
 
   static final int HEADER_BYTES = 64;
@@ -43,8 +46,9 @@ final class ExcerptLayout {
   private static final int TO_AT = 56;
 
   /**
-   * An excerpt's header. The excerpt has a frame for each offset from {@code firstOffset} to before
-   * {@code toOffset}; the offsets from {@code fromOffset} to there were never given to one.
+   * An excerpt's header. The excerpt has a frame for each offset from {@code firstOffset}
+   * (inclusive) to {@code toOffset} (exclusive). The offsets from {@code fromOffset} up to {@code
+   * firstOffset} were never assigned.
    */
   record Header(UUID incarnation, long marker, long fromOffset, long firstOffset, long toOffset) {}
 

@@ -21,9 +21,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the intact frames of a file with the bytes of an {@link Excerpt}. Each offset from {@link
- * #firstOffset} to the excerpt's end had a frame: one that is not found is damaged. Confined to one
- * thread.
+ * Reads the intact frames of a file that contains an {@link Excerpt}. Each offset from {@link
+ * #firstOffset} to the excerpt's end had a frame, so a missing one indicates corruption. Confined
+ * to one thread.
  */
 public final class ExcerptReader implements AutoCloseable {
 
@@ -34,7 +34,7 @@ public final class ExcerptReader implements AutoCloseable {
   private byte[] decompressed = new byte[0];
   private @Nullable IngestFrame frame;
 
-  /** Negative while there is none. */
+  /** Negative while no corruption has been found. */
   private long damagePosition;
 
   private ExcerptReader(Path file, ExcerptLayout.Header header, long limit, long damagePosition) {
@@ -46,10 +46,10 @@ public final class ExcerptReader implements AutoCloseable {
   }
 
   /**
-   * Opens what should be the excerpt of a log between two offsets. If it is something else, it has
-   * no intact frame.
+   * Opens a file that should contain the given log's excerpt between two offsets. If the header
+   * does not match, the reader returns no frames.
    *
-   * @throws io.heliograph.storage.file.UnknownVersionException if a newer program wrote it
+   * @throws io.heliograph.storage.file.UnknownVersionException if a newer version wrote the file
    */
   public static ExcerptReader open(Path file, UUID incarnation, long fromOffset, long toOffset)
       throws IOException {
@@ -68,15 +68,16 @@ public final class ExcerptReader implements AutoCloseable {
     return new ExcerptReader(file, header, Files.size(file), mismatch);
   }
 
-  /** Offsets of the excerpt below this one were never given to a frame. */
+  /** Offsets of the excerpt below this one were never assigned to a frame. */
   public long firstOffset() {
     return header.firstOffset();
   }
 
   /**
-   * Goes on to the next intact frame at or after an offset.
+   * Advances to the next intact frame at or after an offset.
    *
-   * @param kinds whose payloads are checked and read; of other frames, the header alone
+   * @param kinds the kinds whose payloads are verified and returned; other frames provide only
+   *     their header
    * @return false at the end
    * @throws io.heliograph.storage.file.StorageUnavailableException if the file can't be read
    */
@@ -84,7 +85,7 @@ public final class ExcerptReader implements AutoCloseable {
     frame = null;
     while (cursor.position() < limit) {
       long start = cursor.position();
-      // Earlier frames are checked too: where bytes are missing, their length leads past a frame.
+      // Verify earlier frames too: if bytes are missing, their length would skip a later frame.
       Step step =
           cursor.step(
               limit, found -> found.offset() < fromOffset || isWanted(found, fromOffset, kinds));
@@ -139,22 +140,24 @@ public final class ExcerptReader implements AutoCloseable {
     return cursor.decompress(decompression, decompressed);
   }
 
-  /** The offset of the frame that {@link #next} came to. */
+  /** The offset of the frame that {@link #next} found. */
   public long offset() {
     return cursor.frame().offset();
   }
 
-  /** When the frame that {@link #next} came to was received. */
+  /** The receive time of the frame that {@link #next} found. */
   public long receivedUnixNanos() {
     return cursor.frame().receivedUnixNanos();
   }
 
-  /** That frame, if it is of a kind that was asked for. Its payload is valid until the next. */
+  /**
+   * The current frame, if its kind was requested. Its payload is valid until the reader advances.
+   */
   public Optional<IngestFrame> frame() {
     return Optional.ofNullable(frame);
   }
 
-  /** The first byte position, of those read so far, at which something is not as it was written. */
+  /** The position of the first corrupt byte found so far. */
   public OptionalLong damagePosition() {
     return damagePosition < 0 ? OptionalLong.empty() : OptionalLong.of(damagePosition);
   }

@@ -18,12 +18,12 @@ import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts the durable frames of a {@code FileIngestLog} into excerpts, so that a copy of it can be
- * kept. Checksums are checked; nothing is decompressed. Thread-safe.
+ * Splits the durable frames of a {@code FileIngestLog} into excerpts, for backing up the log.
+ * Verifies checksums but does not decompress. Thread-safe.
  */
 public final class Excerpts {
 
-  /** A longer payload is checked piece by piece, so that it is never in the heap. */
+  /** A longer payload is verified as a stream, so that it is never loaded into the heap. */
   private static final int LOADED_BYTES_MAX = 1 << 20;
 
   private final SegmentChain chain;
@@ -33,10 +33,10 @@ public final class Excerpts {
   }
 
   /**
-   * The next cut of the log.
+   * Returns the next excerpt, or reports that frames are lost or that none is available.
    *
-   * @param bytesMax size of an excerpt, unless its one frame is longer
-   * @throws StorageUnavailableException if a segment can't be read
+   * @param bytesMax maximum size of an excerpt, unless its only frame is larger
+   * @throws StorageUnavailableException if a segment cannot be read
    */
   public Cut cut(Bookmark from, long bytesMax) {
     try {
@@ -49,7 +49,7 @@ public final class Excerpts {
         throw e;
       }
     }
-    // Dropped, perhaps while it was read.
+    // The segment was deleted, possibly during the read.
     return new Cut.Lost(Bookmark.at(chain.startOffset()));
   }
 
@@ -57,7 +57,7 @@ public final class Excerpts {
     long passed = from.offset();
     Segment segment = chain.find(passed);
     while (passed >= segment.baseOffset()) {
-      // In this order: a value that is read earlier can only be older than a later one.
+      // The order matters: each value read must be at least as recent as the one before.
       Segment next = chain.after(segment.sequence());
       long endOffset = segment.endOffset();
       long limit = segment.durablePosition();
@@ -74,7 +74,7 @@ public final class Excerpts {
     return new Cut.Lost(Bookmark.at(segment.baseOffset()));
   }
 
-  /** Null if the segment has no frame from the bookmark on, and lacks none. */
+  /** Returns null if the segment has neither frames nor corruption from the bookmark on. */
   private @Nullable Cut findIn(
       Segment segment, long endOffset, long limit, Bookmark from, long bytesMax) {
     try (SegmentCursor cursor = new SegmentCursor(segment.path(), segment.header())) {
@@ -98,7 +98,7 @@ public final class Excerpts {
       if (damageStart < 0) {
         return null;
       }
-      // The end may be older than the limit: the next cut has to see the same bytes again.
+      // The end offset may be older than the limit, so the next cut must read these bytes again.
       Bookmark end =
           new Bookmark(Math.max(endOffset, from.offset()), segment.sequence(), damageStart);
       return endOffset > from.offset() ? new Cut.Lost(end) : new Cut.Nothing(end);
@@ -131,7 +131,10 @@ public final class Excerpts {
     return new Excerpt(chain, segment, header, start, end, received, isOnlyTime);
   }
 
-  /** Makes one step. The payload of a frame below the offset is not looked at. */
+  /**
+   * Advances one step and returns whether it found an intact frame. Payloads below the offset are
+   * not verified.
+   */
   private boolean stepToIntact(SegmentCursor cursor, Segment segment, long limit, long fromOffset) {
     Step step = cursor.step(limit, frame -> frame.offset() >= fromOffset && isShort(frame));
     return step == Step.FRAME
@@ -155,7 +158,10 @@ public final class Excerpts {
     return (int) crc.getValue() == cursor.frame().payloadCrc();
   }
 
-  /** Bytes of the frames from the bookmark on; of its whole segment if it has to be looked for. */
+  /**
+   * The size of the frames from the bookmark on. Includes the bookmark's whole segment if its file
+   * position is unknown.
+   */
   public long bytesFrom(Bookmark from) {
     long bytes = 0;
     Segment segment = chain.find(from.offset());

@@ -8,7 +8,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 
-/** A range of a segment's durable bytes, and never other ones. Confined to one thread. */
+/**
+ * Streams a range of a segment's durable bytes. Fails rather than return bytes of a reused file.
+ * Confined to one thread.
+ */
 final class SegmentStream extends InputStream {
 
   /** Bytes per read call: the JDK keeps a direct buffer of this size for each thread. */
@@ -48,7 +51,7 @@ final class SegmentStream extends InputStream {
     }
     int count = (int) Math.min(Math.min(length, CALL_BYTES_MAX), end - position);
     int read = channel.read(ByteBuffer.wrap(target, start, count), position);
-    // Asked afterwards: a segment leaves the chain before its file becomes another one's.
+    // Check after the read: a segment leaves the chain before its file is reused.
     if (segment.endOffset() <= chain.startOffset()) {
       throw new IOException("segment: " + segment.path() + " was dropped (expected: kept)");
     }

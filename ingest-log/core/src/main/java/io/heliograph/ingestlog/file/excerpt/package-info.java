@@ -1,8 +1,9 @@
 /**
- * Excerpts: pieces of the log that can be kept elsewhere and read on their own.
+ * Excerpts: self-contained pieces of the log that can be stored elsewhere.
  *
- * <p>Starting points: {@link io.heliograph.ingestlog.file.excerpt.Excerpts} cuts them, {@link
- * io.heliograph.ingestlog.file.excerpt.ExcerptReader} reads one. Each is confined to one thread.
+ * <p>Starting points: {@link io.heliograph.ingestlog.file.excerpt.Excerpts} creates them and is
+ * thread-safe. {@link io.heliograph.ingestlog.file.excerpt.ExcerptReader} reads one and is confined
+ * to one thread.
  */
 @NullMarked
 package io.heliograph.ingestlog.file.excerpt;

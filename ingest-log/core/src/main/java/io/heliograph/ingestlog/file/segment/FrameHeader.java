@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The header of a frame in a segment.
  *
- * @param offset its offset; of a mark, the offset that the next frame will have
+ * @param offset the frame's offset; for a mark, the offset that the next frame will have
  * @param durableOffset every frame below this offset was known to be durable when this was written
  * @param receivedUnixNanos as in the ingest frame
  * @param payloadCrc checksum of the stored bytes and their padding
  * @param storedLength length of the stored bytes
- * @param payloadLength length of the payload they decompress to
+ * @param payloadLength length of the uncompressed payload
  * @param formatVersion as in the ingest frame
  * @param kind as in the ingest frame; null for a mark
  * @param tenant as in the ingest frame; empty for a mark
@@ -32,7 +32,7 @@ public record FrameHeader(
     @Nullable UUID requestId,
     boolean isCompressed) {
 
-  /** A mark carries no payload: it only records what is durable. */
+  /** Whether this is a mark: a frame without payload that only records the durable offset. */
   public boolean isMark() {
     return kind == null;
   }

@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
  * └───────────────────────────────────────────────────────────────────────────────────────────┘
  * </pre>
  *
- * <p>If a flag says so, the 16 bytes of a request ID come before the tenant.
+ * <p>If its flag is set, the 16 bytes of a request ID come before the tenant.
  *
- * <p>{@code headerCrc} is CRC32C of the header without itself, tenant and padding included; {@code
- * payloadCrc} that of the stored bytes and their padding. The header's checksum covers the
- * payload's, so a header never goes with another payload.
+ * <p>{@code headerCrc} is CRC32C of the header with tenant and padding, excluding this field; {@code
+ * payloadCrc} is CRC32C of the stored bytes and their padding. The header's checksum covers the
+ * payload's, so a header cannot be paired with another payload.
  */
 public final class FrameLayout {
 
@@ -137,7 +137,7 @@ public final class FrameLayout {
     return (long) LONG.get(bytes, index);
   }
 
-  /** Length of the header at {@code start}, of which {@link #FIXED_BYTES} bytes are there. */
+  /** The length of the header at {@code start}. Requires {@link #FIXED_BYTES} available bytes. */
   static int headerBytesAt(byte[] bytes, int start) {
     return headerBytes(bytes[start + TENANT_LENGTH_AT] & 0xFF, hasRequestId(bytes, start));
   }
@@ -147,8 +147,8 @@ public final class FrameLayout {
   }
 
   /**
-   * The header at {@code start}, all of whose {@link #headerBytesAt} bytes are there; null if it is
-   * not intact.
+   * Decodes the header at {@code start}, or returns null if it is corrupt. Requires {@link
+   * #headerBytesAt} available bytes.
    */
   static @Nullable FrameHeader decode(long marker, byte[] bytes, int start) {
     int length = headerBytesAt(bytes, start);

@@ -15,21 +15,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads every byte of an ingest log that no process has open, and reports what is damaged or in
- * quarantine, one line each. Changes nothing. Confined to one thread.
+ * Reads every byte of an ingest log that no process has open, and reports corrupt and quarantined
+ * data, one line per finding. Read-only. Confined to one thread.
  */
 public final class LogVerifier {
 
   /*
-   * Segments are read from the newest back, since each says where the one before it ends. What the
-   * newest has at its end and is no frame may be left of a group that a crash cut off, or of frames
-   * that were acknowledged: nobody can tell, so it is reported. The next start of a server cuts it.
+   * Segments are read newest first, because each records where the previous one ends. Invalid bytes
+   * at the end of the newest segment may be a torn write or corrupt acknowledged frames. The two
+   * cannot be distinguished, so the bytes are reported. The next server start discards them.
    */
 
   private final Path directory;
   private final Consumer<String> damage;
 
-  /** The predecessor that the segment read last names. */
+  /** The predecessor recorded in the most recently read segment. */
   private @Nullable Predecessor expected;
 
   private long frames;
@@ -42,10 +42,10 @@ public final class LogVerifier {
   /**
    * Verifies a log.
    *
-   * @param directory of the log; nothing is read if it isn't there
-   * @param damage is told what is damaged, with file and offset
-   * @return intact frames
-   * @throws IOException if a directory can't be listed
+   * @param directory the log's directory; nothing is read if it does not exist
+   * @param damage receives each finding, with file and offset
+   * @return the number of intact frames
+   * @throws IOException if a directory cannot be listed
    */
   public static long verify(Path directory, Consumer<String> damage) throws IOException {
     LogVerifier verifier = new LogVerifier(directory, damage);
@@ -79,7 +79,7 @@ public final class LogVerifier {
     long end = Files.size(path);
     if (named != null) {
       if (header.sequence() > named.sequence()) {
-        // Left by a failed attempt: no frame of it counts.
+        // Left over from a failed attempt, so none of its frames is valid.
         return;
       }
       if (header.sequence() == named.sequence()) {

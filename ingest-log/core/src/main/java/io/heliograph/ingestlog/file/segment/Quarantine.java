@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps what is left of acknowledged frames that are damaged, and counts them, once however many
- * readers come upon them. Thread-safe.
+ * Keeps the remaining bytes of corrupt acknowledged frames, and counts each frame once even if
+ * several readers find it. Thread-safe.
  */
 public final class Quarantine {
 
@@ -25,7 +25,7 @@ public final class Quarantine {
 
   private final ReentrantLock writing = new ReentrantLock();
 
-  /** Bytes that may still be copied; damage beyond is reported and left where it is. */
+  /** Bytes that may still be copied. Further corruption is reported but not copied. */
   private final AtomicLong bytesLeft;
 
   private final AtomicLong frames = new AtomicLong();
@@ -39,7 +39,7 @@ public final class Quarantine {
     this.bytesLeft = new AtomicLong(bytesMax);
   }
 
-  /** Number of damaged or missing frames so far. */
+  /** The number of corrupt or missing frames so far. */
   public long frames() {
     return frames.get();
   }
@@ -76,7 +76,7 @@ public final class Quarantine {
     }
   }
 
-  /** Takes a whole segment file out of the log. */
+  /** Moves a whole segment file from the log into quarantine. */
   public void move(Path segment) throws IOException {
     LOG.error("corrupt segment: {}", segment);
     DurableFiles.createDirectories(directory);

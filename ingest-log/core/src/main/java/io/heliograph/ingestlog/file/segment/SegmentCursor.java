@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the frames of one segment. What is not an intact frame is passed over up to the next one
- * that is, found by the segment's marker, and reported as damage. Confined to one thread.
+ * Iterates over the frames of one segment. Corrupt bytes are reported and skipped up to the next
+ * intact frame, which is found by the segment's marker. Confined to one thread.
  */
 public final class SegmentCursor implements AutoCloseable {
 
@@ -24,15 +24,15 @@ public final class SegmentCursor implements AutoCloseable {
   public enum Step {
     /** An intact frame: see {@link #frame}. */
     FRAME,
-    /** Bytes that are no frame: see {@link #damageStart} and {@link #position}. */
+    /** Corrupt bytes: see {@link #damageStart} and {@link #position}. */
     DAMAGE,
-    /** The limit. */
+    /** The cursor has reached the limit. */
     END
   }
 
   private static final int READ_BYTES = 256 * 1024;
 
-  /** A buffer that a large frame made grow beyond this is let go. */
+  /** A buffer that has grown beyond this size for a large frame is released after use. */
   private static final int BUFFER_BYTES_MAX = 4 << 20;
 
   /** Bytes per read call: the JDK keeps a direct buffer of this size for each thread. */
@@ -57,7 +57,7 @@ public final class SegmentCursor implements AutoCloseable {
     this(path, header.marker(), SegmentLayout.FRAMES_START, header.baseOffset());
   }
 
-  /** A cursor over any file that has a segment's frames from a byte position on. */
+  /** Creates a cursor over any file that contains a segment's frames from a byte position on. */
   public SegmentCursor(Path path, long marker, long position, long baseOffset) {
     this.path = path;
     this.marker = marker;
@@ -74,7 +74,7 @@ public final class SegmentCursor implements AutoCloseable {
     return damageStart;
   }
 
-  /** The frame that the last step came upon. */
+  /** The frame that the last step found. */
   public FrameHeader frame() {
     return requireNonNull(frame, "frame");
   }
@@ -88,16 +88,16 @@ public final class SegmentCursor implements AutoCloseable {
     return buffer;
   }
 
-  /** Index of the frame's first stored byte; only if its payload was wanted. */
+  /** Index of the frame's first stored byte. Valid only if the step read the payload. */
   public int storedStart() {
     return frameIndex + frame().headerBytes();
   }
 
   /**
-   * Decompresses the frame's stored bytes; only if its payload was wanted.
+   * Decompresses the frame's stored bytes. Valid only if the step read the payload.
    *
-   * @param target has room for the payload at least
-   * @return whether they were a whole Zstandard frame of the expected length
+   * @param target must have room for the payload
+   * @return whether the bytes were a complete Zstandard frame of the expected length
    */
   public boolean decompress(ZstdDecompressCtx context, byte[] target) {
     FrameHeader header = frame();
@@ -111,7 +111,7 @@ public final class SegmentCursor implements AutoCloseable {
   }
 
   /**
-   * Goes on to the next frame.
+   * Advances to the next frame.
    *
    * @param newLimit byte position up to which the segment may be read
    * @param wanted whether a frame's payload is to be read and checked
@@ -142,9 +142,7 @@ public final class SegmentCursor implements AutoCloseable {
     return Step.FRAME;
   }
 
-  /**
-   * Lets go of the last frame's bytes if there are so many that they shouldn't wait for the next.
-   */
+  /** Releases the last frame's buffer if it is too large to keep. */
   public void letGo() {
     if (buffer.length > BUFFER_BYTES_MAX) {
       buffer = new byte[0];
@@ -152,12 +150,12 @@ public final class SegmentCursor implements AutoCloseable {
     }
   }
 
-  /** Passes over all frames before a byte position at which one ends, without a look at them. */
+  /** Skips to a byte position at a frame boundary, without reading the frames before it. */
   public void skipTo(long frameEnd) {
     position = Math.max(position, frameEnd);
   }
 
-  /** Takes the last frame back: the next step comes upon it again. */
+  /** Moves back, so that the next step returns the last frame again. */
   public void stepBack() {
     position = frameStart;
     nextOffset = frame().offset();
@@ -207,7 +205,9 @@ public final class SegmentCursor implements AutoCloseable {
             == found.payloadCrc();
   }
 
-  /** How much there is of a frame that begins at {@code at} and is not whole; 0 if none does. */
+  /**
+   * The number of bytes present of an incomplete frame at {@code at}; 0 if no frame starts there.
+   */
   public long tornFrameBytes(long at) {
     long left = limit - at;
     int index = load(at, (int) Math.min(left, FrameLayout.HEADER_BYTES_MAX));
@@ -265,7 +265,7 @@ public final class SegmentCursor implements AutoCloseable {
     return open;
   }
 
-  /** The file's size, now. */
+  /** The file's current size. */
   public long sizeBytes() {
     try {
       return channel().size();
@@ -274,7 +274,7 @@ public final class SegmentCursor implements AutoCloseable {
     }
   }
 
-  /** Never fails: nothing was written. The cursor can go on: it opens the file again. */
+  /** Never fails, because nothing was written. The cursor stays usable: it reopens the file. */
   @Override
   public void close() {
     FileChannel open = channel;
@@ -282,7 +282,7 @@ public final class SegmentCursor implements AutoCloseable {
       try {
         open.close();
       } catch (IOException e) {
-        // Nothing depends on it.
+        // Safe to ignore: the file was only read.
       }
     }
   }

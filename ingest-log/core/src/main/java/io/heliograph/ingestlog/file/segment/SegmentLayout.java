@@ -28,12 +28,14 @@ public final class SegmentLayout {
   /** "HGINGLOG". */
   static final long MAGIC = 0x474F_4C47_4E49_4748L;
 
-  /** Since 2, frames may have a request ID and be of other kinds than exports. */
+  /** Since version 2, frames may have a request ID and kinds other than export requests. */
   static final int VERSION = 2;
 
   private static final int OLDEST_VERSION = 1;
 
-  /** Distance of the two copies of the header: no disk loses both with one block. */
+  /**
+   * Distance between the two copies of the header, so that one bad disk block cannot destroy both.
+   */
   public static final int BLOCK_BYTES = 4096;
 
   static final int COPIES = 2;
@@ -103,7 +105,7 @@ public final class SegmentLayout {
   }
 
   /**
-   * The first byte before the frames that is not as it was written; -1 if there is none.
+   * The position of the first corrupt byte before the frames; -1 if there is none.
    *
    * @throws CorruptFileException if neither copy is intact
    */

@@ -1,11 +1,11 @@
 /**
- * The bytes of a segment file: their layout, how they are read and checked, and where damaged ones
- * go.
+ * The segment file format: its layout, reading and verification, and the quarantine for corrupt
+ * bytes.
  *
  * <p>Starting points: {@link io.heliograph.ingestlog.file.segment.SegmentLayout} and {@link
- * io.heliograph.ingestlog.file.segment.FrameLayout} are the format of {@code
- * docs/format/ingest-log.md}; {@link io.heliograph.ingestlog.file.segment.SegmentCursor} walks the
- * frames. A cursor is confined to one thread.
+ * io.heliograph.ingestlog.file.segment.FrameLayout} implement the format of {@code
+ * docs/format/ingest-log.md}; {@link io.heliograph.ingestlog.file.segment.SegmentCursor} iterates
+ * over the frames. A cursor is confined to one thread.
  */
 @NullMarked
 package io.heliograph.ingestlog.file.segment;
