@@ -5,15 +5,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds an offset above all that any server has acknowledged, by writing a mark. Asking the leader
- * would not do: one that is cut off answers for a while as if it still led. Callers that ask while
- * a mark is under way share the next one. Thread-safe.
+ * Finds an offset above all frames that any server has acknowledged, by writing a mark to the
+ * topic. Querying the partition leader is not safe: an isolated leader responds for a while as if
+ * it were still the leader. Callers that arrive while a mark is in flight share the next mark.
+ * Thread-safe.
  */
 final class Barriers {
 
   private final Consumer<TopicWriter.Listener> writeMark;
 
-  /** Guards the next two. */
+  /** Guards the next two fields. */
   private final Object lock = new Object();
 
   private boolean isUnderWay;
@@ -23,7 +24,7 @@ final class Barriers {
     this.writeMark = writeMark;
   }
 
-  /** Kafka's offset of a mark that is written after this call began; -1 if that has failed. */
+  /** The Kafka offset of a mark written after this call started; -1 if the write failed. */
   CompletableFuture<Long> next() {
     CompletableFuture<Long> mine;
     synchronized (lock) {

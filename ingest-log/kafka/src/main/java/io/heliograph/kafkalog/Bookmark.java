@@ -7,11 +7,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A data directory's note of the topic that it follows: a record that it has read. If the topic has
- * another one there, it has lost frames. Immutable.
+ * Identifies the topic that a data directory follows, and a record read from it. If the topic has a
+ * different record at that offset, it has lost frames. Immutable.
  *
- * @param offset Kafka's
- * @param leaderEpoch of that record, and of all later ones that the server's consumers were given
+ * @param offset the record's Kafka offset
+ * @param leaderEpoch the leader epoch of that record, and of all later records delivered to the
+ *     server's consumers
  */
 record Bookmark(UUID topicId, Numbering numbering, long offset, int leaderEpoch) {
 

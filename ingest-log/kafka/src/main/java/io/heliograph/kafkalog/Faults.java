@@ -6,8 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The faults of the topic. A fault that breaks it stays until the server is started again: offsets
- * would mean other frames than they did, so nothing is read or acknowledged. Thread-safe.
+ * Records a fatal fault of the topic. The fault persists until the server restarts. Nothing is read
+ * or acknowledged meanwhile, because offsets would refer to different frames than before.
+ * Thread-safe.
  */
 final class Faults {
 
@@ -15,7 +16,7 @@ final class Faults {
 
   private final AtomicReference<@Nullable String> broken = new AtomicReference<>();
 
-  /** For people: the topic no longer has a record that was read or acknowledged. */
+  /** The error message for a topic that has lost a record that was read or acknowledged. */
   static String lostRecords(long offset) {
     return "it has lost acknowledged records up to offset "
         + offset
@@ -23,13 +24,13 @@ final class Faults {
         + " started again on a new topic; they keep their data)";
   }
 
-  /** For people: the topic's ID is another. */
+  /** The error message for a topic whose ID has changed. */
   static String madeAnew() {
     return "it was deleted and made anew (expected: all servers started again; they keep their"
         + " data)";
   }
 
-  /** The first reason is kept. */
+  /** Marks the topic as broken. Only the first reason is kept. */
   void markBroken(String why) {
     if (broken.compareAndSet(null, why)) {
       LOG.atError().addKeyValue("why", why).log("the topic can't be followed any more");

@@ -3,11 +3,12 @@ package io.heliograph.kafkalog;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * A record and its place.
+ * A fetched record and its position.
  *
- * @param offset Kafka's
- * @param leaderEpoch of the leader that took it; -1 if the broker does not say
- * @param sizeBytes memory that it holds, roughly
+ * @param offset the Kafka offset
+ * @param leaderEpoch the epoch of the leader that wrote the record; -1 if the broker does not
+ *     report it
+ * @param sizeBytes approximate memory use
  */
 record Fetched(long offset, int leaderEpoch, int sizeBytes, TopicRecord record) {
 

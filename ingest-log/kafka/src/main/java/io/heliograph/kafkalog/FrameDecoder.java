@@ -5,13 +5,13 @@ import com.github.luben.zstd.ZstdException;
 import io.heliograph.ingestlog.IngestFrame;
 import org.jspecify.annotations.Nullable;
 
-/** Decompresses stored frames, each over the one before. Confined to one thread. */
+/** Decompresses stored frames into a reused buffer. Confined to one thread. */
 final class FrameDecoder implements AutoCloseable {
 
   private final ZstdDecompressCtx context = new ZstdDecompressCtx();
   private byte[] payload = new byte[0];
 
-  /** The frame as it was appended; null if its stored bytes are not what they say. */
+  /** Returns the frame as it was appended; null if its stored bytes are corrupt. */
   @Nullable IngestFrame decode(TopicRecord.Frame record) {
     IngestFrame stored = record.stored();
     if (!record.isCompressed()) {

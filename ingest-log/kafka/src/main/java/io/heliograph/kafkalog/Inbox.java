@@ -7,8 +7,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The newest records that concern one reader. The tail fills it and never waits: when it is full,
- * the oldest go, and the reader fetches them for itself. Offsets are Kafka's. Thread-safe.
+ * Buffers the newest records for one reader. The tail thread fills it and never blocks: when the
+ * inbox is full, the oldest records are dropped and the reader fetches them itself. Offsets are
+ * Kafka offsets. Thread-safe.
  */
 final class Inbox {
 
@@ -17,14 +18,14 @@ final class Inbox {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
 
-  /** All that concern the reader from {@code startOffset} to before {@code endOffset}. */
+  /** All records for the reader from {@code startOffset} to {@code endOffset} (exclusive). */
   private final ArrayDeque<Fetched> records = new ArrayDeque<>();
 
   private long bytes;
   private long startOffset;
   private long endOffset;
 
-  /** The reader's wait ends when the end has come this far, whatever the records were. */
+  /** The reader stops waiting when the end offset reaches this, even without a record for it. */
   private long awaitedOffset = Long.MAX_VALUE;
 
   private boolean isWokenUp;
@@ -32,13 +33,13 @@ final class Inbox {
   /** The entry at an offset. */
   sealed interface Next {}
 
-  /** The next record that concerns the reader. */
+  /** The next record for the reader. */
   record Found(Fetched record) implements Next {}
 
-  /** Nothing below {@code endOffset} concerns the reader. */
+  /** There is no record for the reader below {@code endOffset}. */
   record Nothing(long endOffset) implements Next {}
 
-  /** The inbox does not have what is below {@code endOffset}. */
+  /** The inbox does not have the records below {@code endOffset}. */
   record Missed(long endOffset) implements Next {}
 
   Inbox(Set<FrameKind> kinds, long bytesMax, long endOffset) {
@@ -48,7 +49,7 @@ final class Inbox {
     this.endOffset = endOffset;
   }
 
-  /** Takes note of the topic's next record. */
+  /** Advances past the topic's next record, and buffers it if the reader needs it. */
   void add(Fetched record) {
     boolean concerns = record.record().concerns(kinds);
     lock.lock();
@@ -62,7 +63,7 @@ final class Inbox {
         }
       }
       if (record.record() instanceof TopicRecord.Mark) {
-        // A strong read waits for every reader to have passed it.
+        // A strong read waits until every reader has passed the mark.
         awaitedOffset = Math.min(awaitedOffset, endOffset);
       }
       if (concerns || endOffset >= awaitedOffset) {
@@ -73,7 +74,7 @@ final class Inbox {
     }
   }
 
-  /** The tail goes on at {@code offset}, and has not seen what is before it. */
+  /** Clears the inbox, because the tail thread has skipped ahead to {@code offset}. */
   void skipTo(long offset) {
     lock.lock();
     try {
@@ -88,9 +89,9 @@ final class Inbox {
   }
 
   /**
-   * Takes what is at {@code offset} or next behind it.
+   * Removes and returns the first entry at or after {@code offset}.
    *
-   * @param knownEnd where the topic is known to end; when that is reached, it waits no longer
+   * @param knownEnd the topic's known end offset; waiting stops when it is reached
    */
   Next take(long offset, long knownEnd, long patienceNanos) throws InterruptedException {
     lock.lock();
@@ -119,7 +120,7 @@ final class Inbox {
     return first;
   }
 
-  /** Ends the wait that is under way, or else the next one. */
+  /** Ends the wait in progress, or else the next one. */
   void wakeUp() {
     lock.lock();
     try {
@@ -130,7 +131,7 @@ final class Inbox {
     }
   }
 
-  /** Whether {@link #wakeUp} was called since this was asked last. */
+  /** Whether {@link #wakeUp} was called since the last call of this method. */
   boolean takeWakeUp() {
     lock.lock();
     try {

@@ -7,8 +7,8 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the numbering of a topic, or gives it one, and decides whether a data directory may follow
- * it. Confined to the opening thread.
+ * Reads or assigns a topic's numbering, and decides whether a data directory may follow the topic.
+ * Confined to the opening thread.
  */
 final class Joining {
 
@@ -19,10 +19,10 @@ final class Joining {
   private final Duration patience;
 
   /**
-   * The outcome.
+   * The result of joining.
    *
-   * @param mark the record behind which new ones come
-   * @param startOffset Kafka's offset of the topic's first record
+   * @param mark the mark written on joining; new records follow it
+   * @param startOffset the Kafka offset of the topic's first record
    */
   record Joined(Bookmark bookmark, Fetched mark, long startOffset) {}
 
@@ -35,8 +35,8 @@ final class Joining {
   }
 
   /**
-   * @param before what the directory has noted; null if it had a local log, or none
-   * @throws TopicException if it may not
+   * @param before the directory's bookmark; null if it had a local log or no log
+   * @throws TopicException if the directory may not follow the topic
    */
   Joined join(@Nullable Bookmark before, Progress progress)
       throws ExecutionException, InterruptedException {
@@ -62,7 +62,8 @@ final class Joining {
   }
 
   /**
-   * The data of a local log is nobody else's: only a topic that goes on from it has its history.
+   * No other server has a local log's data, so its directory may only join a topic that continues
+   * that log.
    */
   private static boolean mayBegin(
       @Nullable Bookmark before, Progress progress, Numbering numbering, Numbering proposed) {
@@ -72,7 +73,10 @@ final class Joining {
         : progress.passedOffset() <= numbering.baseOffset();
   }
 
-  /** A local log was read to its end. An earlier topic may have had more frames. */
+  /**
+   * Proposes a numbering. A local log has been read to its end, but an earlier topic may have had
+   * more frames.
+   */
   private Numbering proposal(@Nullable Bookmark before, Progress progress) {
     if (before != null && before.topicId().equals(topicId)) {
       return before.numbering();
@@ -82,7 +86,7 @@ final class Joining {
         Numbering.tagOf(topicId), base, before == null ? progress.checkpointedOffset() : base);
   }
 
-  /** That of the first record that was written with one, else the first claim. */
+  /** The numbering of the topic's first frame or mark, or else of its first claim. */
   private Optional<Numbering> found() {
     Optional<Numbering> claimed = Optional.empty();
     long end = cursor.endOffset(patience);
@@ -106,7 +110,10 @@ final class Joining {
     return claimed;
   }
 
-  /** Two leaders never have the same epoch, so a record's epoch tells which leader wrote it. */
+  /**
+   * Checks that the topic has lost no records. Epochs are unique, so a record's epoch identifies
+   * the leader that wrote it.
+   */
   private void requireIntact(Bookmark before, Progress progress) {
     long last =
         Math.max(before.offset(), progress.passedOffset() - 1 - before.numbering().baseOffset());

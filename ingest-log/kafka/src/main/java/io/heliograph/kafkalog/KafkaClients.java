@@ -10,13 +10,16 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Makes Kafka's clients: our defaults, then the operator's properties, then what must be. */
+/**
+ * Creates Kafka clients from our defaults, overridden by the operator's properties and then by the
+ * required ones.
+ */
 final class KafkaClients {
 
-  /** Of a batch of records: the longest payload, and room for all headers. */
+  /** Maximum size of a record batch: the longest payload plus room for all headers. */
   static final int BATCH_BYTES_MAX = RecordLayout.PAYLOAD_BYTES_MAX + (64 << 10);
 
-  /** Kafka's own time-outs would wait half a minute for a broker whose zone is cut off. */
+  /** Kafka's default timeouts would wait 30 s for a broker in an unreachable zone. */
   private static final Map<String, String> COMMON =
       Map.of(
           "client.id", "heliograph",
@@ -28,7 +31,7 @@ final class KafkaClients {
           "enable.metrics.push", "false",
           "metric.reporters", "");
 
-  /** The buffer is a bound above what a receiver has in flight; it is allocated when needed. */
+  /** The buffer limit exceeds the receiver's bytes in flight. Memory is allocated on demand. */
   private static final Map<String, String> PRODUCER =
       Map.of(
           "linger.ms", "0",
@@ -41,8 +44,8 @@ final class KafkaClients {
       Map.of("max.partition.fetch.bytes", Integer.toString(2 << 20), "receive.buffer.bytes", "-1");
 
   /**
-   * One request at a time keeps the answers in the order of the offsets. With more, a new leader
-   * acknowledges a later batch before the earlier one that is sent again, which looks like a loss.
+   * One request in flight keeps the responses in offset order. With more, a new leader can
+   * acknowledge a later batch before a retried earlier one, which looks like data loss.
    */
   private static final Map<String, String> PRODUCER_FIXED =
       Map.of(
@@ -65,7 +68,7 @@ final class KafkaClients {
   private KafkaClients() {}
 
   /**
-   * @throws IllegalArgumentException if the log's promises depend on one of the properties
+   * @throws IllegalArgumentException if the log's guarantees depend on one of the properties
    */
   static void requireAllowed(Set<String> names) {
     for (String name : new TreeSet<>(names)) {

@@ -27,8 +27,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * An {@link IngestLog} in one partition of a topic. A frame is appended when Kafka has acknowledged
- * it for all replicas that are in sync. Any number of servers may have the topic open. Thread-safe.
+ * An {@link IngestLog} in one partition of a Kafka topic. An append succeeds when all in-sync
+ * replicas have the frame. Any number of servers may have the topic open. Thread-safe.
  */
 public final class KafkaIngestLog implements IngestLog {
 
@@ -67,12 +67,13 @@ public final class KafkaIngestLog implements IngestLog {
   }
 
   /**
-   * Joins the topic, which is made if it is not there.
+   * Joins the topic, creating it if necessary.
    *
-   * @param bookmarkFile where the data directory notes which topic it follows. If there is none and
-   *     the consumers have data, they must have taken all that their local log had
-   * @throws TopicException if Kafka does not answer, or the topic can't be the consumers' log
-   * @throws io.heliograph.storage.file.StorageException if the file can't be read or written
+   * @param bookmarkFile records which topic the data directory follows. If it does not exist and
+   *     the consumers have data, they must have consumed their whole local log
+   * @throws TopicException if Kafka does not respond, or the consumers cannot use the topic as
+   *     their log
+   * @throws io.heliograph.storage.file.StorageException if the file cannot be read or written
    */
   public static KafkaIngestLog open(KafkaLogConfig config, Path bookmarkFile, Progress progress) {
     Deque<Runnable> closers = new ArrayDeque<>();
@@ -112,9 +113,9 @@ public final class KafkaIngestLog implements IngestLog {
   }
 
   /**
-   * Reads a bookmark's file, if it is there.
+   * Verifies the bookmark file, if it exists.
    *
-   * @throws io.heliograph.storage.file.StorageException if it is damaged
+   * @throws io.heliograph.storage.file.StorageException if it is corrupt
    */
   public static void verify(Path bookmarkFile) {
     var _ = Bookmark.read(bookmarkFile);
@@ -215,7 +216,7 @@ public final class KafkaIngestLog implements IngestLog {
         0, Long.MAX_VALUE, latency, 0, 0, Long.MAX_VALUE, 0, trouble().isPresent());
   }
 
-  /** Why frames are not written or not read, for people; empty while they are. */
+  /** An error message if frames cannot be written or read; otherwise empty. */
   public Optional<String> trouble() {
     return Optional.ofNullable(connections.faults().broken())
         .or(connections.writer()::trouble)
@@ -223,17 +224,17 @@ public final class KafkaIngestLog implements IngestLog {
         .map(why -> config + ": " + why);
   }
 
-  /** Whether the topic has every frame that its servers were ever sent. */
+  /** Whether the topic still has every frame that its servers ever received. */
   public boolean hasAllHistory() {
     return startOffset(0) == 0;
   }
 
-  /** Where the topic's replicas are; empty while Kafka does not tell. */
+  /** The topic's replicas; empty while Kafka does not report them. */
   public Optional<TopicState> topicState() {
     return watch.state();
   }
 
-  /** With fewer replicas in sync, Kafka acknowledges nothing. */
+  /** The minimum number of in-sync replicas that Kafka needs to acknowledge a write. */
   public int minInSyncReplicas() {
     return minInSyncReplicas;
   }

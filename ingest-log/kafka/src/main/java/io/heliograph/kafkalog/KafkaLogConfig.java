@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which topic the log is, and how it is reached.
+ * The log's topic and connection settings.
  *
- * @param brokers HOST:PORT of some of them
- * @param replicas of the topic, if it has to be made
- * @param retention of the topic, if it has to be made
- * @param isCompressed whether payloads are compressed where that pays
- * @param clientProperties of Kafka's producer, consumer and admin client; they may hold secrets
- * @param startPatience how long opening waits for Kafka
+ * @param brokers HOST:PORT of the bootstrap brokers
+ * @param replicas the replication factor, if the topic has to be created
+ * @param retention the retention, if the topic has to be created
+ * @param isCompressed whether payloads are compressed where that is worthwhile
+ * @param clientProperties properties of Kafka's producer, consumer and admin client; may contain
+ *     secrets
+ * @param startPatience how long opening the log waits for Kafka
  */
 public record KafkaLogConfig(
     List<String> brokers,
@@ -44,7 +45,7 @@ public record KafkaLogConfig(
     return Math.min(2, replicas);
   }
 
-  /** Without the properties. */
+  /** Omits the client properties, which may contain secrets. */
   @Override
   public String toString() {
     return "topic " + topic + " at " + String.join(",", brokers);

@@ -17,12 +17,12 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads frames from its inbox, and fetches for itself what is older than that. Confined to one
- * thread, but for {@link #wakeUp}.
+ * Reads frames from its inbox, and fetches older records from Kafka itself. Confined to one thread,
+ * except for {@link #wakeUp}.
  */
 final class KafkaLogReader implements LogReader {
 
-  /** How long a fetch of its own may go without looking whether it was woken up. */
+  /** Maximum time that a direct fetch runs without checking for a wake-up. */
   private static final Duration FETCH_SLICE = Duration.ofMillis(50);
 
   private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -30,7 +30,7 @@ final class KafkaLogReader implements LogReader {
   /**
    * The state that all readers of a log share.
    *
-   * @param knownEnd Kafka's offset behind the last record that this server knows of
+   * @param knownEnd the Kafka offset after the last record that this server knows of
    */
   record Source(
       KafkaLogConfig config,
@@ -45,13 +45,13 @@ final class KafkaLogReader implements LogReader {
   private final Inbox inbox;
   private final FrameDecoder decoder = new FrameDecoder();
 
-  /** Only while the reader is behind its inbox. */
+  /** The reader's own cursor, open only while the reader lags behind its inbox. */
   private @Nullable TopicCursor own;
 
-  /** Of the log. */
+  /** A log offset, not a Kafka offset. */
   private long nextOffset;
 
-  /** A record that this version can't read; nothing behind it is given. */
+  /** Describes a record that this version cannot read. No later record is delivered. */
   private @Nullable String unreadable;
 
   KafkaLogReader(Source source, long fromOffset, Set<FrameKind> kinds) {
@@ -90,7 +90,7 @@ final class KafkaLogReader implements LogReader {
     long knownEnd = source.knownEnd().getAsLong();
     long from = nextOffset;
     while (true) {
-      // Once it has passed over something and is at the end, it has news.
+      // Do not wait after skipping records up to the end: the caller should see the progress.
       long patience =
           nextOffset > from && nextOffset - base >= knownEnd
               ? 0
@@ -115,7 +115,7 @@ final class KafkaLogReader implements LogReader {
     }
   }
 
-  /** The next entry below Kafka's offset {@code end}; null if there is none. */
+  /** The next entry below the Kafka offset {@code end}; null if there is none. */
   private @Nullable LogEntry fetch(long end, long deadlineNanos) {
     TopicCursor cursor = own;
     if (cursor == null) {
@@ -147,7 +147,7 @@ final class KafkaLogReader implements LogReader {
   private LogEntry lostToRetention(TopicCursor cursor, OffsetOutOfRangeException cause) {
     long start = base + cursor.startOffset(PATIENCE);
     if (start <= nextOffset) {
-      // The topic ends too early. The tail decides whether that is for good.
+      // The topic ends before this offset. The tail thread decides whether that is permanent.
       throw cause;
     }
     return gap(start, LogEntry.GapReason.TRUNCATED, "past the retention of " + source.config());
@@ -173,7 +173,7 @@ final class KafkaLogReader implements LogReader {
         "offset " + fetched.offset() + " of " + source.config() + ": " + what);
   }
 
-  /** The consumer knows when its last frame was received, and is given the next one. */
+  /** Creates a gap without times. The consumer derives them from the frames before and after it. */
   private LogEntry gap(long toOffset, LogEntry.GapReason reason, String where) {
     long from = nextOffset;
     nextOffset = toOffset;

@@ -3,22 +3,26 @@ package io.heliograph.kafkalog;
 import java.util.UUID;
 
 /**
- * How the offsets of a topic continue the offsets of the log that its servers had before. Every
- * record says it, so that retention can't take it away. Immutable.
+ * Maps a topic's offsets to log offsets, so that they continue those of the servers' previous log.
+ * Every record contains the numbering, so retention cannot delete it. Immutable.
  *
- * @param topicTag tells the topic from an earlier one of its name: a part of its ID
- * @param baseOffset added to Kafka's offsets to make the log's
- * @param continuedOffset a consumer that has come this far lacks nothing of the log before
+ * @param topicTag part of the topic's ID, which distinguishes it from an earlier topic with the
+ *     same name
+ * @param baseOffset added to a Kafka offset to get the log offset
+ * @param continuedOffset a consumer that has reached this offset has no gap from the previous log
  */
 record Numbering(long topicTag, long baseOffset, long continuedOffset) {
 
   /**
-   * A base is a multiple of this. So servers that have come differently far in the log before all
-   * find the new one above their offsets.
+   * Base offsets are multiples of this, so that the new log starts above the offsets of all
+   * servers, even if they reached different positions in the previous log.
    */
   private static final long BASE_STEP = 1L << 40;
 
-  /** Of a topic that goes on behind {@code passedOffset}; 0 if there was nothing before. */
+  /**
+   * The base offset of a topic that continues after {@code passedOffset}; 0 if there was no
+   * previous log.
+   */
   static long baseAbove(long passedOffset) {
     return passedOffset == 0 ? 0 : (passedOffset / BASE_STEP + 1) * BASE_STEP;
   }

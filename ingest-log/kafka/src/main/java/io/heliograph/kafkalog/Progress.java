@@ -4,17 +4,18 @@ import io.heliograph.ingestlog.LogConsumer;
 import java.util.List;
 
 /**
- * How far the consumers of a data directory have come, in whichever log they followed last.
+ * The progress of a data directory's consumers in the log that they last followed.
  *
- * @param checkpointedOffset the least of their checkpoints
- * @param passedOffset the greatest offset that one of them has passed; 0 if they never had a frame
+ * @param checkpointedOffset the lowest of their checkpoints
+ * @param passedOffset the highest offset that any of them has passed; 0 if they never received a
+ *     frame
  */
 public record Progress(long checkpointedOffset, long passedOffset) {
 
-  /** Of a directory without data. */
+  /** The progress of a directory without data. */
   public static final Progress NONE = new Progress(0, 0);
 
-  /** Of these consumers, which have committed what they were given. */
+  /** Returns the progress of consumers that have committed all frames that they received. */
   public static Progress of(List<? extends LogConsumer> consumers) {
     return new Progress(
         consumers.stream().mapToLong(consumer -> consumer.checkpointedOffset(0)).min().orElse(0),

@@ -11,8 +11,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of a record of the topic; {@code docs/format/kafka-log.md}. Kafka's batches have the
- * checksums.
+ * The format of a record's value; see {@code docs/format/kafka-log.md}. It has no checksum, because Kafka's batches have one.
  *
  * <pre>
  * │ magic │ version │ kind │ flags │ tenantLength │ topicTag │ baseOffset │ continuedOffset │
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordLayout {
 
-  /** With its headers, half of the highest limit of hosted Kafkas. */
+  /** With headers, about half of the highest message size limit of hosted Kafka services. */
   static final int PAYLOAD_BYTES_MAX = 4 << 20;
 
   /** {@code HGKR}. */
@@ -33,10 +32,10 @@ final class RecordLayout {
   private static final int COMPRESSED = 1;
   private static final int HAS_REQUEST_ID = 2;
 
-  /** Up to the end of the numbering: all that a mark or claim has. */
+  /** The length up to the end of the numbering, which is the whole length of a mark or claim. */
   private static final int NUMBERING_END = 32;
 
-  /** Up to the end of the format version. */
+  /** The length up to the end of the format version. */
   private static final int FIXED_END = NUMBERING_END + 14;
 
   private static final int REQUEST_ID_BYTES = 16;
@@ -52,7 +51,7 @@ final class RecordLayout {
   }
 
   /**
-   * @param compressed the payload as a Zstandard frame; null to store it as it is
+   * @param compressed the payload as a Zstandard frame; null to store it uncompressed
    */
   static byte[] frame(Numbering numbering, IngestFrame frame, byte @Nullable [] compressed) {
     byte[] tenant = frame.tenant().getBytes(US_ASCII);

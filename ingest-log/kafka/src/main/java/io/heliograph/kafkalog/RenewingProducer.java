@@ -19,14 +19,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Kafka's producer, replaced when it is in a fatal state. An idempotent producer never leaves that
- * state, which a passing failure of authentication or authorization can cause. The old producer is
- * closed before the new one sends, so offsets are still reported in order. Thread-safe.
+ * state, which a transient failure of authentication or authorization can cause. The old producer
+ * is closed before the new one sends, so offsets are still reported in order. Thread-safe.
  */
 final class RenewingProducer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RenewingProducer.class);
 
-  /** The least time between two replacements: each one connects and authenticates. */
+  /** Minimum time between two replacements, because each one connects and authenticates. */
   static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(1);
 
   /** A producer that still fails this long after its creation, and never wrote, may be stuck. */
@@ -38,7 +38,7 @@ final class RenewingProducer implements AutoCloseable {
   private final Executor renewals;
   private final LongSupplier nanoTime;
 
-  /** Guards the next three, and changes of {@link #current}. */
+  /** Guards the next three fields, and changes of {@link #current}. */
   private final Object lock = new Object();
 
   private boolean isRenewing;
@@ -57,7 +57,7 @@ final class RenewingProducer implements AutoCloseable {
   private record Current(Producer<byte[], byte[]> producer, @Nullable Exception fatal) {}
 
   /**
-   * @param renewals runs the replacement, which blocks, on another thread than the sender's
+   * @param renewals runs the replacement, which blocks, outside the sending thread
    */
   RenewingProducer(
       Supplier<Producer<byte[], byte[]>> factory, Executor renewals, LongSupplier nanoTime) {

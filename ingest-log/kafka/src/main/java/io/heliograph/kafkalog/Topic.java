@@ -29,7 +29,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The topic as an administrator sees it: made if need be, and checked. Thread-safe. */
+/** Creates and checks the topic through Kafka's admin client. Thread-safe. */
 final class Topic implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Topic.class);
@@ -45,7 +45,7 @@ final class Topic implements AutoCloseable {
   }
 
   /**
-   * Makes the topic unless it is there, and returns its ID.
+   * Creates the topic if it does not exist, and returns its ID.
    *
    * @throws TopicException if it has several partitions
    */
@@ -88,7 +88,7 @@ final class Topic implements AutoCloseable {
         return;
       } catch (ExecutionException e) {
         if (e.getCause() instanceof TopicExistsException) {
-          // Another server was faster.
+          // Another server created the topic first.
           return;
         } else if (!rejectsSettings(e) || i == candidates.size() - 1) {
           throw new TopicException(config, "cannot be created", e);
@@ -103,7 +103,7 @@ final class Topic implements AutoCloseable {
     admin.createTopics(List.of(topic)).all().get();
   }
 
-  /** By exact class: errors of authorization are subclasses of one of these. */
+  /** Compares exact classes, because authorization errors are subclasses of one of these. */
   private static boolean rejectsSettings(ExecutionException e) {
     return Set.of(
             PolicyViolationException.class,
@@ -115,7 +115,7 @@ final class Topic implements AutoCloseable {
   /**
    * Returns how many replicas must be in sync.
    *
-   * @throws TopicException if the topic's settings would lose or refuse frames
+   * @throws TopicException if the topic's settings would lose or reject frames
    */
   int checkSettings() throws ExecutionException, InterruptedException {
     TopicSettings settings = settings();
@@ -136,7 +136,9 @@ final class Topic implements AutoCloseable {
             .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)));
   }
 
-  /** Brokers learn of a new topic one after the other. */
+  /**
+   * Retries a request until the broker knows the topic, because new metadata propagates gradually.
+   */
   private <T> T whenKnown(Supplier<KafkaFuture<T>> question)
       throws ExecutionException, InterruptedException {
     long deadline = System.nanoTime() + config.startPatience().toNanos();
@@ -164,7 +166,7 @@ final class Topic implements AutoCloseable {
     return TopicState.of(describe().get());
   }
 
-  /** Kafka's offset of the first record that retention has left. */
+  /** The Kafka offset of the first retained record. */
   long startOffset() throws ExecutionException, InterruptedException {
     TopicPartition partition = new TopicPartition(config.topic(), 0);
     return admin
@@ -174,7 +176,7 @@ final class Topic implements AutoCloseable {
         .offset();
   }
 
-  /** Fails the questions that are under way. */
+  /** Closes the client and fails the requests in flight. */
   @Override
   public void close() {
     admin.close(Duration.ZERO);

@@ -18,8 +18,8 @@ import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the topic in order with a consumer of its own, which is in no group and commits nothing.
- * Offsets are Kafka's. Confined to one thread, but for {@link #wakeUp}.
+ * Reads the topic in order with its own Kafka consumer, which joins no group and commits no
+ * offsets. Offsets are Kafka offsets. Confined to one thread, except for {@link #wakeUp}.
  */
 final class TopicCursor implements AutoCloseable {
 
@@ -36,7 +36,7 @@ final class TopicCursor implements AutoCloseable {
     consumer.assign(List.of(partition));
   }
 
-  /** Goes on at {@code offset}; costs nothing if that is where it is. */
+  /** Seeks to {@code offset}; does nothing if the cursor is already there. */
   void seek(long offset) {
     if (offset != nextOffset) {
       consumer.seek(partition, offset);
@@ -44,7 +44,9 @@ final class TopicCursor implements AutoCloseable {
     }
   }
 
-  /** Goes on behind a record. If a later leader lacks that record, {@link #next} says so. */
+  /**
+   * Seeks to the offset after a record. If a later leader lacks that record, {@link #next} throws.
+   */
   void seekBehind(Fetched record) {
     Optional<Integer> epoch = Optional.of(record.leaderEpoch()).filter(known -> known >= 0);
     consumer.seek(partition, new OffsetAndMetadata(record.offset() + 1, epoch, ""));
@@ -57,11 +59,11 @@ final class TopicCursor implements AutoCloseable {
   }
 
   /**
-   * The next record; null if none has come within {@code patience}.
+   * Returns the next record; null if none arrives within {@code patience}.
    *
-   * @throws OffsetOutOfRangeException if the topic does not have the offset, or other records
-   *     before it than were read
-   * @throws KafkaException if it can't be read
+   * @throws OffsetOutOfRangeException if the topic does not have the offset, or its earlier records
+   *     differ from those that were read
+   * @throws KafkaException if the topic cannot be read
    */
   @Nullable Fetched next(Duration patience) {
     if (!fetched.hasNext()) {
@@ -80,12 +82,12 @@ final class TopicCursor implements AutoCloseable {
     return requireNonNull(consumer.beginningOffsets(List.of(partition), patience).get(partition));
   }
 
-  /** The offset behind the last record that can be read. */
+  /** The offset after the last readable record. */
   long endOffset(Duration patience) {
     return requireNonNull(consumer.endOffsets(List.of(partition), patience).get(partition));
   }
 
-  /** Ends the call that waits, or the next one, with a {@link WakeupException}. Any thread. */
+  /** Aborts the blocked call, or the next one, with a {@link WakeupException}. Thread-safe. */
   void wakeUp() {
     consumer.wakeup();
   }

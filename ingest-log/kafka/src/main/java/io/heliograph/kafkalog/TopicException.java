@@ -2,7 +2,7 @@ package io.heliograph.kafkalog;
 
 import com.google.common.base.Throwables;
 
-/** The topic can't be this server's log. The message says why, and what to do. */
+/** The topic cannot be used as this server's log. The message gives the reason and the remedy. */
 public final class TopicException extends RuntimeException {
 
   TopicException(KafkaLogConfig config, String why) {

@@ -10,27 +10,30 @@ sealed interface TopicRecord {
   /**
    * A frame of the log.
    *
-   * @param stored the frame with the stored bytes in the place of its payload
+   * @param stored the frame with the stored bytes in place of its payload
    */
   record Frame(Numbering numbering, IngestFrame stored, boolean isCompressed, int payloadLength)
       implements TopicRecord {}
 
-  /** Says nothing: its writer wanted to know where the topic ends. */
+  /** An empty record, written to find the topic's end offset. */
   record Mark(Numbering numbering) implements TopicRecord {}
 
-  /** Proposes the numbering of a topic that has none. The first one counts. */
+  /** Proposes a numbering for a topic that has none. The first claim wins. */
   record Claim(Numbering numbering) implements TopicRecord {}
 
-  /** Of another program, or meant for an earlier topic of this name. Nobody acknowledged it. */
+  /**
+   * A record from another program, or for an earlier topic with this name. No server acknowledged
+   * it.
+   */
   record Foreign() implements TopicRecord {}
 
-  /** Of a newer version of this program: it must not be passed over. */
+  /** A record from a newer version of the server. It must not be skipped. */
   record Newer(String what) implements TopicRecord {}
 
-  /** Begins like a frame and is none. */
+  /** A record that starts like a frame but is corrupt. */
   record Damaged(String what) implements TopicRecord {}
 
-  /** Whether a reader of these kinds has to look at it. */
+  /** Whether a reader of these kinds must process this record. */
   default boolean concerns(Set<FrameKind> kinds) {
     return switch (this) {
       case Frame frame -> kinds.contains(frame.stored().kind());

@@ -9,9 +9,10 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /**
- * The settings that a topic is created with, and the check of those that it has. Immutable.
+ * The settings for creating a topic, and the validation of an existing topic's settings. Immutable.
  *
- * @param reported by Kafka; hosted services omit settings that cannot be changed there
+ * @param reported the settings that Kafka reports; hosted services omit those that cannot be
+ *     changed
  */
 record TopicSettings(KafkaLogConfig config, Map<String, String> reported) {
 
@@ -27,10 +28,12 @@ record TopicSettings(KafkaLogConfig config, Map<String, String> reported) {
   private static final List<String> OPTIONAL =
       List.of(SEGMENT_MILLIS, UNCLEAN, MIN_IN_SYNC, RETENTION_BYTES);
 
-  /** Retention takes whole segments. */
+  /** Kafka's retention deletes only whole segments. */
   private static final Duration SEGMENT_AGE = Duration.ofHours(1);
 
-  /** A busy topic fills this in two minutes, about the time that a crashed server needs. */
+  /**
+   * A busy topic fills this in two minutes, about the time that a crashed server needs to restart.
+   */
   private static final long RETENTION_BYTES_MIN = 1L << 30;
 
   /**
@@ -78,7 +81,7 @@ record TopicSettings(KafkaLogConfig config, Map<String, String> reported) {
     }
   }
 
-  /** Risks that an operator may have accepted, a line each. */
+  /** Warnings about risks that an operator may have accepted, one line each. */
   List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     String consequence = "; a server that is down for longer than the topic retains misses records";

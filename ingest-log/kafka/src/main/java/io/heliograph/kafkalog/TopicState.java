@@ -10,7 +10,7 @@ import org.apache.kafka.common.Uuid;
 /**
  * The one partition of the topic, as Kafka describes it.
  *
- * @param id differs when the topic is made anew
+ * @param id changes when the topic is recreated
  */
 public record TopicState(UUID id, List<Replica> replicas) {
 
@@ -19,9 +19,9 @@ public record TopicState(UUID id, List<Replica> replicas) {
   }
 
   /**
-   * A broker that should have the partition.
+   * A broker that is assigned the partition.
    *
-   * @param address HOST:PORT; empty if the broker is gone
+   * @param address HOST:PORT; empty if the broker is offline
    */
   public record Replica(
       int brokerId, String address, String rack, boolean isLeader, boolean isInSync) {}

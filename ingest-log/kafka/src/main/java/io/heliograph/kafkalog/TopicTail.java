@@ -19,14 +19,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that reads each new record once and deals it to the inboxes of all readers. It keeps
- * the bookmark. Offsets are Kafka's. Thread-safe.
+ * The tail thread: reads each new record once, dispatches it to the inboxes of all readers, and
+ * maintains the bookmark. Offsets are Kafka offsets. Thread-safe.
  */
 final class TopicTail implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(TopicTail.class);
 
-  /** Half a second of the fastest topic: a store that pauses for longer fetches for itself. */
+  /**
+   * Half a second of records at peak throughput. A store that pauses longer fetches them itself.
+   */
   static final long INBOX_BYTES = 16 << 20;
 
   private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -50,7 +52,7 @@ final class TopicTail implements AutoCloseable {
   private long foreignRecords;
 
   /**
-   * @param cursor is the tail's from now on
+   * @param cursor the cursor, which this object now owns
    */
   TopicTail(TopicCursor cursor, Joining.Joined joined, Path bookmarkFile, Faults faults) {
     this.cursor = cursor;
@@ -66,7 +68,7 @@ final class TopicTail implements AutoCloseable {
     thread.start();
   }
 
-  /** An inbox that gets what comes from now on. */
+  /** Creates an inbox that receives all records from now on. */
   Inbox subscribe(Set<FrameKind> kinds) {
     synchronized (inboxes) {
       Inbox inbox = new Inbox(kinds, INBOX_BYTES, endOffset);
@@ -81,12 +83,12 @@ final class TopicTail implements AutoCloseable {
     }
   }
 
-  /** Behind the last record that was dealt. */
+  /** The offset after the last dispatched record. */
   long endOffset() {
     return endOffset;
   }
 
-  /** Why the last attempt to read has failed; empty if it has not. */
+  /** Why the last read failed; empty if it succeeded. */
   Optional<String> trouble() {
     return Optional.ofNullable(trouble);
   }
@@ -99,7 +101,7 @@ final class TopicTail implements AutoCloseable {
       } catch (WakeupException e) {
         // Closing.
       } catch (RuntimeException e) {
-        // The outermost loop of the thread: the record that was not dealt comes again.
+        // The thread's outermost loop: a record that was not dispatched is read again.
         if (trouble == null) {
           LOG.warn("the topic can't be read", e);
         }
@@ -124,7 +126,7 @@ final class TopicTail implements AutoCloseable {
     }
   }
 
-  /** A new leader's epoch is durable before a consumer can commit one of its records. */
+  /** Makes a new leader's epoch durable before a consumer can commit one of its records. */
   private void note(Fetched next) {
     if (next.leaderEpoch() != bookmark.leaderEpoch()
         || System.nanoTime() - bookmarkNanos > BOOKMARK_INTERVAL.toNanos()) {
@@ -155,7 +157,7 @@ final class TopicTail implements AutoCloseable {
     last = next;
   }
 
-  /** Readers find out for themselves what retention has taken, and tell their consumers. */
+  /** Skips records that retention has deleted. Readers detect the gap themselves and report it. */
   private void goOnWithinTopic() {
     long start = cursor.startOffset(PATIENCE);
     if (start > endOffset) {

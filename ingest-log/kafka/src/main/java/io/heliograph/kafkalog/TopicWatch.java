@@ -7,12 +7,12 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** The thread that asks Kafka how the topic is, and notices when it is another. Thread-safe. */
+/** A thread that polls Kafka for the topic's state and detects a recreated topic. Thread-safe. */
 final class TopicWatch implements AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-  /** An answer that is older tells nothing of now. */
+  /** An older response is considered stale. */
   private static final Duration AGE_MAX = Duration.ofSeconds(15);
 
   private final Topic topic;
@@ -35,12 +35,12 @@ final class TopicWatch implements AutoCloseable {
     thread.start();
   }
 
-  /** Kafka's offset at or before the topic's first record. */
+  /** A Kafka offset at or before the topic's first record. */
   long startOffset() {
     return startOffset;
   }
 
-  /** Empty while Kafka does not tell. */
+  /** The topic's state; empty while Kafka does not report it. */
   Optional<TopicState> state() {
     return Optional.ofNullable(answer)
         .filter(last -> System.nanoTime() - last.nanos() < AGE_MAX.toNanos())

@@ -15,21 +15,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Hands records to Kafka's producer, and keeps track of its answers. Thread-safe. */
+/** Sends records through Kafka's producer and tracks its acknowledgements. Thread-safe. */
 final class TopicWriter implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(TopicWriter.class);
 
-  /** Longer than Kafka takes to replace a leader that has gone. */
+  /** Longer than Kafka takes to replace a failed leader. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
   private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
 
-  /** Is told what became of a record, in the order of the offsets. */
+  /** Receives the result of a write, in offset order. */
   interface Listener {
 
     /**
-     * @param offset Kafka's; -1 if the record must not be acknowledged
+     * @param offset the Kafka offset; -1 if the record must not be acknowledged
      */
     void written(long offset);
   }
@@ -42,7 +42,7 @@ final class TopicWriter implements AutoCloseable {
   private final AtomicLong endOffset = new AtomicLong();
   private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
 
-  /** When the last record was written, or the first one was sent that is still under way. */
+  /** When the last record was acknowledged, or when a record was sent with none in flight. */
   private volatile long progressNanos;
 
   TopicWriter(KafkaLogConfig config, Faults faults) {
@@ -52,7 +52,7 @@ final class TopicWriter implements AutoCloseable {
   }
 
   /**
-   * Does not wait.
+   * Sends a record without blocking.
    *
    * @param knownEnd an offset that the topic is known to have reached before this call
    */
@@ -72,7 +72,7 @@ final class TopicWriter implements AutoCloseable {
     underWay.decrementAndGet();
     long end = Math.max(knownEnd, endOffset.get());
     if (offset < 0) {
-      // A retry of a record that the broker has already, at an offset that it no longer knows.
+      // A retry of a record that the broker already has, at an offset that it no longer knows.
       return -1;
     }
     if (offset < end) {
@@ -99,9 +99,10 @@ final class TopicWriter implements AutoCloseable {
   }
 
   /**
-   * Writes a record at the start, when the producer refuses at once until it knows the topic.
+   * Writes a record during startup. Retries, because the producer fails immediately until it has
+   * the topic's metadata.
    *
-   * @return its offset
+   * @return the record's offset
    */
   long awaitWritten(byte[] value, Duration patience)
       throws ExecutionException, InterruptedException {
@@ -121,7 +122,7 @@ final class TopicWriter implements AutoCloseable {
     }
   }
 
-  /** Kafka's offset behind the last record that this server has written. */
+  /** The Kafka offset after the last record that this server has written. */
   long endOffset() {
     return endOffset.get();
   }
@@ -130,7 +131,7 @@ final class TopicWriter implements AutoCloseable {
     return latency;
   }
 
-  /** Why records are not written; empty while they are. */
+  /** Why records cannot be written; empty while writes succeed. */
   Optional<String> trouble() {
     Exception error = failure.get();
     if (error != null) {
@@ -141,7 +142,7 @@ final class TopicWriter implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** Waits a while for what is under way, then fails it. */
+  /** Waits a few seconds for records in flight, then fails them. */
   @Override
   public void close() {
     producer.close();

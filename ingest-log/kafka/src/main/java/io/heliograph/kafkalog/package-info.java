@@ -1,11 +1,11 @@
 /**
- * The ingest log in one partition of a topic of Apache Kafka, which several servers write and read.
- * {@code docs/format/kafka-log.md} has its records and what is checked.
+ * The ingest log in one partition of an Apache Kafka topic, which several servers write and read.
+ * {@code docs/format/kafka-log.md} describes its records and checks.
  *
- * <p>Start reading at {@link io.heliograph.kafkalog.KafkaIngestLog}. Appends are answered on the
- * thread of Kafka's producer. The thread {@code kafka-tail} reads each new record once and deals it
- * to the readers; a reader that is further behind fetches for itself. {@code kafka-watch} asks how
- * the topic is.
+ * <p>Start reading at {@link io.heliograph.kafkalog.KafkaIngestLog}. Append results are reported on
+ * the thread of Kafka's producer. The {@code kafka-tail} thread reads each new record once and
+ * dispatches it to the readers; a lagging reader fetches records itself. The {@code kafka-watch}
+ * thread monitors the topic.
  */
 @NullMarked
 package io.heliograph.kafkalog;
