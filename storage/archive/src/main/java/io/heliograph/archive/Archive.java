@@ -24,12 +24,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's archive while it runs: the thread {@code archive} makes the rounds, and on a single
- * server {@code log-shipper} ships the log. Neither ever holds up ingest or queries. Thread-safe.
+ * Runs a server's archiving. The {@code archive} thread does periodic rounds of work, and on a
+ * single server the {@code log-shipper} thread uploads the log. Neither blocks ingestion or
+ * queries. Thread-safe.
  */
 public final class Archive implements AutoCloseable {
 
-  /** Leaves as long again for the upload, within the ten seconds that a lost disk may take. */
+  /**
+   * Leaves as much time again for the upload, so that losing the disk loses at most 10 s of data.
+   */
   private static final Duration SHIPPING_INTERVAL = Duration.ofSeconds(4);
 
   private static final Duration STOP_PATIENCE = Duration.ofSeconds(10);
@@ -67,12 +70,13 @@ public final class Archive implements AutoCloseable {
   }
 
   /**
-   * To be called before the log's consumers are started. A directory that has written to this store
-   * with this log makes no request here, so that its server starts while the store is away.
+   * Opens the archive. Must be called before the log's consumers start. Makes no request if the
+   * directory has already used this object store with this log, so that the server can start while
+   * the store is unavailable.
    *
    * @param root the data directory
-   * @throws IOException if the store is away, does not honour create-only writes, or has the
-   *     archive of another log
+   * @throws IOException if the store is unavailable, does not honour create-only writes, or holds
+   *     the archive of another log
    */
   public static Archive open(ObjectStore store, ArchiveConfig config, Path root, IngestLog log)
       throws IOException {
@@ -137,7 +141,7 @@ public final class Archive implements AutoCloseable {
     } while (!stopping.await(config.roundInterval().toMillis(), TimeUnit.MILLISECONDS));
   }
 
-  /** Ships once more when it is stopped, and records that nothing is left. */
+  /** Ships the log periodically. On shutdown, ships the remainder and records a clean stop. */
   private void ship(LogShipper log) throws InterruptedException {
     long intervalNanos = Comparators.min(SHIPPING_INTERVAL, config.roundInterval()).toNanos();
     RunMarks marks = new RunMarks(store, timeline.number());
@@ -162,12 +166,15 @@ public final class Archive implements AutoCloseable {
     return rounds == null ? ArchiveProgress.UNKNOWN : rounds.progress();
   }
 
-  /** Empty on a shared log. */
+  /** The log shipper; empty if the log is shared. */
   public Optional<LogShipper> shipper() {
     return shipper;
   }
 
-  /** Cuts the round that is under way, and ships the rest of the log if the store takes it soon. */
+  /**
+   * Interrupts the round in progress, and ships the rest of the log if the store accepts it in
+   * time.
+   */
   @Override
   public void close() {
     stopping.countDown();

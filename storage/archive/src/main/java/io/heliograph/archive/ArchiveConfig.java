@@ -4,12 +4,12 @@ import com.google.common.collect.Comparators;
 import java.time.Duration;
 
 /**
- * How an archive is kept. Immutable.
+ * An archive's settings. Immutable.
  *
- * @param snapshotInterval from one snapshot to the next; also from one cleaning to the next, but at
- *     most an hour
- * @param restoreWindow how far back snapshots and the shipped log reach
- * @param gracePeriod how long an object stays after nothing needs it any more
+ * @param snapshotInterval time between snapshots; also between garbage collections, which run at
+ *     least hourly
+ * @param restoreWindow how far back snapshots and the shipped log are kept
+ * @param gracePeriod how long an object is kept after it is no longer needed
  */
 public record ArchiveConfig(
     Duration snapshotInterval, Duration restoreWindow, Duration gracePeriod) {
@@ -27,22 +27,25 @@ public record ArchiveConfig(
     }
   }
 
-  /** From one look at the stores to the next. */
+  /** Time between two rounds, each of which checks the stores for work. */
   Duration roundInterval() {
     return Comparators.min(snapshotInterval.dividedBy(4), ROUND_INTERVAL_MAX);
   }
 
-  /** From one comparison with the archive's list to the next, and one cleaning. */
+  /** Time between two runs that list the archive, reconcile with it and collect garbage. */
   Duration upkeepInterval() {
     return Comparators.min(snapshotInterval, UPKEEP_INTERVAL_MAX);
   }
 
-  /** How long a server leaves an upload to the holder of the lease. */
+  /** How long a server waits for the lease holder to make an upload before making it itself. */
   Duration patience() {
     return Comparators.min(snapshotInterval.dividedBy(2), PATIENCE_MAX);
   }
 
-  /** How long a hold counts: for a server that is away, and until the next of one that is not. */
+  /**
+   * How long a hold is valid. Covers a server's downtime, and the time between a running server's
+   * holds.
+   */
   Duration holdTime() {
     return Comparators.max(restoreWindow, upkeepInterval().multipliedBy(3));
   }

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How far a server's data is in the archive. Immutable.
+ * How much of a server's data is in the archive. Immutable.
  *
  * @param units by tenant, then by store
  * @param newestSnapshot when this timeline's newest snapshot was taken
- * @param objects in the archive at the last list, of all servers
- * @param sizeBytes of those
- * @param troubles what fails, by the kind of work
+ * @param objects the number of objects of all servers in the last listing
+ * @param sizeBytes the total size of these objects
+ * @param troubles the current errors, by task
  */
 public record ArchiveProgress(
     Map<String, Map<String, Units>> units,
@@ -27,9 +27,10 @@ public record ArchiveProgress(
   /**
    * The sealed units of a tenant in a store.
    *
-   * @param uploaded including the evicted units
-   * @param heldBack not uploaded, because they have a gap or are damaged
-   * @param oldestWaitingUnixNanos the end of the oldest one that waits; the greatest long if none
+   * @param uploaded the uploaded units, including the evicted ones
+   * @param heldBack the units that are not uploaded because they have a gap or are corrupt
+   * @param oldestWaitingUnixNanos the end time of the oldest unit that awaits upload; the maximum
+   *     long value if there is none
    */
   public record Units(
       Amount uploaded,
@@ -62,7 +63,7 @@ public record ArchiveProgress(
     }
   }
 
-  /** Some units. */
+  /** A number of units and their total size. */
   public record Amount(int count, long sizeBytes) {
 
     static final Amount NONE = new Amount(0, 0);

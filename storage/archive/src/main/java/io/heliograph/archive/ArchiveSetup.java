@@ -18,11 +18,11 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * What all parts of a server's archive work with.
+ * The dependencies that all parts of a server's archive share.
  *
  * @param writer the ID of this process
  * @param clock for the ages of data and snapshots
- * @param nanoTime for waiting
+ * @param nanoTime monotonic clock for timeouts and intervals
  */
 record ArchiveSetup(
     ObjectStore store,
@@ -33,10 +33,10 @@ record ArchiveSetup(
     InstantSource clock,
     LongSupplier nanoTime) {
 
-  /** For files on their way, in the data directory. */
+  /** The directory for temporary files, inside the data directory. */
   static final String SCRATCH = "archiving";
 
-  /** Makes an empty directory, in the place of the one before. */
+  /** Creates an empty scratch directory, replacing the previous one. */
   Path scratch() throws IOException {
     deleteScratch();
     return Files.createDirectories(server.root().resolve(SCRATCH));
@@ -50,12 +50,12 @@ record ArchiveSetup(
     return nanoTime.getAsLong();
   }
 
-  /** The time at which objects expire and units are evicted. */
+  /** The current time for expiring objects and evicting units. */
   Instant trustedTime() {
     return server.trustedTime(clock);
   }
 
-  /** Whether a snapshot was named by a clock that was ahead. */
+  /** Whether a snapshot's key was derived from a clock that was ahead. */
   boolean isFromTheFuture(ArchiveKeys.Snapshot snapshot) {
     return snapshot.epochSecond() > clock.instant().plus(config.patience()).getEpochSecond();
   }
@@ -64,18 +64,19 @@ record ArchiveSetup(
     return nowNanos() - sinceNanos >= time.toNanos();
   }
 
-  /** The gaps of a store that another server may not have. */
+  /** A store's gaps that other servers may not share. */
   Stream<LogEntry.Gap> ownGaps(ArchivedStore archived) {
     return archived.gaps().get().stream()
         .filter(gap -> gap.toOffset() > timeline.restoredBelowOffset());
   }
 
   /**
-   * Commits data that was just written, unless another server was first; then the data is deleted.
+   * Commits data that was just written. If another server committed first, deletes the data.
    *
-   * @param writtenNanos when the data was whole. From then on it is an orphan, which cleaning may
-   *     take after the grace period: a server that was paused so long must not commit it
-   * @return the commit that counts
+   * @param writtenNanos when the upload finished. Uncommitted data is an orphan that garbage
+   *     collection may delete after the grace period, so a server that was paused for long must not
+   *     commit it
+   * @return the winning commit
    */
   byte[] commit(String dataKey, long writtenNanos, byte[] commit) throws IOException {
     if (hasPassed(config.gracePeriod().dividedBy(2), writtenNanos)) {

@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Reads every object of an archive that is committed, and names what is damaged or missing. Changes
- * nothing; servers may go on writing. Confined to one thread.
+ * Reads every committed object of an archive and reports corrupt or missing ones. Read-only;
+ * servers may continue writing. Confined to one thread.
  */
 public final class ArchiveVerifier {
 
@@ -33,7 +33,7 @@ public final class ArchiveVerifier {
   private int units;
   private int snapshots;
 
-  /** What was read. */
+  /** The numbers of units, snapshots and frames that were read. */
   public record Counts(int units, int snapshots, long frames) {}
 
   private interface Reading {
@@ -46,9 +46,9 @@ public final class ArchiveVerifier {
   }
 
   /**
-   * @param needed keys of objects that stubs name, each with the name of its stub
-   * @param damage takes a line for each damage
-   * @throws IOException if the store does not answer
+   * @param needed the object keys that stubs refer to, each with the name of its stub
+   * @param damage receives one line per finding
+   * @throws IOException if the store does not respond
    */
   public static Counts verify(
       ObjectStore store, Map<String, String> needed, Consumer<String> damage) throws IOException {
@@ -80,7 +80,7 @@ public final class ArchiveVerifier {
     } catch (CorruptFileException | UnknownVersionException e) {
       damage.accept(String.valueOf(e.getMessage()));
     } catch (NoSuchFileException | EOFException e) {
-      // Unless it was cleaned away since the list.
+      // Not an error if the object was garbage-collected after the listing.
       if (store.get(key).isPresent()) {
         damage.accept("object " + key + " needs one that is missing or short: " + e.getMessage());
       }

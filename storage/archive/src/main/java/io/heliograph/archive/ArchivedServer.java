@@ -23,10 +23,16 @@ public interface ArchivedServer {
   /** Whether other servers may have the same log. */
   boolean isShared();
 
-  /** Whether it is the one server that cleans, and that uploads without waiting for another. */
+  /**
+   * Whether this server holds the lease: it collects garbage, and uploads without waiting for
+   * others.
+   */
   boolean holdsLease();
 
-  /** Whether its stores are about as far as the log. One that is not may have deleted rows. */
+  /**
+   * Whether its stores have nearly caught up with the log. A lagging store may still have deleted
+   * rows.
+   */
   boolean isCurrent();
 
   /** The time at which ages are measured: the clock's, unless that may be ahead. */

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 /**
  * A store whose sealed units are archived.
  *
- * @param name of its directory
- * @param gaps the frames that it lacks; asked by any thread
- * @param localRetention how long a unit that is uploaded stays on the local disk too
+ * @param name the name of the store's directory
+ * @param gaps supplies the store's gaps; called from any thread
+ * @param localRetention the age up to which an uploaded unit also stays on the local disk
  */
 public record ArchivedStore(
     String name, SealedStore units, Supplier<List<LogEntry.Gap>> gaps, Duration localRetention) {}

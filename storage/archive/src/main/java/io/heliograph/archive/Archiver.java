@@ -16,9 +16,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * All that a server writes to its archive but the log, in rounds. A round may be cut anywhere, by a
- * crash too: each goes on from what the stores and the archive have. Confined to one thread, but
- * for {@link #progress}.
+ * Performs all of a server's archive writes except log shipping, in rounds. A round may be
+ * interrupted at any point, even by a crash, because each round starts from the current state of
+ * the stores and the archive. Confined to one thread, except for {@link #progress}.
  */
 final class Archiver {
 
@@ -30,7 +30,7 @@ final class Archiver {
   private final SnapshotUploads snapshots;
   private final Cleaner cleaner;
 
-  /** When the archive was last compared with the stores; empty if that is due in any case. */
+  /** When the archive was last reconciled with the stores; empty before the first time. */
   private OptionalLong upkeepNanos = OptionalLong.empty();
 
   private Optional<String> holdKey = Optional.empty();
@@ -40,7 +40,8 @@ final class Archiver {
   private volatile ArchiveProgress progress = ArchiveProgress.UNKNOWN;
 
   /**
-   * @param logWholeFromOffset from where the shipped log has no gap; 0 if none is shipped
+   * @param logWholeFromOffset the offset from which the shipped log has no gap; 0 if no log is
+   *     shipped
    */
   Archiver(ArchiveSetup setup, Troubles troubles, LongSupplier logWholeFromOffset) {
     this.setup = setup;
@@ -52,7 +53,9 @@ final class Archiver {
     this.cleaner = new Cleaner(setup);
   }
 
-  /** Runs the steps that are due. A failure is in the status, and blocks only dependent steps. */
+  /**
+   * Runs the steps that are due. A failure appears in the status, and blocks only dependent steps.
+   */
   void round() throws InterruptedException {
     boolean isUpkeepDue =
         upkeepNanos.isEmpty()
@@ -69,7 +72,7 @@ final class Archiver {
   }
 
   private void upload() throws IOException, InterruptedException {
-    // A snapshot has the bytes of all units that are not uploaded.
+    // Upload units first, because a snapshot includes the bytes of all units not yet uploaded.
     if (uploads.upload() && !snapshots.isPaused()) {
       troubles.attempt("snapshot", snapshots::uploadIfDue);
     }
@@ -126,7 +129,7 @@ final class Archiver {
     progress = new ArchiveProgress(units, snapshots.newest(), objects, sizeBytes, Map.of());
   }
 
-  /** As of the last round, with the troubles of now. Any thread. */
+  /** The progress as of the last round, with the current errors. Thread-safe. */
   ArchiveProgress progress() {
     ArchiveProgress last = progress;
     return new ArchiveProgress(

@@ -24,10 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the objects that nothing has needed for the grace period. Needed are the snapshots of the
- * restore window with their units and their log, and the units in each server's hold. So retention
- * and deletions reach the archive without a rule of their own, and a server that is late, or has
- * other settings, takes nothing from another.
+ * The garbage collector: deletes objects that have been unneeded for the grace period. The needed
+ * objects are the snapshots in the restore window with their units and log, and the units in each
+ * server's hold. Retention and deletions therefore reach the archive without separate rules, and a
+ * server that lags or has different settings never deletes another server's data.
  *
  * <p>Confined to the archive's thread.
  */
@@ -38,7 +38,7 @@ final class Cleaner {
   private final ArchiveSetup setup;
   private final ObjectStore store;
 
-  /** Since when each object has been found unneeded, in every cleaning. */
+  /** For each object, the time since which every run has found it unneeded. */
   private final Map<String, Long> unneededNanos = new HashMap<>();
 
   Cleaner(ArchiveSetup setup) {
@@ -47,9 +47,9 @@ final class Cleaner {
   }
 
   /**
-   * Deletes nothing if a snapshot or hold can't be read.
+   * Collects garbage. Deletes nothing if a snapshot or hold cannot be read.
    *
-   * @param listed all objects, listed before {@code own} was asked for
+   * @param listed all objects, listed before {@code own} was determined
    * @param own the keys of this server's units
    */
   void clean(List<StoredObject> listed, Set<String> own) throws IOException {
@@ -65,7 +65,7 @@ final class Cleaner {
             .filter(key ->
                 setup.hasPassed(
                     setup.config().gracePeriod(), requireNonNull(unneededNanos.get(key))))
-            // No commit is ever without its data.
+            // Delete commits first, so that no commit exists without its data.
             .sorted(Comparator.comparing(key -> !ArchiveKeys.isCommit(key)))
             .toList();
     long startNanos = setup.nowNanos();
@@ -95,7 +95,7 @@ final class Cleaner {
       if (!setup.isFromTheFuture(snapshot)) {
         endOffsets.merge(snapshot.timeline(), commit.endOffset(), Math::max);
       } else if (commit.endOffset() <= endOffsets.getOrDefault(snapshot.timeline(), -1L)) {
-        // A later one has replaced it, and its name would keep it in the window.
+        // A later snapshot has replaced this one, whose future time would keep it in the window.
         continue;
       }
       needed.addAll(commit.keys());
@@ -119,7 +119,7 @@ final class Cleaner {
     return unneeded;
   }
 
-  /** A hold that is gone has a successor beside it, which is not in the list. */
+  /** Reads a hold. If it was deleted after the listing, reads the newer hold that replaced it. */
   private Set<String> held(String key) throws IOException {
     Optional<byte[]> bytes = store.get(key);
     if (bytes.isPresent()) {
@@ -129,14 +129,16 @@ final class Cleaner {
     return successors.isEmpty() ? Set.of() : held(successors.getLast().key());
   }
 
-  /** Objects of kinds that this version does not know stay. */
+  /** Whether an object is subject to garbage collection. Objects of unknown kinds are kept. */
   private static boolean isSwept(String key) {
     return ArchiveKeys.asUnit(key).isPresent()
         || ArchiveKeys.asSnapshot(key).isPresent()
         || key.startsWith(CreateOnlyCheck.PREFIX);
   }
 
-  /** Those from which each time in the window can be restored: also the last one before it. */
+  /**
+   * The snapshots needed to restore to any time in the window, including the last one before it.
+   */
   private List<ArchiveKeys.Snapshot> inWindow(List<ArchiveKeys.Snapshot> oldestFirst) {
     // A snapshot is taken up to an interval after the time in its key.
     long start =

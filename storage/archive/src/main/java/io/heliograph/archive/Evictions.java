@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes units off the local disk once they are old and in the archive. Confined to the archive's
- * thread.
+ * Removes units from the local disk once they are old enough and archived. Confined to the
+ * archive's thread.
  */
 final class Evictions {
 
@@ -33,7 +33,9 @@ final class Evictions {
   private final ArchiveSetup setup;
   private final UnitCatalog catalog;
 
-  /** Keys of data that was read and found sound, for a store that was busy then. */
+  /**
+   * Keys of objects that are already verified, so that a retry for a busy store need not read them.
+   */
   private final Set<String> verified = new HashSet<>();
 
   Evictions(ArchiveSetup setup, UnitCatalog catalog) {
@@ -42,9 +44,9 @@ final class Evictions {
   }
 
   /**
-   * Evicts what is due, the oldest first, for a while.
+   * Evicts the units that are due, oldest first, for a limited time.
    *
-   * @param held the keys that this server has asked the cleaning to spare
+   * @param held the keys in this server's hold, which garbage collection keeps
    */
   void evict(Set<String> held) throws IOException, InterruptedException {
     long startNanos = setup.nowNanos();
@@ -70,7 +72,7 @@ final class Evictions {
         && catalog.object(local).filter(object -> held.contains(object.key())).isPresent();
   }
 
-  /** The local copy may be the last sound one, so all of the object is read first. */
+  /** Verifies the whole object first, because the local copy may be the last intact one. */
   private void evict(LocalUnit local, RemoteObject object)
       throws IOException, InterruptedException {
     Path summary;
@@ -100,11 +102,11 @@ final class Evictions {
   }
 
   /**
-   * Points stubs whose object is gone to one that is there. A server that was away for long finds
-   * that deletions have replaced them.
+   * Repoints stubs whose object no longer exists to the unit's latest revision. This is needed when
+   * deletions replaced the objects while the server was down.
    *
    * @param listed the keys of the archive
-   * @return the keys of objects that are gone without a successor
+   * @return the keys of missing objects that have no replacement
    */
   List<String> mend(List<LocalUnit> units, Set<String> listed)
       throws IOException, InterruptedException {

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A unit as this server has it. Immutable.
+ * A unit in one of this server's stores. Immutable.
  *
- * @param commitKey under which it is uploaded in this timeline
+ * @param commitKey the key of its commit in this timeline
  */
 record LocalUnit(ArchivedStore store, SealedUnit unit, String commitKey) {
 
-  /** The sealed units of all stores, now. */
+  /** The current sealed units of all stores. */
   static List<LocalUnit> all(ArchiveSetup setup) {
     List<LocalUnit> all = new ArrayList<>();
     for (ArchivedStore store : setup.server().stores()) {
@@ -32,14 +32,14 @@ record LocalUnit(ArchivedStore store, SealedUnit unit, String commitKey) {
     return unit.remote().isPresent();
   }
 
-  /** What the keys of all its revisions begin with. */
+  /** The key prefix of all revisions of the unit. */
   String revisions() {
     return commitKey.substring(0, commitKey.lastIndexOf('/') + 1);
   }
 
   /**
-   * Whether frames that belong into it are missing or were set aside; or later ones are missing
-   * that other servers have, and among which a deletion may be.
+   * Whether frames of this unit are missing or dead-lettered, or the store lacks later frames that
+   * other servers have and that may include a deletion.
    */
   boolean hasGap(ArchiveSetup setup) {
     boolean isShared = setup.server().isShared();

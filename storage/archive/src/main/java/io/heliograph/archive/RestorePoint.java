@@ -18,29 +18,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A snapshot that a directory can be filled from. Immutable.
+ * A snapshot from which a directory can be restored. Immutable.
  *
- * @param timeline in which it was taken
- * @param key of its commit
+ * @param timeline the timeline in which it was taken
+ * @param key the key of its commit
  */
 public record RestorePoint(Timeline timeline, String key, SnapshotCommit commit) {
 
   private static final Logger LOG = LoggerFactory.getLogger(RestorePoint.class);
 
-  /** Fills a directory, or says that this snapshot won't do. */
+  /** Restores a directory from a snapshot, or throws if the snapshot is unusable. */
   public interface Use<T> {
 
     /**
-     * @throws CorruptFileException or a {@link NoSuchFileException} if the snapshot is damaged
+     * @throws CorruptFileException or a {@link NoSuchFileException} if the snapshot is corrupt
      */
     T apply(RestorePoint point) throws IOException, InterruptedException;
   }
 
   /**
-   * Uses the newest snapshot that was taken by a time, or the one before it if it is damaged.
+   * Uses the newest snapshot taken at or before a time, falling back to older ones if it is
+   * corrupt.
    *
-   * @param isWanted of the timelines
-   * @return empty if there is no sound one
+   * @param isWanted selects the timelines to search
+   * @return empty if there is no intact snapshot
    */
   public static <T> Optional<T> useNewest(
       ObjectStore store, Predicate<Timeline> isWanted, long untilUnixNanos, Use<T> use)
@@ -95,7 +96,7 @@ public record RestorePoint(Timeline timeline, String key, SnapshotCommit commit)
       try {
         return SnapshotCommit.read(store, name.key()).map(SnapshotCommit::endOffset).orElse(0L);
       } catch (CorruptFileException e) {
-        // No restore uses it.
+        // Skip the corrupt snapshot, as a restore would.
       }
     }
     return 0;

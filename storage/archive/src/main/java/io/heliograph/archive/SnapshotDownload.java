@@ -29,8 +29,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Makes the files of a snapshot in an empty directory. Of the units that the archive has it makes
- * stubs, so its time follows what was not sealed, and not the length of the history.
+ * Restores a snapshot's files into an empty directory. Archived units become stubs, so the duration
+ * depends on the amount of unsealed data and not on the length of the history.
  */
 public final class SnapshotDownload {
 
@@ -40,7 +40,7 @@ public final class SnapshotDownload {
   private final Map<String, UnitFormat> formats;
 
   /**
-   * @param formats by the names of the stores
+   * @param formats the unit formats, by store name
    */
   public SnapshotDownload(ObjectStore store, Map<String, UnitFormat> formats) {
     this.store = store;
@@ -48,9 +48,9 @@ public final class SnapshotDownload {
   }
 
   /**
-   * Forces the files, but not the directories.
+   * Restores the snapshot. Fsyncs the files but not the directories.
    *
-   * @throws CorruptFileException or a {@link NoSuchFileException} if the snapshot is damaged
+   * @throws CorruptFileException or a {@link NoSuchFileException} if the snapshot is corrupt
    */
   public void into(Path directory, SnapshotCommit commit) throws IOException, InterruptedException {
     long free = Files.getFileStore(directory).getUsableSpace();

@@ -17,17 +17,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A snapshot, divided into the units that the archive has and the files that it has not.
+ * A snapshot, divided into the units that are already archived and the remaining files.
  *
- * @param list with one entry in the place of the files of each such unit
- * @param content the other files
- * @param held objects of units that came or went while the snapshot was taken; it may have stubs of
- *     them among its files
+ * @param list the snapshot's entries, with one entry in place of each archived unit's files
+ * @param content the remaining files
+ * @param held objects of units that were added or removed while the snapshot was taken; its files
+ *     may include their stubs
  */
 record SnapshotParts(
     SnapshotList list, Map<String, RemoteObject> units, JoinedContent content, Set<String> held) {
 
-  /** A unit that the stores had both before and after the snapshot is in it as it is. */
+  /**
+   * Divides a snapshot. A unit that existed both before and after it is in the snapshot unchanged.
+   */
   static SnapshotParts of(
       ArchiveSetup setup,
       UnitCatalog catalog,

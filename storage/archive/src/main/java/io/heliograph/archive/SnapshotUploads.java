@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uploads a snapshot of the stores in each interval, unless another server has. Confined to the
- * archive's thread, but for {@link #newest}.
+ * Uploads one snapshot of the stores per interval, unless another server has done so. Confined to
+ * the archive's thread, except for {@link #newest}.
  */
 final class SnapshotUploads {
 
@@ -32,15 +32,18 @@ final class SnapshotUploads {
   private final LongSupplier logWholeFromOffset;
   private volatile Optional<Newest> newest = Optional.empty();
 
-  /** The last attempt. A pause follows it: each has all stores checkpoint. */
+  /**
+   * The time of the last attempt. Attempts are spaced out, because each makes all stores
+   * checkpoint.
+   */
   private Instant attempted = Instant.EPOCH;
 
   /** The newest snapshot of this timeline. */
   private record Newest(ArchiveKeys.Snapshot name, Instant taken, long neededOffset) {}
 
   /**
-   * @param logWholeFromOffset from where the shipped log has no gap. A snapshot that needs earlier
-   *     frames is followed by another at once
+   * @param logWholeFromOffset the offset from which the shipped log has no gap. If the newest
+   *     snapshot needs earlier frames, another is due immediately
    */
   SnapshotUploads(ArchiveSetup setup, UnitCatalog catalog, LongSupplier logWholeFromOffset) {
     this.setup = setup;
@@ -48,7 +51,7 @@ final class SnapshotUploads {
     this.logWholeFromOffset = logWholeFromOffset;
   }
 
-  /** When the newest one was taken. Any thread. */
+  /** When the newest snapshot was taken. Thread-safe. */
   Optional<Instant> newest() {
     return newest.map(Newest::taken);
   }
@@ -72,7 +75,7 @@ final class SnapshotUploads {
     }
   }
 
-  /** Learns which is the newest, whichever server took it. */
+  /** Finds the newest snapshot of any server. */
   void look() throws IOException {
     ObjectStore store = setup.store();
     List<ArchiveKeys.Snapshot> all =
@@ -87,7 +90,9 @@ final class SnapshotUploads {
     }
   }
 
-  /** One that is damaged is of no use, and is followed by another. */
+  /**
+   * Reads a snapshot's commit. A corrupt one is marked as unusable, so that another becomes due.
+   */
   private Optional<Newest> read(ArchiveKeys.Snapshot name) throws IOException {
     try {
       return SnapshotCommit.read(setup.store(), name.key())
@@ -105,7 +110,7 @@ final class SnapshotUploads {
     return Instant.ofEpochSecond(time.getEpochSecond() / seconds * seconds);
   }
 
-  /** The time that the snapshot which is due has in its key. */
+  /** The time for the key of the snapshot that is due; empty if none is due. */
   private Optional<Instant> due(Instant now) {
     Instant interval = intervalOf(now);
     Optional<Newest> last = newest.filter(known -> !setup.isFromTheFuture(known.name()));
@@ -117,7 +122,7 @@ final class SnapshotUploads {
         .filter(_ -> isOfNoUse && last.get().name().epochSecond() < now.getEpochSecond());
   }
 
-  /** The holder of the lease goes first, and a server that lacks frames last. */
+  /** The delay before uploading: none for the lease holder, and longest for a server with gaps. */
   private Duration waitForOthers() {
     Duration patience = setup.config().patience();
     if (setup.server().stores().stream().flatMap(setup::ownGaps).findAny().isPresent()) {

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Which timeline of an archive a data directory writes to. */
+/** Determines which timeline of an archive a data directory writes to. */
 public final class Timelines {
 
   private Timelines() {}
 
-  /** The archive is not the directory's, or no longer. */
+  /** The archive does not belong to this data directory, or no longer does. */
   public static final class ForeignArchiveException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -26,7 +26,7 @@ public final class Timelines {
     }
   }
 
-  /** The one that the directory has noted for this store and log; known without a request. */
+  /** The timeline that the directory has recorded for this store and log. Makes no request. */
   static Optional<Timeline> noted(ObjectStore store, Path root, UUID incarnation) {
     return ArchiveNote.read(root)
         .filter(note -> note.url().equals(store.url()))
@@ -35,8 +35,9 @@ public final class Timelines {
   }
 
   /**
-   * Joins the newest timeline if it is of this log. Else begins the next, if the archive is empty
-   * or the directory comes from the newest one. Notes it in the directory.
+   * Joins the newest timeline if it belongs to this log. Otherwise starts a new timeline, provided
+   * that the archive is empty or the directory comes from the newest timeline. Records the timeline
+   * in the directory.
    */
   static Timeline enter(ObjectStore store, Path root, UUID incarnation, UUID writer)
       throws IOException {
@@ -67,9 +68,9 @@ public final class Timelines {
   }
 
   /**
-   * Makes sure that a timeline is the newest. That of an archive which was emptied is begun again.
+   * Checks that a timeline is the newest. Recreates it if the archive was emptied.
    *
-   * @throws ForeignArchiveException if another server has gone on with the archive
+   * @throws ForeignArchiveException if another server has taken over the archive
    */
   static void confirm(ObjectStore store, Timeline timeline) throws IOException {
     List<Timeline> all = Timeline.all(store);
@@ -81,7 +82,8 @@ public final class Timelines {
   }
 
   /**
-   * For a server that has no data and no other source of it.
+   * Checks that the store has no archive, for a server that has no data and no other source of
+   * data.
    *
    * @throws ForeignArchiveException if there is an archive
    */

@@ -9,19 +9,22 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What fails, by the kind of work. Logs when a kind begins and ceases to fail. Thread-safe. */
+/**
+ * Tracks the current errors by task. Logs when a task starts failing and when it recovers.
+ * Thread-safe.
+ */
 final class Troubles {
 
   private static final Logger LOG = LoggerFactory.getLogger(Troubles.class);
 
   private final Map<String, String> byKind = new ConcurrentSkipListMap<>();
 
-  /** Work that may fail, and is tried again later. */
+  /** A task that may fail and is retried later. */
   interface Work {
     void run() throws IOException, InterruptedException;
   }
 
-  /** Whether the work was done. */
+  /** Runs a task and returns whether it succeeded. */
   boolean attempt(String kind, Work work) throws InterruptedException {
     try {
       work.run();

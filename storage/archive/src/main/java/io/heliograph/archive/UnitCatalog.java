@@ -16,14 +16,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Which of this server's units are in the archive, as far as it has seen. Changed by the archive's
- * thread, read by any.
+ * Tracks which of this server's units are known to be in the archive. Modified by the archive's
+ * thread; any thread may read it.
  */
 final class UnitCatalog {
 
   private final ObjectStore store;
 
-  /** By the keys of their commits. */
+  /** The uploaded objects, by commit key. */
   private final Map<String, RemoteObject> committed = new ConcurrentHashMap<>();
 
   UnitCatalog(ObjectStore store) {
@@ -47,15 +47,15 @@ final class UnitCatalog {
     committed.put(local.commitKey(), object);
   }
 
-  /** Takes over the commit of a unit, from any server. */
+  /** Adopts a unit's commit, whichever server wrote it. */
   void adopt(LocalUnit local) throws IOException {
     UnitCommit.read(store, local.commitKey()).ifPresent(commit -> add(local, commit.object()));
   }
 
-  /** Gives up an upload that is gone or damaged, so that the unit can be uploaded again. */
+  /** Deletes a missing or corrupt upload's objects, so that the unit can be uploaded again. */
   void withdraw(LocalUnit local, RemoteObject object) throws IOException {
     committed.remove(local.commitKey());
-    // Another server may have done so already, and committed a sound one.
+    // Another server may already have done so and committed an intact upload.
     if (UnitCommit.read(store, local.commitKey())
         .filter(commit -> commit.object().equals(object))
         .isPresent()) {
@@ -65,7 +65,7 @@ final class UnitCatalog {
   }
 
   /**
-   * Learns of other servers' uploads, and of objects that are gone.
+   * Updates the catalog with other servers' uploads and with deleted objects.
    *
    * @param listed the keys of the archive
    */
@@ -88,7 +88,7 @@ final class UnitCatalog {
 
   private void requireData(LocalUnit local, Set<String> listed) throws IOException {
     Optional<RemoteObject> object = object(local);
-    // The list is older than the commit that was just read.
+    // Check again, because the listing is older than the commit that was just read.
     if (object.isPresent()
         && !listed.contains(object.get().key())
         && store.list(object.get().key()).isEmpty()) {

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uploads the sealed units that no server has uploaded. Confined to the archive's thread, but for
- * {@link #isHeldBack}.
+ * Uploads the sealed units that no server has uploaded. Confined to the archive's thread, except
+ * for {@link #isHeldBack}.
  */
 final class UnitUploads {
 
@@ -45,15 +45,17 @@ final class UnitUploads {
     this.catalog = catalog;
   }
 
-  /** Whether a unit lacks something, which other servers must not come to lack by it. */
+  /**
+   * Whether a unit is incomplete or corrupt. Uploading it would spread the loss to other servers.
+   */
   boolean isHeldBack(LocalUnit local) {
     return local.hasGap(setup) || damaged.contains(local.commitKey());
   }
 
   /**
-   * Uploads what is due, for about as long as it may take before other work has to be done.
+   * Uploads the units that are due, and stops early when other periodic work is due.
    *
-   * @return whether that was all
+   * @return whether all due units were processed
    */
   boolean upload() throws IOException {
     long startNanos = setup.nowNanos();
@@ -80,7 +82,7 @@ final class UnitUploads {
           .sorted(Comparator.comparingLong(local -> local.unit().lastUnixNanos()))
           .toList();
     }
-    // Each in an order of its own: servers that share a backlog seldom upload the same unit.
+    // Each server uses its own order, so servers that share a backlog rarely upload the same unit.
     HashFunction order = Hashing.murmur3_32_fixed(setup.writer().hashCode());
     return waiting.values().stream()
         .filter(local ->
@@ -98,7 +100,7 @@ final class UnitUploads {
     } else if (latest > local.unit().items()) {
       write(local);
     }
-    // Else this server has still to carry out a deletion: its rows must not come back.
+    // Otherwise this server has a deletion pending, and must not upload the deleted rows again.
   }
 
   private void write(LocalUnit local) throws IOException {

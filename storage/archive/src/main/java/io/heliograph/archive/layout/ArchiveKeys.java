@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where the objects are. All but the first kind are below the number of a timeline.
+ * The keys of an archive's objects. All except the first kind start with a timeline's number.
  *
  * <pre>
  * timelines/T
@@ -38,15 +38,15 @@ public final class ArchiveKeys {
   private static final Pattern HOLD = Pattern.compile("\\d{1,9}/holds/[^/]+/" + NUMBER);
   private static final Pattern WRITE = Pattern.compile("\\.[^./]+\\.data$");
 
-  /** Capitals too: a directory may be on a file system that takes them for small letters. */
+  /** Also escapes upper case, because a directory may be on a case-insensitive file system. */
   private static final Pattern ESCAPED = Pattern.compile("[^a-z0-9_-]");
 
   private ArchiveKeys() {}
 
-  /** What the key of a unit's commit or data tells. */
+  /** The parsed key of a unit's commit or data. */
   public record Unit(String key, long endOffset, long items) {}
 
-  /** What the key of a snapshot's commit or data tells. Sorted from the oldest to the newest. */
+  /** The parsed key of a snapshot's commit or data. Keys sort from oldest to newest. */
   public record Snapshot(String key, int timeline, long epochSecond) {}
 
   public static String timeline(int number) {
@@ -62,7 +62,7 @@ public final class ArchiveKeys {
     return padded(timeline, 6) + "/units/";
   }
 
-  /** What the keys of all revisions of a unit begin with. */
+  /** The key prefix of all revisions of a unit. */
   public static String revisions(int timeline, String store, SealedUnit unit) {
     String tenant =
         ESCAPED
@@ -121,7 +121,7 @@ public final class ArchiveKeys {
     return match(HOLD, key).map(found -> Instant.ofEpochSecond(Long.parseLong(found.group(1))));
   }
 
-  /** What the keys of a timeline's shipped log begin with. */
+  /** The key prefix of a timeline's shipped log. */
   public static String log(int timeline) {
     return padded(timeline, 6) + "/log/";
   }
@@ -135,12 +135,12 @@ public final class ArchiveKeys {
     return key.endsWith(COMMIT);
   }
 
-  /** A key for the data of a commit that no other write has. */
+  /** Returns a key for a commit's data that is unique to one write. */
   public static String data(String commit, UUID write) {
     return commit.substring(0, commit.length() - COMMIT.length()) + "." + write + DATA;
   }
 
-  /** The commit that data was written for. */
+  /** Returns the commit key that belongs to a data key. */
   public static String commitOf(String data) {
     return WRITE.matcher(data).replaceFirst(COMMIT);
   }

@@ -6,10 +6,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What a data directory notes of its archive, in the file {@value #FILE_NAME}. Immutable.
+ * A data directory's record of its archive, in the file {@value #FILE_NAME}. Immutable.
  *
- * @param url of the object store
- * @param timeline that it writes to; after a restore, the one that it is to succeed
+ * @param url the object store's URL
+ * @param timeline the timeline that the directory writes to; after a restore, the one that its new
+ *     timeline will follow
  */
 public record ArchiveNote(String url, Timeline timeline) {
 

@@ -9,7 +9,10 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
-/** Bytes of an object that are read in order and then compared with a checksum. One thread. */
+/**
+ * Reads a byte range of an object sequentially and then verifies its checksum. Confined to one
+ * thread.
+ */
 public final class CheckedRange implements AutoCloseable {
 
   private static final int BUFFER_BYTES = 128 << 10;
@@ -47,7 +50,7 @@ public final class CheckedRange implements AutoCloseable {
   }
 
   /**
-   * @throws CorruptFileException if what was read has another checksum
+   * @throws CorruptFileException if the bytes read do not match the checksum
    */
   public void check(int expected) {
     if ((int) crc.getValue() != expected) {

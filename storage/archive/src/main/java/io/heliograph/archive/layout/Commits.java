@@ -4,7 +4,7 @@ import io.heliograph.objectstore.ObjectStore;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The create-only write by which one of several servers is first. */
+/** The create-only write that decides which of several servers commits. */
 public final class Commits {
 
   private static final int ATTEMPTS = 3;
@@ -12,12 +12,13 @@ public final class Commits {
   private Commits() {}
 
   /**
-   * Creates an object unless another writer has. A refusal says nothing of who that was: it may be
-   * an earlier request of ours whose answer was lost. So whatever is not a success is read.
+   * Creates an object unless it exists. A rejection does not identify the winner, which may be our
+   * own earlier request whose response was lost. The object is therefore read after every
+   * unsuccessful attempt.
    *
-   * @param bytes have the ID of their writer
-   * @return what the key has now
-   * @throws IOException if that is not known; a request may still create the object
+   * @param bytes the content, which includes the writer's ID
+   * @return the object's current content
+   * @throws IOException if the content is unknown; a pending request may still create the object
    */
   public static byte[] create(ObjectStore store, String key, byte[] bytes) throws IOException {
     IOException failure = new IOException("object " + key + " is neither created nor found");

@@ -6,7 +6,7 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.remote.RemoteObject;
 
-/** Fields that several kinds of objects have. */
+/** Encodes and decodes the fields that several kinds of objects share. */
 final class Fields {
 
   private static final int TEXT_BYTES_MAX = 4_096;

@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** The list of the units that a server has, by which it keeps them from being cleaned away. */
+/** A server's list of its units, which protects them from garbage collection. */
 public final class Hold {
 
   private static final CheckedFile FORM = new CheckedFile("HGHO", 1);
 
   private Hold() {}
 
-  /** Of the keys of their data. */
+  /** Encodes a hold from the keys of the units' data. */
   public static byte[] encode(Set<String> keys) {
     ByteOutput out = new ByteOutput(4_096);
     encode(keys, out);

@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/** Files one after the other, as the content of one object. Thread-safe if the parts are. */
+/** Concatenates files into the content of one object. Thread-safe if the parts are. */
 public final class JoinedContent implements Content {
 
   private static final int CHUNK_BYTES = 256 << 10;
 
-  /** Reads all of a range, which has at most some hundred KiB. */
+  /** Reads a complete range of at most a few hundred KiB. */
   public interface Reader {
     byte[] read(long position, int length) throws IOException;
   }
@@ -65,7 +65,7 @@ public final class JoinedContent implements Content {
     return sizeBytes;
   }
 
-  /** Reads everything for its CRC32C. */
+  /** Reads the whole content and returns its CRC32C. */
   public int crc() throws IOException {
     CRC32C crc = new CRC32C();
     try (InputStream in = open(0, sizeBytes)) {

@@ -23,12 +23,12 @@ import java.util.UUID;
  *
  * @param writer the server that took it
  * @param takenUnixNanos no frame in it was received later
- * @param endOffset no frame in it has this offset or a greater one
- * @param list its files. Those in {@code units} are stubs to be made; the bytes of the others are
- *     in {@code data}, in this order
- * @param units by their names in the list
+ * @param endOffset all frames in it have lower offsets
+ * @param list its files. Those in {@code units} are restored as stubs; the bytes of the others are
+ *     in {@code data}, in list order
+ * @param units the archived units, by their names in the list
  * @param dataCrc CRC32C of the data
- * @param held further objects that stubs among its files may name
+ * @param held further objects that stubs among its files may refer to
  */
 public record SnapshotCommit(
     UUID writer,
@@ -47,7 +47,7 @@ public record SnapshotCommit(
     held = ImmutableSet.copyOf(held);
   }
 
-  /** The offset from which it needs the log. */
+  /** The offset from which a restore of this snapshot must replay the log. */
   public long neededOffset() {
     return list.offsets().values().stream().min(Long::compare).orElse(0L);
   }

@@ -12,20 +12,20 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The stretch of an archive's history in which its servers have one log. A restore begins the next
- * one, and so does a change to another log. Immutable.
+ * The period of an archive's history during which its servers use one log. A restore or a change to
+ * another log starts a new timeline. Immutable.
  *
- * @param number from 1
- * @param incarnation of that log
- * @param writer the server that began it
- * @param restoredBelowOffset frames that are missing below this offset went with a restore, so that
- *     no server has them; 0 if there never was one
+ * @param number the timeline's number, starting at 1
+ * @param incarnation the identity of that log
+ * @param writer the server that started the timeline
+ * @param restoredBelowOffset frames missing below this offset were lost in a restore, so no server
+ *     has them; 0 if there was no restore
  */
 public record Timeline(int number, UUID incarnation, UUID writer, long restoredBelowOffset) {
 
   private static final CheckedFile FORM = new CheckedFile("HGTL", 1);
 
-  /** The same for a directory that was restored from it, and goes on at an offset. */
+  /** Returns this timeline for a directory that was restored from it and continues at an offset. */
   public Timeline restoredBelow(long offset) {
     return new Timeline(number, incarnation, writer, offset);
   }

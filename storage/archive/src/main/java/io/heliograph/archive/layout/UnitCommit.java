@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Says which upload of a unit counts. Immutable.
+ * Identifies the valid upload of a unit. Immutable.
  *
- * @param writer the server that made it
- * @param revision the unit's rows or points, which each deletion lowers
+ * @param writer the server that uploaded it
+ * @param revision the unit's number of rows or points, which each deletion lowers
  */
 public record UnitCommit(UUID writer, long revision, RemoteObject object) {
 

@@ -55,10 +55,11 @@ public final class UnitObject {
   }
 
   /**
-   * Downloads the summary. After an exception what {@code target} was given is of no use.
+   * Downloads the summary. After an exception, the bytes written to {@code target} must be
+   * discarded.
    *
-   * @throws java.nio.file.NoSuchFileException if the object is gone
-   * @throws CorruptFileException if it is damaged
+   * @throws java.nio.file.NoSuchFileException if the object does not exist
+   * @throws CorruptFileException if the object is corrupt
    */
   public static void readSummary(ObjectStore store, RemoteObject object, OutputStream target)
       throws IOException {

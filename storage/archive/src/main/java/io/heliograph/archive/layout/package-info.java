@@ -1,9 +1,10 @@
 /**
- * The objects of an archive: their keys, their bytes, and the create-only write that commits one.
+ * The objects of an archive: their keys, their formats, and the create-only write that commits
+ * them.
  *
- * <p>Start with {@link io.heliograph.archive.layout.ArchiveKeys}. Bytes that are damaged or of an
- * unknown version are a {@link io.heliograph.storage.file.StorageException} that names the key.
- * Nothing here has state or a thread.
+ * <p>Start with {@link io.heliograph.archive.layout.ArchiveKeys}. Corrupt bytes or an unknown
+ * version cause a {@link io.heliograph.storage.file.StorageException} that names the key. This
+ * package has no shared mutable state and no threads.
  */
 @NullMarked
 package io.heliograph.archive.layout;

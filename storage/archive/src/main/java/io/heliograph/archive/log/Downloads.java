@@ -18,13 +18,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Objects in local files, shared by the readers of a log. A file stays until every reader is past
- * it, so each object is downloaded once. Who is ahead waits while the files take the whole budget;
- * the last reader never does. Thread-safe.
+ * Downloads objects to local files that all readers of a log share. A file is kept until every
+ * reader has passed it, so each object is downloaded once. While the files use the whole budget,
+ * readers that are ahead wait; the slowest reader never does. Thread-safe.
  */
 final class Downloads implements AutoCloseable {
 
-  /** No object counts for less than this part of the budget, so that files are few. */
+  /**
+   * Each object counts as at least this fraction of the budget, which limits the number of files.
+   */
   private static final int FILES_MAX = 1024;
 
   /** One reader's claim on the objects that it has not passed. Guarded by {@link #lock}. */
@@ -39,7 +41,7 @@ final class Downloads implements AutoCloseable {
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("log-download").factory());
 
-  /** Guards all below, and is notified of each change. */
+  /** Guards all fields below, and is notified on each change. */
   private final Object lock = new Object();
 
   private final Map<Claim, Long> claimedOffsets = new HashMap<>();
@@ -48,8 +50,8 @@ final class Downloads implements AutoCloseable {
   private long nextFile;
 
   /**
-   * @param directory owned from here on
-   * @param firstPause after a failed attempt; doubles with each
+   * @param directory the download directory, which this object now owns
+   * @param firstPause the backoff after the first failed attempt; doubles with each attempt
    */
   Downloads(ObjectStore store, Path directory, long budgetBytes, Duration firstPause) {
     this.store = store;
@@ -58,7 +60,7 @@ final class Downloads implements AutoCloseable {
     this.firstPause = firstPause;
   }
 
-  /** The reader needs no object that ends at or before the offset any more. */
+  /** Records that the reader no longer needs objects that end at or before the offset. */
   void claim(Claim claim, long offset) {
     synchronized (lock) {
       claimedOffsets.put(claim, offset);
@@ -74,11 +76,11 @@ final class Downloads implements AutoCloseable {
   }
 
   /**
-   * The object's file, which stays until the claim is moved past it.
+   * Returns the object's file, which is kept until the claim moves past it.
    *
-   * @param following downloaded too, as far as there is room
-   * @return null if the wait was ended before: by the deadline, {@link #wakeUp} or an interrupt
-   * @throws IOException if all attempts have failed; the next call begins again
+   * @param following objects to prefetch, as far as the budget allows
+   * @return null if the deadline, {@link #wakeUp} or an interrupt ended the wait
+   * @throws IOException if all attempts have failed; the next call starts over
    */
   @Nullable Path file(
       Claim claim, ShippedObject object, List<ShippedObject> following, long deadlineNanos)
@@ -101,7 +103,9 @@ final class Downloads implements AutoCloseable {
     }
   }
 
-  /** Whether the object is there or on its way. */
+  /**
+   * Starts a download if there is room. Returns whether the object is downloaded or in progress.
+   */
   private boolean begin(ShippedObject object, boolean mustHaveRoom) throws IOException {
     if (threads.isShutdown()) {
       throw new IOException("shipped log: closed (expected: open)");
@@ -167,7 +171,7 @@ final class Downloads implements AutoCloseable {
     }
   }
 
-  /** Waits for a change; false if the reader is not to wait any longer. */
+  /** Waits for a change; returns false if the reader should stop waiting. */
   private boolean await(Claim claim, long deadlineNanos) {
     long leftNanos = deadlineNanos - System.nanoTime();
     if (claim.isWokenUp || leftNanos <= 0) {
@@ -183,7 +187,7 @@ final class Downloads implements AutoCloseable {
     }
   }
 
-  /** Ends the reader's present wait, or else its next one. */
+  /** Ends the reader's current wait, or else its next one. */
   void wakeUp(Claim claim) {
     synchronized (lock) {
       claim.isWokenUp = true;
@@ -191,7 +195,7 @@ final class Downloads implements AutoCloseable {
     }
   }
 
-  /** Ends the downloads and deletes the directory. Idempotent. */
+  /** Cancels the downloads and deletes the directory. Idempotent. */
   @Override
   public void close() throws IOException {
     synchronized (lock) {

@@ -18,18 +18,22 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * Copies the durable frames of a local log to an object store, and has the log keep them until
- * then. It has no thread. {@link #ship} is confined to one thread; any may call the other methods.
+ * Copies the durable frames of a local log to an object store, and makes the log retain them until
+ * then. It has no thread of its own. {@link #ship} is confined to one thread; the other methods are
+ * thread-safe.
  */
 public final class LogShipper {
 
-  /** Large enough that requests cost little, small enough that a backlog makes several. */
+  /**
+   * Large enough to keep request costs low, small enough that a backlog is split into several
+   * objects.
+   */
   private static final long OBJECT_BYTES_MAX = 8 << 20;
 
-  /** Objects that are uploaded at once. */
+  /** The number of concurrent uploads. */
   private static final int STREAMS = 8;
 
-  /** How long time frames may wait if nothing else does. */
+  /** How long the upload is deferred while only time frames are pending. */
   private static final Duration IDLE_INTERVAL = Duration.ofMinutes(1);
 
   private final ObjectStore store;
@@ -45,10 +49,10 @@ public final class LogShipper {
   private long idleUntilNanos;
 
   /**
-   * Makes no request. To be made before the log's consumers are started: from here on the log keeps
-   * what may not be shipped yet.
+   * Creates a shipper without making a request. Must be called before the log's consumers start,
+   * because from now on the log retains frames that may not have been shipped.
    *
-   * @param prefix of all keys, such as {@code 0001/log/}
+   * @param prefix the prefix of all keys, such as {@code 0001/log/}
    * @param nanoTime monotonic clock
    */
   public LogShipper(ObjectStore store, String prefix, FileIngestLog log, LongSupplier nanoTime) {
@@ -72,10 +76,11 @@ public final class LogShipper {
   }
 
   /**
-   * Uploads the frames that are durable and not shipped; nothing if those are time frames alone,
-   * and the last upload is younger than a minute. May be called after the log was closed.
+   * Uploads the durable frames that are not yet shipped. Does nothing if all are time frames and
+   * the last upload was less than a minute ago. May be called after the log is closed.
    *
-   * @throws IOException if the store or the disk fails; the next call goes on where this one ended
+   * @throws IOException if the store or the disk fails; the next call resumes where this one
+   *     stopped
    */
   public void ship() throws IOException {
     if (!hasPlace) {
@@ -95,9 +100,9 @@ public final class LogShipper {
   }
 
   /**
-   * Uploads all durable frames, time frames too.
+   * Uploads all durable frames, including time frames.
    *
-   * @return whether the store has everything that the log had at the call
+   * @return whether the store has every frame that the log had at the time of the call
    */
   public boolean shipAll() throws IOException {
     long endOffset = log.endOffset(0);
@@ -109,7 +114,7 @@ public final class LogShipper {
   private void findPlace() throws IOException {
     ShippedObjects objects = ShippedObjects.list(store, prefix).of(log.incarnation());
     if (objects.endOffset() > log.endOffset(0)) {
-      // What the store has at these offsets is not what this log will have there.
+      // The store's frames at these offsets differ from those that this log will write.
       wholeFromOffset = objects.endOffset();
       throw new IOException(
           "shipped offset: "
@@ -126,7 +131,7 @@ public final class LogShipper {
     hasPlace = true;
   }
 
-  /** Excerpts without a hole between them, from the first frame on that can be shipped. */
+  /** Returns contiguous excerpts, starting at the first frame that can be shipped. */
   private List<Excerpt> nextWave(long endOffset) throws IOException {
     List<Excerpt> wave = new ArrayList<>();
     Bookmark at = shipped;
@@ -159,26 +164,26 @@ public final class LogShipper {
         && wave.stream().allMatch(Excerpt::isOnlyTime);
   }
 
-  /** Every frame below this offset is shipped or lost; 0 until the store has answered a list. */
+  /** Every frame below this offset is shipped or lost; 0 until the store has been listed. */
   public long shippedOffset() {
     return shipped.offset();
   }
 
   /**
-   * From this offset to {@link #shippedOffset} the store has every frame. A snapshot that needs
-   * earlier ones can't be brought up to date without a gap. Known after the first {@link #ship}
-   * that returned, also of gaps from before a restart.
+   * The store has every frame from this offset to {@link #shippedOffset}. A snapshot that needs
+   * earlier frames cannot be brought up to date without a gap. Valid after the first successful
+   * {@link #ship}, and accounts for gaps from before a restart.
    */
   public long wholeFromOffset() {
     return wholeFromOffset;
   }
 
-  /** When the oldest frame that waits was received, be it a time frame. Reads the disk. */
+  /** The receive time of the oldest unshipped frame, including time frames. Reads the disk. */
   public OptionalLong oldestWaitingUnixNanos() {
     return excerpts.receivedUnixNanos(shipped);
   }
 
-  /** Stored bytes of the frames that wait; of all in the log until the store has answered. */
+  /** The stored size of the unshipped frames; of the whole log until the store has been listed. */
   public long waitingBytes() {
     return excerpts.bytesFrom(shipped);
   }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Repeats a request that only reads, with pauses that double. */
+/** Retries a read-only request with exponential backoff. */
 final class Retries {
 
   static final int ATTEMPTS = 8;
@@ -17,7 +17,7 @@ final class Retries {
   private Retries() {}
 
   /**
-   * @throws IOException of the last attempt; an interrupt makes the present one the last
+   * @throws IOException from the last attempt; an interrupt ends the retries
    */
   static <T> T of(Duration firstPause, Request<T> request) throws IOException {
     for (int attempt = 1; ; attempt++) {

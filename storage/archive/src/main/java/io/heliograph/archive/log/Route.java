@@ -5,21 +5,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reader's way through objects that may overlap, leave holes and be damaged: which to ask for
- * the frame at its offset. Confined to the reader's thread.
+ * Chooses the object from which one reader gets its next frame. Objects may overlap, leave holes or
+ * be corrupt. Confined to the reader's thread.
  */
 final class Route {
 
-  /** Objects that are downloaded ahead of a reader. */
+  /** The number of objects to prefetch for a reader. */
   private static final int AHEAD = 8;
 
-  /** In the order of their first offsets. */
+  /** Sorted by first offset. */
   private final List<ShippedObject> objects;
 
   /** Objects that should have the frame at the offset, but lack it. */
   private final List<ShippedObject> lacking = new ArrayList<>();
 
-  /** The least offset at which one of those has a frame again, or ends. */
+  /** The lowest offset at which one of the lacking objects has an intact frame again, or ends. */
   private long intactOffset = Long.MAX_VALUE;
 
   /** All objects before this index end at or before the offset. */
@@ -36,7 +36,7 @@ final class Route {
     return offset;
   }
 
-  /** Goes on to an offset; never back. */
+  /** Advances to an offset; never moves back. */
   void moveTo(long newOffset) {
     if (newOffset > offset) {
       offset = newOffset;
@@ -45,7 +45,10 @@ final class Route {
     }
   }
 
-  /** Of the objects that may have the frame, the one that reaches farthest; null if none may. */
+  /**
+   * Of the objects that may have the frame, returns the one that extends farthest; null if there is
+   * none.
+   */
   @Nullable ShippedObject choose() {
     while (first < objects.size() && objects.get(first).toOffset() <= offset) {
       first++;
@@ -69,7 +72,7 @@ final class Route {
     return index;
   }
 
-  /** Some of the objects that are likely to be read after one that was chosen. */
+  /** The objects to prefetch after the chosen one. */
   List<ShippedObject> following(ShippedObject chosen) {
     return objects.subList(firstLater(), objects.size()).stream()
         .filter(object -> object.toOffset() > chosen.toOffset())
@@ -77,7 +80,10 @@ final class Route {
         .toList();
   }
 
-  /** Notes that an object has no intact frame from the offset to before a later one. */
+  /**
+   * Records that an object has no intact frame from the current offset to {@code toOffset}
+   * (exclusive).
+   */
   void lacks(ShippedObject object, long toOffset) {
     lacking.add(object);
     intactOffset = Math.min(intactOffset, toOffset);
@@ -88,7 +94,7 @@ final class Route {
     return lacking.isEmpty() ? null : lacking.getFirst();
   }
 
-  /** When none can be chosen: the next offset of which an object may have the frame. */
+  /** The next offset for which an object may have a frame. Used when no object can be chosen. */
   long nextChance() {
     int later = firstLater();
     return later == objects.size()

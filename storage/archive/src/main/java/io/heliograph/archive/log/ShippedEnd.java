@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Finds where a {@link ShippedLog} ends, from the keys and from the few objects about that place.
+ * Finds the end of a {@link ShippedLog} from the keys and from the few objects near that point.
  * Confined to one thread.
  */
 final class ShippedEnd {
@@ -20,7 +20,7 @@ final class ShippedEnd {
   private final long startOffset;
 
   /**
-   * @param objects in the order of their first offsets
+   * @param objects sorted by first offset
    */
   ShippedEnd(Downloads downloads, List<ShippedObject> objects, long startOffset) {
     this.downloads = downloads;
@@ -28,7 +28,9 @@ final class ShippedEnd {
     this.startOffset = startOffset;
   }
 
-  /** The offset of the first frame that was received after a time, or else that after the last. */
+  /**
+   * The offset of the first frame received after a time, or else the offset after the last frame.
+   */
   long offset(long untilUnixNanos) throws IOException {
     long end = objects.stream().mapToLong(ShippedObject::toOffset).max().orElse(startOffset);
     for (ShippedObject object : objects) {

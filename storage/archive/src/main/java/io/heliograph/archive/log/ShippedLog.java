@@ -23,13 +23,13 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The shipped frames, as a read-only log. Its readers share their downloads, so one that stands
- * still holds up the readers far ahead of it. Thread-safe.
+ * The shipped frames, as a read-only log. Its readers share downloads, so a stalled reader blocks
+ * readers that are far ahead of it. Thread-safe.
  *
- * <p>It departs from {@link IngestLog} in two ways. A reader may begin past the end, as for a
- * snapshot that is newer than the last shipment; it is given nothing. And when an object can't be
- * downloaded in eight attempts, a poll throws {@link UncheckedIOException}, which ends a consumer's
- * agent instead of stalling it for ever.
+ * <p>It deviates from {@link IngestLog} in two ways. A reader may start past the end, for example
+ * with a snapshot that is newer than the last upload; it then receives no frames. And if an object
+ * cannot be downloaded in eight attempts, a poll throws {@link UncheckedIOException}, which stops a
+ * consumer's agent instead of stalling it forever.
  */
 public final class ShippedLog implements IngestLog {
 
@@ -37,14 +37,15 @@ public final class ShippedLog implements IngestLog {
   static final int PARTITION = 0;
 
   /**
-   * What downloads may take, and how they are repeated.
+   * The disk budget and retry settings for downloads.
    *
-   * @param scratchBytes what files may take, beside the one that the last reader is at
-   * @param firstPause after a failed download; doubles with each
+   * @param scratchBytes maximum size of the files, not counting the one that the slowest reader is
+   *     reading
+   * @param firstPause the backoff after the first failed download; doubles with each attempt
    */
   record Limits(long scratchBytes, Duration firstPause) {
 
-    /** 32 objects of full size; 25 s of pauses. */
+    /** Room for 32 full-size objects, and 25 s of total backoff. */
     static final Limits DEFAULT = new Limits(256 << 20, Duration.ofMillis(200));
   }
 
@@ -74,12 +75,13 @@ public final class ShippedLog implements IngestLog {
   }
 
   /**
-   * Lists what was shipped and finds its end. That may be nothing.
+   * Lists the shipped objects and finds the log's end. The log may be empty.
    *
-   * @param incarnation of the log; objects of other logs are passed over
-   * @param fromOffset where it begins: the least that a consumer needs
-   * @param untilUnixNanos it ends before the first frame that was received after this time
-   * @param scratch gets a directory of about 256 MiB until the log is closed; created if need be
+   * @param incarnation the log's identity; objects of other logs are ignored
+   * @param fromOffset the start offset: the lowest that any consumer needs
+   * @param untilUnixNanos the log ends before the first frame received after this time
+   * @param scratch holds a subdirectory of about 256 MiB until the log is closed; created if
+   *     necessary
    */
   public static ShippedLog open(
       ObjectStore store,
@@ -133,16 +135,17 @@ public final class ShippedLog implements IngestLog {
   }
 
   /**
-   * What the new log that follows this one is to be opened with. It then begins above every offset
-   * under the prefix, and tells each consumer of a gap from its last frame on.
+   * Returns the minimum offset with which to open the new log that follows this one. That log then
+   * starts above every offset under the prefix, and reports a gap to each consumer after its last
+   * frame.
    *
-   * <p>The consumers are to stay open until they have checkpointed that gap: one that has never
-   * committed a position forgets that it had a log.
+   * <p>The consumers must stay open until they have checkpointed that gap, because a consumer that
+   * has never committed a position does not remember that it had a log.
    *
-   * @param consumers after the replay
+   * @param consumers the consumers, after the replay
    */
   public long nextOffsetMin(Collection<? extends LogConsumer> consumers) {
-    // With 0 a new log takes itself for the first, and leaves out no offset.
+    // With 0, the new log would assume that it is the first and would not skip an offset.
     long offset = Math.max(1, Math.max(greatestOffset, endOffset));
     for (LogConsumer consumer : consumers) {
       offset = Math.max(offset, consumer.passedOffset(PARTITION));
@@ -205,14 +208,14 @@ public final class ShippedLog implements IngestLog {
     }
   }
 
-  /** Its bytes are those of the objects that a replay reads. */
+  /** The reported size is that of the objects that a replay reads. */
   @Override
   public LogStatistics statistics() {
     long bytes = objects.stream().mapToLong(ShippedObject::sizeBytes).sum();
     return new LogStatistics(bytes, Long.MAX_VALUE, 0, 0, 0, Long.MAX_VALUE, 0, false);
   }
 
-  /** Deletes what was downloaded. The readers are closed before. */
+  /** Deletes the downloaded files. The readers must be closed first. */
   @Override
   public void close() {
     try {

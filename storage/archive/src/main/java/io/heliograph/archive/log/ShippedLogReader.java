@@ -15,12 +15,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a {@link ShippedLog}. A gap is told when the frame behind it has been found, so that it has
- * both its times. Confined to one thread, but for {@link #wakeUp}.
+ * Reads a {@link ShippedLog}. A gap is reported once the frame after it has been found, so that the
+ * gap has both its times. Confined to one thread, except for {@link #wakeUp}.
  */
 final class ShippedLogReader implements LogReader {
 
-  /** Frames that are missing from an offset on, and not told yet. */
+  /** A gap that starts at an offset and has not been reported yet. */
   private record Missing(long fromOffset, GapReason reason, String detail) {}
 
   private record Open(ShippedObject object, ExcerptReader excerpt) {}
@@ -33,10 +33,10 @@ final class ShippedLogReader implements LogReader {
   private @Nullable Open open;
   private @Nullable Missing missing;
 
-  /** Whether the open excerpt stands at a frame that has not been passed. */
+  /** Whether the open excerpt is positioned at a frame that has not been consumed. */
   private boolean isAtFrame;
 
-  /** Greatest received time of the frames that were passed; 0 before the first. */
+  /** The latest receive time of the frames read so far; 0 before the first. */
   private long receivedUnixNanos;
 
   /**
@@ -95,7 +95,10 @@ final class ShippedLogReader implements LogReader {
     return LogEntry.Nothing.NOTHING;
   }
 
-  /** Opens an object that may have the next frame, or gives that up; false if it has to wait. */
+  /**
+   * Opens an object that may have the next frame, or starts a gap. Returns false if the download is
+   * pending.
+   */
   private boolean openNext(long deadlineNanos) {
     ShippedObject object = route.choose();
     if (object == null) {

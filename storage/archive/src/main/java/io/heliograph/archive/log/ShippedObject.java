@@ -15,13 +15,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An object with an excerpt of the log, as its key describes it. Immutable.
+ * An object with an excerpt of the log, as described by its key. Immutable.
  *
- * @param fromOffset it has every frame from here
- * @param toOffset to before here
- * @param settledOffset when it was written, every frame below had been shipped or was lost
- * @param earliestUnixNanos least received time of its frames
- * @param latestUnixNanos greatest received time of its frames
+ * @param fromOffset the first offset; the object has every frame in its range
+ * @param toOffset the end offset, exclusive
+ * @param settledOffset every frame below this offset was shipped or lost when the object was
+ *     written
+ * @param earliestUnixNanos the earliest receive time of its frames
+ * @param latestUnixNanos the latest receive time of its frames
  */
 record ShippedObject(
     String key,
@@ -56,7 +57,7 @@ record ShippedObject(
   }
 
   /**
-   * @throws IOException if the key is none that this program writes
+   * @throws IOException if the key is not in the expected format
    */
   static ShippedObject parse(String prefix, StoredObject stored) throws IOException {
     Matcher name = NAME.matcher(stored.key().substring(prefix.length()));
@@ -89,7 +90,7 @@ record ShippedObject(
         "key: " + stored.key() + " (expected: from-to-settled-earliest-latest-log" + SUFFIX + ")");
   }
 
-  /** Returns the file. */
+  /** Downloads the object and returns the file. */
   Path download(ObjectStore store, Path file) throws IOException {
     try (InputStream bytes =
         sizeBytes == 0 ? InputStream.nullInputStream() : store.read(key, 0, sizeBytes)) {
@@ -98,7 +99,7 @@ record ShippedObject(
     }
   }
 
-  /** Reads the file that it was downloaded to. */
+  /** Opens a reader on the downloaded file. */
   ExcerptReader read(Path file) throws IOException {
     return ExcerptReader.open(file, incarnation, fromOffset, toOffset);
   }

@@ -13,10 +13,10 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** What one list tells of the logs that were shipped under a prefix. Immutable. */
+/** A listing of the log objects that were shipped under a prefix. Immutable. */
 public final class ShippedObjects {
 
-  /** In the order of their first offsets. */
+  /** Sorted by first offset. */
   private final List<ShippedObject> objects;
 
   ShippedObjects(List<ShippedObject> objects) {
@@ -24,9 +24,9 @@ public final class ShippedObjects {
   }
 
   /**
-   * Lists the objects of all incarnations. Keys with another ending are passed over.
+   * Lists the objects of all incarnations. Keys with a different suffix are ignored.
    *
-   * @throws IOException also if a key has the ending and can't be understood
+   * @throws IOException if listing fails, or a key has the suffix but cannot be parsed
    */
   public static ShippedObjects list(ObjectStore store, String prefix) throws IOException {
     List<ShippedObject> objects = new ArrayList<>();
@@ -41,8 +41,8 @@ public final class ShippedObjects {
   /**
    * Reads every byte of every object.
    *
-   * @param scratch directory that has one object at a time; created if need be
-   * @param damage is told of each damaged object and each hole, a line for people
+   * @param scratch directory that holds one object at a time; created if necessary
+   * @param damage receives one line per corrupt object and per hole
    * @return the number of intact frames; one that is in several objects counts once
    */
   public static long verify(ObjectStore store, String prefix, Path scratch, Consumer<String> damage)
@@ -50,7 +50,7 @@ public final class ShippedObjects {
     return new ShippedVerifier(store, prefix, damage).run(scratch);
   }
 
-  /** The same, in the system's directory for temporary files. */
+  /** Verifies every object, using the system's temporary directory. */
   public static long verify(ObjectStore store, String prefix, Consumer<String> damage)
       throws IOException {
     return verify(store, prefix, Path.of(System.getProperty("java.io.tmpdir")), damage);
@@ -70,19 +70,19 @@ public final class ShippedObjects {
     return objects.stream().mapToLong(ShippedObject::sizeBytes).sum();
   }
 
-  /** The offset after the greatest that was shipped; 0 if none was. */
+  /** The offset after the last shipped frame; 0 if none was shipped. */
   public long endOffset() {
     return objects.stream().mapToLong(ShippedObject::toOffset).max().orElse(0);
   }
 
-  /** The greatest received time of the frames; empty if there is none. */
+  /** The latest receive time of the frames; empty if there are none. */
   public OptionalLong latestUnixNanos() {
     return objects.stream().mapToLong(ShippedObject::latestUnixNanos).max();
   }
 
   /**
-   * The keys of the objects that have only frames below an offset. The newest upload is never among
-   * them: it tells a shipper where to go on.
+   * The keys of the objects that have only frames below an offset. The newest upload is never
+   * included, because a shipper resumes from it.
    */
   public List<String> keysBelow(long offset) {
     long limit = Math.min(offset, settledOffset());
@@ -96,12 +96,12 @@ public final class ShippedObjects {
     return objects;
   }
 
-  /** No hole below this offset will be filled any more. */
+  /** Holes below this offset are permanent. */
   long settledOffset() {
     return objects.stream().mapToLong(ShippedObject::settledOffset).max().orElse(0);
   }
 
-  /** The offsets that some object stands for. */
+  /** The offsets that the objects cover. */
   RangeSet<Long> offsets() {
     RangeSet<Long> offsets = TreeRangeSet.create();
     objects.forEach(

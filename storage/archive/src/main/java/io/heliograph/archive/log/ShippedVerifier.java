@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** Reads all that was shipped under a prefix, one object at a time. Confined to one thread. */
+/** Verifies all objects shipped under a prefix, one at a time. Confined to one thread. */
 final class ShippedVerifier {
 
   private static final Set<FrameKind> ALL_KINDS = EnumSet.allOf(FrameKind.class);
@@ -72,7 +72,7 @@ final class ShippedVerifier {
       try {
         object.download(store, file);
       } catch (NoSuchFileException e) {
-        // Cleaned since the list was made. If it is missed, it leaves a hole.
+        // Garbage-collected after the listing. If it was needed, it is reported as a hole.
         continue;
       }
       present.add(object);

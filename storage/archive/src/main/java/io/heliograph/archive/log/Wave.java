@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
-/** Uploads excerpts that follow each other, all at once. */
+/** Uploads consecutive excerpts concurrently. */
 final class Wave {
 
   private record ExcerptContent(Excerpt excerpt) implements Content {
@@ -36,10 +36,10 @@ final class Wave {
   private Wave() {}
 
   /**
-   * Returns, or fails, when all uploads have ended.
+   * Uploads the excerpts, and returns or throws only when all uploads have finished.
    *
-   * @param excerpts every frame before the first is shipped or lost
-   * @param shipped is told of the excerpts in their order, up to the first that failed
+   * @param excerpts every frame before the first excerpt must be shipped or lost
+   * @param shipped receives the excerpts in order, stopping before the first failure
    */
   static void upload(
       ObjectStore store,
@@ -67,7 +67,10 @@ final class Wave {
     return excerpt;
   }
 
-  /** The result of a transfer, or what it threw. An interrupt stays set. */
+  /**
+   * Waits for a transfer and returns its result or rethrows its exception. Preserves the interrupt
+   * flag.
+   */
   static <T> T await(Future<T> transfer) throws IOException {
     try {
       return transfer.get();
