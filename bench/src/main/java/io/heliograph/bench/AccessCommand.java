@@ -12,14 +12,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures what TLS and authentication cost. */
+/** Measures the cost of TLS and authentication. */
 @Command(
     name = "access",
     description = "CPU of an item with TLS and a token, beside that of a plain and open server.",
     mixinStandardHelpOptions = true)
 final class AccessCommand implements Callable<Integer> {
 
-  /** A warm server takes a second or two for each signal of it, which is a turn. */
+  /** The data for one turn. A warm server ingests each signal in one or two seconds. */
   private static final DataSetSize TURN = new DataSetSize(6_000, 200_000, 20_000, 15);
 
   private static final Duration PHASE = Duration.ofSeconds(115);

@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Runs the measurements that take minutes, one after the other; growth takes hours. */
+/** Runs the benchmarks that take minutes, in sequence. Excludes growth, which takes hours. */
 @Command(
     name = "all",
     description =

@@ -3,7 +3,7 @@ package io.heliograph.bench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The program: one command for each kind of measurement. */
+/** The benchmark program, with one subcommand per benchmark. */
 @Command(
     name = "heliograph bench",
     description = "Measures, and writes what it found to bench/results.",

@@ -77,7 +77,7 @@ final class BenchOptions {
     return Path.of(System.getProperty("heliograph.root", "."));
   }
 
-  /** As the launcher has written it. */
+  /** Reads the server's command line from the file that the launcher wrote. */
   static ServerCommand server() throws IOException {
     String file = System.getProperty("heliograph.bench.server-command");
     if (file == null) {
@@ -86,14 +86,14 @@ final class BenchOptions {
     return ServerCommand.read(Path.of(file));
   }
 
-  /** An empty directory of this name, on the disk that is measured. */
+  /** Returns an empty directory with this name, on the disk under test. */
   Path workDirectory(String name) throws IOException {
     Path directory = keptDirectory(name);
     DirectoryTree.delete(directory);
     return Files.createDirectories(directory);
   }
 
-  /** The same directory, with the files of an earlier run. */
+  /** Returns the work directory with this name, keeping the files of an earlier run. */
   Path keptDirectory(String name) throws IOException {
     Path base = work == null ? root().resolve("bench/target/bench") : work;
     return Files.createDirectories(base.toAbsolutePath().resolve(name));
@@ -113,17 +113,17 @@ final class BenchOptions {
     return Optional.ofNullable(thirdParty).map(Path::toAbsolutePath);
   }
 
-  /** Makes the data set; it is as old as the run. */
+  /** Generates the data set, with timestamps that end now. */
   DataSet dataSet() throws IOException, InterruptedException {
     return dataSet(DataSetSize.FULL);
   }
 
-  /** The same in another size, unless the run is a quick one. */
+  /** Generates a data set of the given size, or of the quick size in a quick run. */
   DataSet dataSet(DataSetSize full) throws IOException, InterruptedException {
     return dataSetOf(isQuick ? DataSetSize.QUICK : full);
   }
 
-  /** The same in this size, whatever the run. */
+  /** Generates a data set of the given size, even in a quick run. */
   DataSet dataSetOf(DataSetSize size) throws IOException, InterruptedException {
     Optional<Path> otlpload = isBuiltIn ? Optional.empty() : Otlpload.find(root());
     if (otlpload.isEmpty() && !isBuiltIn) {
@@ -132,14 +132,14 @@ final class BenchOptions {
     return DataSet.make(workDirectory("data"), size, seed, otlpload);
   }
 
-  /** The circumstances of a run that begins now. */
+  /** Captures the environment of a run that starts now. */
   Circumstances circumstances(String data) throws IOException, InterruptedException {
     List<String> words =
         command == null ? List.of() : command.root().commandLine().getParseResult().originalArgs();
     return Circumstances.now("./heliograph bench " + String.join(" ", words), data);
   }
 
-  /** The name of a result: with its signals if some are missing, as it isn't the whole one. */
+  /** Returns a result's name. A partial result's name includes the measured signals. */
   static String resultName(String command, List<Signal> signals) {
     Set<Signal> measured = EnumSet.copyOf(signals);
     return measured.size() == Signal.values().length
@@ -149,7 +149,7 @@ final class BenchOptions {
             .collect(Collectors.joining("-", command + "-", ""));
   }
 
-  /** Writes both files of a result and shows the first. */
+  /** Writes a result's two files and prints the Markdown. */
   void write(String name, String title, Circumstances circumstances, List<Section> sections)
       throws IOException {
     String shownTitle = isQuick ? title + " (quick: not to be quoted)" : title;
@@ -159,7 +159,7 @@ final class BenchOptions {
     System.err.println("written: " + results().resolve(name + ".md"));
   }
 
-  /** Writes a picture beside the results. */
+  /** Writes a chart to the results directory. */
   void writePicture(String fileName, String svg) throws IOException {
     Files.writeString(Files.createDirectories(results()).resolve(fileName), svg);
   }

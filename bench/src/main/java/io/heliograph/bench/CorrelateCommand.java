@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures answers that are made of all three signals. */
+/** Measures queries that combine all three signals. */
 @Command(
     name = "correlate",
     description = "How long correlations and changes take over spans, log records and series.",

@@ -7,14 +7,14 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Measures how two sets of items are compared. */
+/** Measures the query that compares two sets of items. */
 @Command(
     name = "explain",
     description = "Time, CPU and memory to say by which attributes some of a million items differ.",
     mixinStandardHelpOptions = true)
 final class ExplainCommand implements Callable<Integer> {
 
-  /** A million less a request: of more, the server would look at a part. */
+  /** A million minus one request. Above a million items, the server would sample. */
   private static final long ITEMS = 999_000;
 
   private static final long QUICK_ITEMS = 50_000;

@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Measures how well unusual values of single series are found. */
+/** Measures the accuracy of anomaly detection on individual series. */
 @Command(
     name = "gauges",
     description = "Events that are found in real series with public labels, and false marks.",

@@ -34,7 +34,7 @@ final class GrowthCommand implements Callable<Integer> {
   private static final int READS = 2_000;
   private static final int QUICK_READS = 50;
 
-  /** Reads {@code 10M}. */
+  /** Parses a count such as {@code 10M}. */
   static final class ItemsConverter implements ITypeConverter<ItemCount> {
     @Override
     public ItemCount convert(String value) {
@@ -90,10 +90,7 @@ final class GrowthCommand implements Callable<Integer> {
     return items.stream().sorted().distinct().toList();
   }
 
-  /**
-   * Charts the figures with a limit worth watching: without medians, and without the counts of what
-   * was not found.
-   */
+  /** Charts the figures whose limits matter, omitting medians and the counts of missing data. */
   private static String picture(List<Section> sections) {
     List<Section> drawn =
         sections.stream()

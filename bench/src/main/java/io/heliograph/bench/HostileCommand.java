@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures what ingest keeps of its rate while everybody asks for too much. */
+/** Measures ingest throughput under hostile queries. */
 @Command(
     name = "hostile",
     description = "The rate of ingest without and with a hundred hostile queries at a time.",

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures the whole server under load, and peers beside it. */
+/** Measures the whole server under load, and compares it with peers. */
 @Command(
     name = "ingest",
     description = {
@@ -32,7 +32,7 @@ final class IngestCommand implements Callable<Integer> {
   private static final int READS = 2_000;
   private static final int QUICK_READS = 50;
 
-  /** Sent again and again. Its points cover as much time as a pass moves them on by. */
+  /** The data that is sent repeatedly. Each pass shifts its data points by the time they cover. */
   private static final DataSetSize PASS = new DataSetSize(12_000, 400_000, 16_000, 120);
 
   private static final Duration ROUND = Duration.ofSeconds(10);

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class KafkaCommand implements Callable<Integer> {
 
-  /** A server takes some seconds for each signal of it, which is a turn. */
+  /** The data for one turn. A server ingests each signal in a few seconds. */
   private static final DataSetSize TURN = new DataSetSize(12_000, 400_000, 20_000, 25);
 
   private static final Duration PARTITION = Duration.ofSeconds(16);

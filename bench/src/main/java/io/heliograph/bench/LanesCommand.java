@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures what lanes gain and cost. */
+/** Measures the benefit and cost of lanes (indexing workers). */
 @Command(
     name = "lanes",
     description = "A backlog of spans with one lane and with more: time, CPU, disk and reads.",

@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Measures the start. */
+/** Measures startup time and idle memory. */
 @Command(
     name = "start",
     description = "Time from the start of the process to ready, and idle memory.",

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures how a trace of very many spans is opened. */
+/** Measures the time to open a very large trace. */
 @Command(
     name = "trace",
     description = "Time until a very large trace can be drawn.",

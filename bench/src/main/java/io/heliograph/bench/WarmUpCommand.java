@@ -9,14 +9,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures what is slower after a start. */
+/** Compares a newly started server with a warm one. */
 @Command(
     name = "warm-up",
     description = "CPU of the first million spans, and the first queries, against a warm server's.",
     mixinStandardHelpOptions = true)
 final class WarmUpCommand implements Callable<Integer> {
 
-  /** A million spans; of the other signals, enough to ask for. */
+  /** A million spans, and enough of the other signals to query. */
   private static final DataSetSize ROUND = new DataSetSize(33_500, 100_000, 2_000, 25);
 
   @Mixin private BenchOptions options = new BenchOptions();

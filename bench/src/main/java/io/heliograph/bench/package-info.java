@@ -1,12 +1,12 @@
 /**
- * Measurements of Heliograph; nothing depends on them.
+ * Heliograph's benchmarks. No module depends on them.
  *
- * <p>Starting point: {@link io.heliograph.bench.Bench}, the program behind {@code ./heliograph
- * bench}, with one command for each kind: JMH benchmarks in {@code micro}, the receive path in
- * {@code receive}, the whole server and peers in {@code ingest}, at several sizes in {@code
- * growth}, its queries in {@code query}, its start in {@code start}. They share requests in {@code
- * data}, sending in {@code load}, processes in {@code process} and {@code server}, and {@code
- * result}, which owns what is written. Confined to the main thread unless a package says otherwise.
+ * <p>Start with {@link io.heliograph.bench.Bench}, the program behind {@code ./heliograph bench},
+ * which has one command per benchmark. JMH benchmarks are in {@code micro}, the receive path in
+ * {@code receive}, the whole server and its peers in {@code ingest}, scaling with data size in
+ * {@code growth}, queries in {@code query}, and startup in {@code start}. Shared code is in {@code
+ * data} (requests), {@code load} (sending), {@code process} and {@code server} (processes), and
+ * {@code result} (output). Confined to the main thread unless a package says otherwise.
  */
 @NullMarked
 package io.heliograph.bench;

@@ -3,7 +3,7 @@ package io.heliograph.bench.data;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 
-/** Makes attributes. */
+/** Builds OTLP attributes. */
 public final class Attributes {
 
   private Attributes() {}

@@ -15,19 +15,22 @@ import java.util.Optional;
 /**
  * A directory with the requests of every signal.
  *
- * @param directory where they are
- * @param origin what made them, for the results
+ * @param directory the directory
+ * @param origin the generator and seed, as shown in results
  */
 public record DataSet(Path directory, String origin) {
 
-  /** Event time that a data set covers; it ends now, so that nobody finds it too old. */
+  /**
+   * The event time that a data set covers. It ends now, so that no server rejects it as too old.
+   */
   public static final Duration SPAN = Duration.ofMinutes(30);
 
   /**
-   * Makes a data set: with otlpload where it and Go are installed, else with the generator here.
+   * Generates a data set, with otlpload if it is available and with the built-in generator
+   * otherwise.
    *
-   * @param directory is made, and has no data set yet
-   * @param otlpload folder of its sources
+   * @param directory a directory without a data set; created if necessary
+   * @param otlpload the directory of otlpload's sources
    */
   public static DataSet make(Path directory, DataSetSize size, long seed, Optional<Path> otlpload)
       throws IOException, InterruptedException {
@@ -43,7 +46,7 @@ public record DataSet(Path directory, String origin) {
     return new DataSet(directory, "built-in generator, seed " + seed);
   }
 
-  /** Makes the requests of a single trace in {@code directory}. */
+  /** Generates the requests of a single trace in {@code directory}. */
   public static RequestFile makeTrace(Path directory, int spans, long seed) throws IOException {
     Path file = file(Files.createDirectories(directory), Signal.TRACES);
     write(file, sink -> generator(seed).generateTrace(spans, sink));
@@ -61,7 +64,7 @@ public record DataSet(Path directory, String origin) {
     }
   }
 
-  /** Makes requests. */
+  /** Generates requests. */
   @FunctionalInterface
   private interface Generation {
     void into(RequestSink sink) throws IOException;

@@ -3,14 +3,14 @@ package io.heliograph.bench.data;
 import java.util.OptionalInt;
 
 /**
- * How much telemetry is made.
+ * The size of a data set.
  *
- * @param traces each of about 30 spans
- * @param logRecords number of them
- * @param series time series
- * @param pointsOfSeries points that each series has
- * @param requestItems what a request is filled to, however long that takes; empty for batches of
- *     512, and all points of a pod together
+ * @param traces the number of traces, each with about 30 spans
+ * @param logRecords the number of log records
+ * @param series the number of time series
+ * @param pointsOfSeries the number of data points per series
+ * @param requestItems the number of items per request, regardless of the time they cover; if empty,
+ *     requests have 512 spans or log records, or all data points of a pod
  */
 public record DataSetSize(
     int traces, int logRecords, int series, int pointsOfSeries, OptionalInt requestItems) {
@@ -24,14 +24,17 @@ public record DataSetSize(
   /** The size that the peers were measured with. */
   public static final DataSetSize FULL = new DataSetSize(60_000, 2_000_000, 20_000, 100);
 
-  /** Shows in a minute that everything works; its figures are not to be quoted. */
+  /** A size for a one-minute smoke test. Its results must not be quoted. */
   public static final DataSetSize QUICK = new DataSetSize(3_000, 100_000, 4_000, 25);
 
   public DataSetSize(int traces, int logRecords, int series, int pointsOfSeries) {
     this(traces, logRecords, series, pointsOfSeries, OptionalInt.empty());
   }
 
-  /** The same in requests of so many items, with as many more series as fill a pod's last one. */
+  /**
+   * Returns a copy with this many items per request. Series are added to fill each pod's last
+   * request.
+   */
   public DataSetSize inRequestsOf(int items) {
     if (items < 1 || items > REQUEST_ITEMS_MAX) {
       throw new IllegalArgumentException(
@@ -41,7 +44,7 @@ public record DataSetSize(
     return new DataSetSize(traces, logRecords, filled, pointsOfSeries, OptionalInt.of(items));
   }
 
-  /** About as many items of each signal. */
+  /** Returns a size with about this many items per signal. */
   static DataSetSize ofItems(int items) {
     int series = Math.max(20, items / 4);
     return new DataSetSize(

@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Draws from a seed what telemetry is made of. Confined to one thread. */
+/** A seeded source of random values for telemetry. Confined to one thread. */
 final class Dice {
 
   private final SplittableRandom random;
@@ -31,7 +31,7 @@ final class Dice {
     return values.get(random.nextInt(values.size()));
   }
 
-  /** A value whose logarithm is normal: half of the draws are below {@code median}. */
+  /** Draws from a log-normal distribution with the given {@code median}. */
   double logNormal(double median, double sigma) {
     return median * Math.exp(sigma * random.nextGaussian());
   }

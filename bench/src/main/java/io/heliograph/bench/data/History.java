@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * More requests than fit on the disk: a file's requests again and again, each pass {@linkplain
- * Renewal renewed} and later than the one before, the last one as old as the file. Thread-safe.
+ * Repeats a file's requests, to provide more data than fits on disk. Each pass is {@linkplain
+ * Renewal rewritten} with new IDs and later timestamps than the previous pass. The last pass has
+ * the file's own timestamps. Thread-safe.
  */
 public final class History implements Requests {
 
@@ -15,8 +16,8 @@ public final class History implements Requests {
   private final Duration interval;
 
   /**
-   * @param passes how often its requests come
-   * @param interval of event time from one pass to the next
+   * @param passes the number of repetitions
+   * @param interval the event time between consecutive passes
    */
   public History(RequestFile file, int passes, Duration interval) {
     this.file = file;
@@ -54,7 +55,9 @@ public final class History implements Requests {
     return file.resource(index % file.size());
   }
 
-  /** The requests from {@code from} until there are {@code items}, or until their pass ends. */
+  /**
+   * Returns the requests from {@code from} until they contain {@code items} items or the pass ends.
+   */
   public Requests part(int from, long items) {
     int passEnd = from + file.size() - from % file.size();
     int end = from;

@@ -4,9 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A number of items that a store is measured at. Immutable.
+ * A store size, in items, at which to measure. Immutable.
  *
- * @param items above 0
+ * @param items a positive count
  */
 public record ItemCount(long items) implements Comparable<ItemCount> {
 
@@ -15,9 +15,9 @@ public record ItemCount(long items) implements Comparable<ItemCount> {
   private static final Pattern TEXT = Pattern.compile("([1-9][0-9]{0,9}) ?([kM]?)");
 
   /**
-   * Reads such as {@code 500k} or {@code 10M}.
+   * Parses a count such as {@code 500k} or {@code 10M}.
    *
-   * @throws IllegalArgumentException if it is something else
+   * @throws IllegalArgumentException if the string is malformed
    */
   public static ItemCount parse(String text) {
     Matcher matcher = TEXT.matcher(text);
@@ -38,7 +38,10 @@ public record ItemCount(long items) implements Comparable<ItemCount> {
     return Long.compare(items, other.items);
   }
 
-  /** {@inheritDoc} For people, such as {@code 10 M}; {@link #parse} reads it. */
+  /**
+   * {@inheritDoc} The format is human-readable, such as {@code 10 M}, and {@link #parse} accepts
+   * it.
+   */
   @Override
   public String toString() {
     if (items % MILLION == 0) {

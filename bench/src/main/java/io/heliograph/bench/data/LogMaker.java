@@ -9,7 +9,7 @@ import io.opentelemetry.proto.logs.v1.SeverityNumber;
 import java.io.IOException;
 import java.util.List;
 
-/** Log records of the fleet, most of them with a trace's context. Confined to one thread. */
+/** Generates the fleet's log records, most with a trace context. Confined to one thread. */
 final class LogMaker {
 
   private static final double WITH_TRACE = 0.6;
@@ -40,7 +40,7 @@ final class LogMaker {
     this.batches = new PodBatches<>(batchItems, LogMaker::request, sink);
   }
 
-  /** Makes a record of {@code timeUnixNanos}, and sends the batch when it is full. */
+  /** Generates a record at {@code timeUnixNanos}, and sends the batch if it is full. */
   void logRecord(long timeUnixNanos) throws IOException {
     Pod pod = dice.of(fleet);
     String text = String.format(dice.of(TEMPLATES), dice.hex(10), dice.below(100_000));
@@ -71,7 +71,7 @@ final class LogMaker {
     }
   }
 
-  /** Sends what waits. */
+  /** Sends the pending batches. */
   void finish() throws IOException {
     batches.finish();
   }

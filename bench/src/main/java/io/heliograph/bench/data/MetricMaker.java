@@ -15,8 +15,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Points of a fixed set of series: a third gauges, half counters, the rest explicit histograms, all
- * cumulative. Confined to one thread.
+ * Generates data points for a fixed set of series: a third are gauges, half are counters and the
+ * rest are explicit-bucket histograms. Temporality is cumulative. Confined to one thread.
  */
 final class MetricMaker {
 
@@ -32,8 +32,8 @@ final class MetricMaker {
   private final long[] counters;
 
   /**
-   * @param size about how many series there are, over the whole fleet, and points in a request
-   * @param startUnixNanos when the processes began to count
+   * @param size the approximate number of series in the fleet, and of points per request
+   * @param startUnixNanos the start time of the cumulative series
    */
   MetricMaker(Dice dice, List<Pod> fleet, DataSetSize size, long startUnixNanos, RequestSink sink) {
     this.dice = dice;
@@ -46,7 +46,7 @@ final class MetricMaker {
     this.counters = new long[fleet.size() * metricsOfPod * SERIES_OF_METRIC];
   }
 
-  /** Sends one point of each series; a request has one pod's points. */
+  /** Sends one data point per series. Each request contains the points of one pod. */
   void collect(long timeUnixNanos) throws IOException {
     for (int pod = 0; pod < fleet.size(); pod++) {
       for (int first = 0; first < metricsOfPod; first += metricsOfRequest) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The Go program that makes the data sets which the peers were measured with. */
+/** Runs otlpload, the Go program that generates the data sets used to measure the peers. */
 public final class Otlpload {
 
   private final Path program;
@@ -24,7 +24,9 @@ public final class Otlpload {
     return new Otlpload(program);
   }
 
-  /** The folder of its sources in the clone {@code root}; empty if Go is not installed. */
+  /**
+   * Returns otlpload's source directory in the clone {@code root}, or empty if Go is not installed.
+   */
   public static Optional<Path> find(Path root) {
     Path sources = root.resolve("bench/otlpload");
     boolean isUsable = Files.exists(sources.resolve("main.go")) && Programs.isOnPath("go");
@@ -52,7 +54,7 @@ public final class Otlpload {
     build(sources, directory).run(command);
   }
 
-  /** Runs one of the program's commands to its end. */
+  /** Runs an otlpload command and waits for it to finish. */
   public void run(List<String> arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(arguments);

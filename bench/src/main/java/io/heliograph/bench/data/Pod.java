@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One running instance of a service: what sends requests of its own. Immutable.
+ * A service instance, which sends its own export requests. Immutable.
  *
- * @param service its service's name
- * @param resource with the attributes that the SDK and Kubernetes give it
- * @param scope of the library that instruments it
+ * @param service the service name
+ * @param resource the resource, with attributes from the SDK and Kubernetes
+ * @param scope the instrumentation scope
  */
 record Pod(String service, Resource resource, InstrumentationScope scope) {
 
@@ -43,7 +43,7 @@ record Pod(String service, Resource resource, InstrumentationScope scope) {
   private static final List<String> LANGUAGES = List.of("java", "go", "nodejs", "python");
   private static final int PODS_OF_SERVICE = 8;
 
-  /** The whole fleet, by service. */
+  /** Returns all pods, ordered by service. */
   static List<Pod> fleet(Dice dice) {
     List<Pod> pods = new ArrayList<>();
     for (int service = 0; service < SERVICES.size(); service++) {

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * Items that wait until their pod has a full batch, which is one request. Confined to one thread.
+ * Batches items per pod. Each full batch becomes one request. Confined to one thread.
  *
- * @param <T> spans or log records
+ * @param <T> the item type: span or log record
  */
 final class PodBatches<T> {
 
-  /** As SDKs have it. */
+  /** The SDKs' default batch size. */
   static final int USUAL_ITEMS = 512;
 
   private final int batchItems;
@@ -24,7 +24,7 @@ final class PodBatches<T> {
   private final Map<Pod, List<T>> waiting = new LinkedHashMap<>();
 
   /**
-   * @param request makes the request of a pod's items
+   * @param request builds a request from a pod's items
    */
   PodBatches(int batchItems, BiFunction<Pod, List<T>, MessageLite> request, RequestSink sink) {
     this.batchItems = batchItems;
@@ -42,7 +42,7 @@ final class PodBatches<T> {
     }
   }
 
-  /** Sends what waits. */
+  /** Sends the pending batches. */
   void finish() throws IOException {
     for (Map.Entry<Pod, List<T>> batch : waiting.entrySet()) {
       sink.accept(request.apply(batch.getKey(), batch.getValue()));

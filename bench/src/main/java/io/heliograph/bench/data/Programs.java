@@ -3,7 +3,7 @@ package io.heliograph.bench.data;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Which programs of others are installed. */
+/** Checks which third-party programs are installed. */
 public final class Programs {
 
   private static final String PATH_SEPARATOR = System.getProperty("path.separator");

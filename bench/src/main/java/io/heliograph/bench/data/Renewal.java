@@ -8,34 +8,34 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Makes items that were sent before into new ones: later, with other trace and span IDs, and spans
- * and log records with other identifiers in their texts. All of these keep their length, so the
- * bytes are overwritten in place. What belonged together still does, such as the points of a
- * series. Immutable.
+ * Rewrites a request so that its items look new. It shifts timestamps, changes trace and span IDs,
+ * and optionally changes identifiers in the strings of spans and log records. Lengths stay the
+ * same, so the bytes are overwritten in place. Relationships, such as the points of one series, are
+ * preserved. Immutable.
  *
- * @param key what IDs are combined with; 0 leaves them
- * @param shiftNanos by how much times are later
- * @param isOfTexts whether identifiers in texts are exchanged, which costs more than all else
+ * @param key the value to XOR with IDs; 0 leaves them unchanged
+ * @param shiftNanos the amount to add to timestamps
+ * @param isOfTexts whether to rewrite identifiers in strings, which is the most expensive part
  */
 record Renewal(long key, long shiftNanos, boolean isOfTexts) {
 
-  /** The fractional part of the golden ratio: its multiples differ in bits of every position. */
+  /** The fractional part of the golden ratio, whose multiples vary in all bit positions. */
   private static final long KEY_STEP = 0x9E3779B97F4A7C15L;
 
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-  /** Hexadecimal digits in a row from which on they are taken for an identifier. */
+  /** The minimum number of consecutive hexadecimal digits that counts as an identifier. */
   private static final int IDENTIFIER_DIGITS = 6;
 
   private static final int NO_EXEMPLARS = 0;
 
-  /** Gives every pass over the same requests IDs of its own; the first keeps the original IDs. */
+  /** Gives each pass over the requests unique IDs. The first pass keeps the original IDs. */
   static Renewal ofPass(int pass, long shiftNanos, boolean isOfTexts) {
     return new Renewal(KEY_STEP * pass, shiftNanos, isOfTexts);
   }
 
-  /** Overwrites a whole export request. */
+  /** Rewrites an export request in place. */
   void apply(Signal signal, byte[] request) {
     WireCursor resources = new WireCursor().reset(request, 0, request.length);
     while (resources.nextField()) {
@@ -135,7 +135,7 @@ record Renewal(long key, long shiftNanos, boolean isOfTexts) {
     }
   }
 
-  /** Points of all kinds have their times in the same fields. */
+  /** Rewrites a data point. All point types use the same field numbers for timestamps. */
   private void point(WireCursor message, int exemplars) {
     WireCursor fields = fieldsOf(message);
     while (fields.nextField()) {
@@ -213,7 +213,7 @@ record Renewal(long key, long shiftNanos, boolean isOfTexts) {
     }
   }
 
-  /** Exchanges the digits of identifiers, which are hexadecimal in these data sets. */
+  /** Rewrites the identifiers in a string. In these data sets, identifiers are hexadecimal. */
   private void text(WireCursor field) {
     byte[] array = field.array();
     int end = field.end();

@@ -15,13 +15,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The export requests of one signal in a mapped file: each is a varint length and its bytes, as
+ * One signal's export requests in a memory-mapped file. Each is prefixed with its varint length, as
  * otlpload writes them. Immutable; the mapping lives as long as the object.
  */
 public final class RequestFile implements Requests {
 
   /**
-   * Where a request is and what it holds.
+   * A request's location and item count.
    *
    * @param resource see {@link Requests#resource}
    */
@@ -41,7 +41,7 @@ public final class RequestFile implements Requests {
     this.payloadBytes = entries.stream().mapToLong(Entry::length).sum();
   }
 
-  /** Maps the file and counts what is in it. */
+  /** Maps the file and indexes its requests. */
   static RequestFile open(Signal signal, Path path) throws IOException {
     try (FileChannel channel = FileChannel.open(path)) {
       MemorySegment bytes =
@@ -71,7 +71,7 @@ public final class RequestFile implements Requests {
     return List.copyOf(entries);
   }
 
-  /** A hash of the request's first resource, which tells requests of different ones apart. */
+  /** Returns a hash of the request's first resource, to distinguish requests by their source. */
   private static int resourceHash(byte[] request) {
     WireCursor cursor = new WireCursor().reset(request, 0, request.length);
     if (seek(cursor, OtlpTag.Request.RESOURCE)) {
@@ -128,12 +128,12 @@ public final class RequestFile implements Requests {
     return entries.get(index).resource();
   }
 
-  /** Valid items of all requests. */
+  /** Returns the total number of valid items. */
   public long items() {
     return items;
   }
 
-  /** Bytes of all requests. */
+  /** Returns the total size of the requests. */
   public long payloadBytes() {
     return payloadBytes;
   }

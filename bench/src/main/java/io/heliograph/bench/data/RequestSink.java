@@ -3,7 +3,7 @@ package io.heliograph.bench.data;
 import com.google.protobuf.MessageLite;
 import java.io.IOException;
 
-/** Takes export requests in the order in which they are sent. */
+/** Receives export requests in send order. */
 @FunctionalInterface
 interface RequestSink {
 

@@ -10,10 +10,10 @@ public interface Requests {
   /** Number of requests. */
   int size();
 
-  /** A request's bytes, for the caller to keep. */
+  /** Returns a request's bytes in an array that the caller owns. */
   byte[] request(int index);
 
-  /** Valid items of a request. */
+  /** Returns the number of valid items in a request. */
   int items(int index);
 
   /** A hash of the resource that a request comes from. */

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Telemetry of a trading firm's fleet: a share of what otlpload makes, in the same shape, so that
- * the benchmarks run without it. The same seed and times make the same bytes. Confined to one
- * thread.
+ * Generates telemetry for a trading firm's fleet. It produces a subset of otlpload's data in the
+ * same shape, so that benchmarks can run without otlpload. The same seed and times produce the same
+ * bytes. Confined to one thread.
  */
 public final class TelemetryGenerator {
 
@@ -20,8 +20,8 @@ public final class TelemetryGenerator {
   private final long spanNanos;
 
   /**
-   * @param startUnixNanos least event time
-   * @param spanNanos event time that is covered
+   * @param startUnixNanos the earliest event time
+   * @param spanNanos the length of the event time range
    */
   public TelemetryGenerator(long seed, long startUnixNanos, long spanNanos) {
     this.seed = seed;
@@ -29,7 +29,7 @@ public final class TelemetryGenerator {
     this.spanNanos = spanNanos;
   }
 
-  /** Requests for a benchmark of code: always the same ones, of at least {@code items} items. */
+  /** Returns a fixed list of requests for microbenchmarks, with at least {@code items} items. */
   public static List<byte[]> requests(Signal signal, int items) {
     List<byte[]> requests = new ArrayList<>();
     TelemetryGenerator generator =
@@ -43,7 +43,7 @@ public final class TelemetryGenerator {
     return requests;
   }
 
-  /** Makes the requests of one signal. */
+  /** Generates the requests of one signal. */
   void generate(Signal signal, DataSetSize size, RequestSink sink) throws IOException {
     Dice dice = new Dice(seed + signal.code());
     List<Pod> fleet = Pod.fleet(new Dice(seed));
@@ -56,7 +56,7 @@ public final class TelemetryGenerator {
     }
   }
 
-  /** Makes the requests of one trace. */
+  /** Generates the requests of one trace. */
   void generateTrace(int spans, RequestSink sink) throws IOException {
     Dice dice = new Dice(seed);
     TraceMaker maker =

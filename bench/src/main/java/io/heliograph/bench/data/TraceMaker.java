@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Traces through the fleet. Every pod sends its own spans, so the spans of one trace arrive in
+ * Generates traces through the fleet. Each pod exports its own spans, so a trace's spans arrive in
  * several requests and at different times. Confined to one thread.
  */
 final class TraceMaker {
@@ -40,14 +40,16 @@ final class TraceMaker {
     this.batches = new PodBatches<>(batchItems, TraceMaker::request, sink);
   }
 
-  /** Makes a trace that starts at {@code startUnixNanos}, and sends the batches that are full. */
+  /** Generates a trace that starts at {@code startUnixNanos}, and sends any full batches. */
   void trace(long startUnixNanos) throws IOException {
     ByteString traceId = dice.traceId();
     int spans = (int) Math.clamp(dice.logNormal(MEDIAN_SPANS, 0.9), 1, TRACE_SPANS_MAX);
     trace(traceId, startUnixNanos, spans);
   }
 
-  /** The same with so many spans: if they are very many, the root calls again and again. */
+  /**
+   * Generates a trace with the given span count. In a very large trace, the root has many subtrees.
+   */
   void trace(ByteString traceId, long startUnixNanos, int spans) throws IOException {
     List<ByteString> parents = new ArrayList<>();
     for (int i = 0; i < spans; i++) {
@@ -134,7 +136,7 @@ final class TraceMaker {
                 .addAttributes(Attributes.of("exception.message", "deadline exceeded")));
   }
 
-  /** Sends what waits. */
+  /** Sends the pending batches. */
   void finish() throws IOException {
     batches.finish();
   }

@@ -6,21 +6,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
- * The requests of a file again and again, as live traffic has them: each time with other trace and
- * span IDs, and with points that go on with their series. Thread-safe.
+ * Replays a file's requests as live traffic. Each pass has new trace and span IDs, and its data
+ * points continue their series. Thread-safe.
  */
 public final class Traffic {
 
-  /** The age of the first points; a few hundred passes later they reach the present. */
+  /** The age of the first data points. They reach the present after a few hundred passes. */
   private static final Duration FIRST_AGE = Duration.ofDays(9);
 
-  /** Moves the spans of a data set that has just been made to between 30 and 60 minutes ahead. */
+  /** Shifts the spans of a newly generated data set 30 to 60 minutes into the future. */
   private static final Duration SPAN_LEAD = DataSet.SPAN.multipliedBy(2);
 
   private final RequestFile file;
   private final Duration spanShift;
 
-  /** Passes of which a request was taken. */
+  /** The number of passes that have been started. */
   private final AtomicInteger begun = new AtomicInteger();
 
   public Traffic(RequestFile file) {
@@ -45,7 +45,7 @@ public final class Traffic {
     return file.signal();
   }
 
-  /** The next requests, which differ each time they are taken. */
+  /** Returns the next requests. Each retrieval of a request yields new data. */
   public Requests next() {
     return new Endless(begun.get());
   }

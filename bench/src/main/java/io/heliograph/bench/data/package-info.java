@@ -1,11 +1,11 @@
 /**
- * The bytes that benchmarks send: OTLP export requests, made from a seed or by otlpload, in files
- * that are mapped rather than held.
+ * Benchmark input: OTLP export requests, generated from a seed or by otlpload, in memory-mapped
+ * files.
  *
- * <p>Starting points: {@link io.heliograph.bench.data.TelemetryGenerator} makes requests, {@link
- * io.heliograph.bench.data.DataSet} is a directory of them, {@link
- * io.heliograph.bench.data.RequestFile} one signal of it. Generators are confined to one thread;
- * files are read by many.
+ * <p>{@link io.heliograph.bench.data.TelemetryGenerator} generates requests, {@link
+ * io.heliograph.bench.data.DataSet} is a directory of them, and {@link
+ * io.heliograph.bench.data.RequestFile} is one signal's file. Generators are confined to one
+ * thread; files may be read concurrently.
  */
 @NullMarked
 package io.heliograph.bench.data;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Compares what is usual for a series with the simplest thing that could be said of it. */
+/** Compares the baseline model for single series with a simple standard deviation detector. */
 public final class GaugeBench {
 
   private static final Map<String, String> SOURCES =
@@ -18,7 +18,7 @@ public final class GaugeBench {
 
   private static final int DAY_SECONDS = 86_400;
 
-  /** Standard deviations from the mean of a day. */
+  /** The simple detector's thresholds, in standard deviations from the last day's mean. */
   private static final List<Integer> LIMITS = List.of(4, 6);
 
   private GaugeBench() {}
@@ -60,7 +60,7 @@ public final class GaugeBench {
     return isMarked;
   }
 
-  /** A table for each source and half of the data. */
+  /** Returns a table for each data source and split (held-out or tuning). */
   public static List<Section> run(List<LabelledSeries> all) {
     List<Section> sections = new ArrayList<>();
     for (String half : List.of("held-out", "tune")) {

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A real series in which people have marked what was wrong. Its arrays are to be read only.
+ * A real series with manually labelled anomalies. Its arrays must not be modified.
  *
- * @param source who has published it
- * @param half {@code tune} or {@code held-out}: models are made without looking at the latter
+ * @param source the publisher
+ * @param half {@code tune} or {@code held-out}; models are developed without the held-out data
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record LabelledSeries(
@@ -21,7 +21,8 @@ public record LabelledSeries(
   private static final String ARCHIVE = "data/detection/real.tar.zst";
 
   /**
-   * All series of the third-party data, in the order of their names; none if it is absent.
+   * Reads all series in the third-party data, sorted by name. Returns an empty list if the data is
+   * absent.
    *
    * @param work an empty directory
    */
@@ -56,7 +57,7 @@ public record LabelledSeries(
     }
   }
 
-  /** Reads lines {@code epoch,value,label} behind one that names the half. */
+  /** Parses a header line that names the split, followed by {@code epoch,value,label} lines. */
   static LabelledSeries of(String source, String text) {
     List<String> lines = text.lines().toList();
     String[][] rows = lines.stream().skip(1).map(line -> line.split(",")).toArray(String[][]::new);
@@ -72,7 +73,7 @@ public record LabelledSeries(
         isWrong);
   }
 
-  /** From one value to the next, in most places. */
+  /** Returns the median interval between values. */
   int stepSeconds() {
     long[] steps = new long[unixSeconds.length - 1];
     for (int i = 0; i < steps.length; i++) {

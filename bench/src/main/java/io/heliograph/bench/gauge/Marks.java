@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Marks against labels, both as stretches of time: a detector that marks a whole event finds it
- * once, and one that always marks finds nothing.
+ * Scores a detector's output against the labels. Both are treated as intervals, so flagging a whole
+ * event counts as one detection, and flagging everything detects nothing.
  *
- * @param events that people have marked
- * @param found of them: a mark began in it, a step early, or up to two steps late
- * @param falseMarks that began in none
+ * @param events the number of labelled events
+ * @param found the events for which a flagged interval began between one step before the event and
+ *     two steps after it
+ * @param falseMarks the flagged intervals that match no event
  */
 record Marks(int events, int found, int falseMarks, double weeks) {
 
@@ -18,17 +19,17 @@ record Marks(int events, int found, int falseMarks, double weeks) {
 
   private static final double WEEK_SECONDS = 604_800;
 
-  /** The begin of a series, which models learn from, is not judged. */
+  /** The initial fraction of a series that is used only for training. */
   private static final double LEARNED_PART = 0.15;
 
-  /** Steps between two stretches that are still one. */
+  /** The maximum gap, in steps, across which two intervals are merged. */
   private static final int EVENT_GAP = 4;
 
   private static final int MARK_GAP = 6;
   private static final int EARLY = 1;
   private static final int LATE = 2;
 
-  /** Steps, both included. */
+  /** An interval of steps, with both ends inclusive. */
   private record Stretch(int first, int last) {}
 
   static Marks of(LabelledSeries series, boolean[] isMarked) {

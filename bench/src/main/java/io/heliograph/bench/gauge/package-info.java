@@ -1,7 +1,7 @@
 /**
- * How well unusual values of single series are found, measured on real ones with public labels.
+ * Measures anomaly detection for single series on real data with public labels.
  *
- * <p>Starting point: {@link io.heliograph.bench.gauge.GaugeBench}. Confined to one thread.
+ * <p>Start with {@link io.heliograph.bench.gauge.GaugeBench}. Confined to one thread.
  */
 @NullMarked
 package io.heliograph.bench.gauge;

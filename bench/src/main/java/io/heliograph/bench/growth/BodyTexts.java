@@ -14,14 +14,12 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/**
- * The texts in the bodies of log records, from a sample of the requests. Confined to one thread.
- */
+/** Statistics of log record bodies, from a sample of the requests. Confined to one thread. */
 final class BodyTexts implements LogVisitor {
 
   private static final int REQUESTS = 200;
 
-  /** Words that are no identifiers or numbers. */
+  /** Matches words, but not identifiers or numbers. */
   private static final Pattern WORD = Pattern.compile("\\b[a-z]{4,}\\b");
 
   private final Map<String, Integer> recordsByWord = new HashMap<>();
@@ -53,12 +51,12 @@ final class BodyTexts implements LogVisitor {
     }
   }
 
-  /** Mean size of the text that a record's body is; bodies that are none count as empty. */
+  /** Returns the mean body size. Bodies that are not strings count as empty. */
   double bytesOfRecord() {
     return (double) bytes / records;
   }
 
-  /** The words that come closest to being in such a share of the records. */
+  /** Returns the words whose record frequency is closest to {@code share}. */
   List<String> words(double share, int count) {
     return recordsByWord.entrySet().stream()
         .sorted(

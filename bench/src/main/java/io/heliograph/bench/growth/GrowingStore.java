@@ -18,15 +18,15 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A signal's store that is filled step by step and measured after each, by a server that starts for
- * the step. Confined to one thread.
+ * One signal's store, filled in stages and measured after each stage. Each stage starts a new
+ * server process. Confined to one thread.
  */
 final class GrowingStore {
 
   private static final int CONNECTIONS = 2;
   private static final int SENDERS = 8;
 
-  /** For the ingest log, and what the server wants to be left. */
+  /** Disk space for the ingest log and the server's free-space reserve. */
   private static final long RESERVED_BYTES = 4L << 30;
 
   private static final double NANOS_PER_MICRO = 1e3;
@@ -42,10 +42,10 @@ final class GrowingStore {
   private double bytesOfItem;
 
   /**
-   * @param history the requests that fill it
-   * @param directory for the server, which exists
-   * @param reads of each kind
-   * @param bytesOfItem the assumed disk space of an item until that is known
+   * @param history the requests that fill the store
+   * @param directory an existing directory for the server
+   * @param reads the number of reads of each kind
+   * @param bytesOfItem the estimated disk space per item, used until it is measured
    */
   GrowingStore(
       ServerCommand server, History history, Path directory, int reads, double bytesOfItem) {
@@ -56,13 +56,13 @@ final class GrowingStore {
     this.bytesOfItem = bytesOfItem;
   }
 
-  /** Whether the disk will do. A partition that is being sealed may be there twice. */
+  /** Returns whether there is enough disk space. A partition may exist twice while being sealed. */
   boolean hasRoomFor(ItemCount size) throws IOException {
     double needed = RESERVED_BYTES + 2 * bytesOfItem * (size.items() - items);
     return Files.getFileStore(directory).getUsableSpace() > needed;
   }
 
-  /** Adds items until there are so many, and measures. */
+  /** Grows the store to the given size, then measures it. */
   void growTo(ItemCount size, List<Figure> figures) throws IOException, InterruptedException {
     String subject = size.toString();
     Path files;

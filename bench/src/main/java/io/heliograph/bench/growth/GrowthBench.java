@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The same measurements of one store at several sizes: what a further item costs, and how long
- * reads over everything take. One signal after the other. Confined to one thread.
+ * Measures a store at several sizes, one signal at a time: the cost per additional item, and the
+ * latency of reads over all data. Confined to one thread.
  */
 public final class GrowthBench {
 
-  /** A pass over the data set stands for what arrives until a partition is old enough to seal. */
+  /** Each pass over the data set represents the time after which a partition is sealed. */
   private static final Duration PARTITION_AGE = Duration.ofHours(6);
 
   private final ServerCommand server;
@@ -34,8 +34,8 @@ public final class GrowthBench {
 
   /**
    * @param work an empty directory for the server's data
-   * @param sizes the smallest first
-   * @param reads of each kind
+   * @param sizes the store sizes, in ascending order
+   * @param reads the number of reads of each kind
    */
   public GrowthBench(
       ServerCommand server, DataSet data, Path work, List<ItemCount> sizes, int reads) {
@@ -83,12 +83,12 @@ public final class GrowthBench {
     return new Section(signal, figures, notes);
   }
 
-  /** Series go on from one pass to the next. */
+  /** Returns the time between passes. Metric passes are contiguous, so that series have no gaps. */
   private static Duration interval(Signal signal) {
     return signal == Signal.METRICS ? DataSet.SPAN : PARTITION_AGE;
   }
 
-  /** At once, as a later size may take hours or fail. */
+  /** Prints a figure immediately, because a later size may take hours or fail. */
   private static void report(Figure figure) {
     System.err.printf(
         Locale.ROOT, "  %s: %.3f %s%n", figure.measure(), figure.value(), figure.unit());

@@ -19,12 +19,12 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
-/** The reads whose cost is followed while a store grows. Confined to one thread. */
+/** The reads that are measured as a store grows. Confined to one thread. */
 final class GrowthReads {
 
   /**
-   * Matches nothing that is sent, and has no text that every match contains: neither the index nor
-   * a search for bytes can save looking at a body.
+   * Matches no generated data and contains no required literal, so neither the index nor a
+   * substring search can skip any body.
    */
   static final String REGEX = "\\d{5}[G-Z]\\d{5}[G-Z]";
 
@@ -41,8 +41,8 @@ final class GrowthReads {
   private final ReadTimer timer;
 
   /**
-   * @param sent what was sent until now; samples are taken from all of it
-   * @param count reads of each kind
+   * @param sent all requests sent so far, from which samples are taken
+   * @param count the number of reads of each kind
    */
   GrowthReads(Requests sent, int count, String subject, List<Figure> figures) {
     this.sent = sent;
@@ -53,9 +53,9 @@ final class GrowthReads {
   }
 
   /**
-   * All reads that fit the signal.
+   * Runs all reads for the signal.
    *
-   * @param items number of what was sent
+   * @param items the number of items sent
    */
   void all(HeliographClient client, MeasuredProcess server, long items) {
     switch (sent.signal()) {
@@ -84,7 +84,7 @@ final class GrowthReads {
     searches.put("service and least duration", reads::byServiceAndDuration);
     searches.forEach((name, read) -> mix.add(timer.time("search: " + name, "", spans, read)));
     timer.add("searches of these kinds, equal parts", "p99 < 50 ms", mix);
-    // The first one reads all pages, and leaves what it has learnt to the others.
+    // The first search reads all pages and caches the trace durations for later searches.
     timer.timeFirst("search: longest of a service, the first", spans, reads::longestOfService);
     timer.time("search: longest of a service", "< 300 ms", spans, reads::longestOfService);
     timer.time("count by service", "< 100 ms", spans, reads::countByService);
@@ -105,7 +105,7 @@ final class GrowthReads {
     return IntStream.range(0, count).mapToObj(i -> words.get(i % words.size())).toList();
   }
 
-  /** Twice, as the JVM compiles during the first time. */
+  /** Runs the search twice and measures the second run, because the first warms up the JIT. */
   private void regex(LogReads reads, MeasuredProcess server, double textBytes) {
     boolean isWhole = reads.without(REGEX);
     CpuTime before = server.cpuTime();
@@ -119,7 +119,7 @@ final class GrowthReads {
     figures.add(Figure.of(subject, "regex, text of a core", rate, "MB/s").withTarget(">= 300"));
   }
 
-  /** Times the first reads from a server that has just started, of files that nobody has read. */
+  /** Times the first reads after a restart, with a cold page cache. */
   void cold(HeliographClient client) {
     switch (sent.signal()) {
       case TRACES ->

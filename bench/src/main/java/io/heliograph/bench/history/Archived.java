@@ -39,8 +39,8 @@ import java.time.InstantSource;
 import java.util.function.Function;
 
 /**
- * An object store, and the directory of a store of spans that has stubs alone, as a restore leaves
- * it. Thread-safe.
+ * An object store, and a trace store directory that contains only stubs, as after a restore.
+ * Thread-safe.
  */
 final class Archived implements AutoCloseable {
 
@@ -49,21 +49,21 @@ final class Archived implements AutoCloseable {
   private static final long CACHE_BYTES = 2L << 30;
   private static final long MEMORY_BYTES = 192L << 20;
 
-  /** Bounds that nothing reaches, but that are looked at. */
+  /** Limits that are never reached, so that retention is checked but deletes nothing. */
   private static final Retention RETENTION = new Retention(Duration.ofDays(36_500), 1L << 50);
 
   private final Path work;
   private final ObjectStore objects;
 
   /**
-   * A partition, and its summary.
+   * A packed partition and its summary.
    *
-   * @param path in the store's directory
+   * @param path the path relative to the store's directory
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Packed(String name, String path, byte[] data, byte[] summary) {}
 
-  /** A store with a cache that began empty. */
+  /** An open store whose cache started empty. */
   record Opened(TraceStore store, BlockCache cache) implements AutoCloseable {
 
     @Override
@@ -98,7 +98,7 @@ final class Archived implements AutoCloseable {
         Runtime.getRuntime().availableProcessors());
   }
 
-  /** Gives a store a request as the frame at an offset. */
+  /** Applies a request to a store as the frame at offset {@code index}. */
   static void apply(PageStoreConsumer<?> store, Requests requests, int index, long unixNanos) {
     byte[] bytes = requests.request(index);
     store.apply(
@@ -113,7 +113,7 @@ final class Archived implements AutoCloseable {
         new LogPosition(0, index));
   }
 
-  /** Ends the partition before the frame at an offset, and has it sealed. */
+  /** Ends the current partition before {@code offset} and seals it. */
   static void seal(PageStoreConsumer<?> store, int offset, long unixNanos) {
     store.apply(
         new IngestFrame(FrameKind.TIME, "_time", unixNanos, 0, new byte[0], 0, 0, null),
@@ -121,7 +121,7 @@ final class Archived implements AutoCloseable {
     store.tick(0, offset);
   }
 
-  /** Packs a unit of the store in a directory. */
+  /** Packs a sealed unit for upload. */
   static Packed pack(SealedStore store, SealedUnit unit, Path directory) throws IOException {
     Path scratch = Files.createDirectories(directory.resolveSibling("scratch"));
     try (PackedUnit packed = store.pack(unit, scratch).orElseThrow()) {
@@ -146,7 +146,7 @@ final class Archived implements AutoCloseable {
     return new Opened(openSpans(work.resolve("stubs"), cache), cache);
   }
 
-  /** Makes a read, whose answer must be complete. */
+  /** Measures a read, whose result must be complete. */
   Cost measure(Function<SearchBudget, ReadOutcome> read) {
     RequestCounts before = objects.requests();
     long startNanos = System.nanoTime();
@@ -160,7 +160,7 @@ final class Archived implements AutoCloseable {
     return new Cost(millis, after.reads() - before.reads(), after.readBytes() - before.readBytes());
   }
 
-  /** Reads a trace, which must be there. */
+  /** Measures reading a trace, which must exist. */
   Cost trace(TraceStore store, TraceId id) {
     return measure(budget -> {
       TraceRead read = store.trace(TENANT, id, budget, (bytes, offset, length) -> {});

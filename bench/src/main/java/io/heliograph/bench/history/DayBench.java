@@ -45,10 +45,10 @@ public final class DayBench {
   private static final Duration DAY = Duration.ofDays(1);
   private static final int TICK_FRAMES = 100;
 
-  /** Each from a cold cache; the first does not count. */
+  /** Each round starts with a cold cache. The first round is not measured. */
   private static final int ROUNDS = 4;
 
-  /** No index tells its pages. */
+  /** A filter for which the index cannot skip any page. */
   private static final Filter NO_MESSAGE =
       Filter.equal(Field.intrinsic("status_message"), Value.of("what nobody has said"));
 
@@ -73,9 +73,9 @@ public final class DayBench {
   }
 
   /**
-   * Measures what stubs take, and searches.
+   * Measures stub sizes and search times.
    *
-   * @param passes over the spans of the data set
+   * @param passes the number of passes over the data set's spans
    */
   public List<Section> run(DataSet data, int passes) throws IOException {
     System.err.println("history: making a day");
@@ -101,7 +101,7 @@ public final class DayBench {
     }
   }
 
-  /** Applies requests as if they had been received over some time until now. */
+  /** Applies requests with receive times spread over the given period, ending now. */
   private static void fill(PageStoreConsumer<?> store, Requests requests, Duration time) {
     long now = UnixNanos.of(Instant.now());
     long stepNanos = time.toNanos() / requests.size();
@@ -114,7 +114,7 @@ public final class DayBench {
     Archived.seal(store, requests.size(), now + DAY.toNanos());
   }
 
-  /** Returns the bytes of the data. */
+  /** Packs all sealed units and returns their total data size. */
   private long pack(String subject, PageStoreConsumer<?> store, Path directory, Sink sink)
       throws IOException {
     SealedStore units = store.store().sealedStore();

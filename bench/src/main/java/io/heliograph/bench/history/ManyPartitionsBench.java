@@ -44,23 +44,26 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Thousands of evicted partitions of a few traces each. Confined to one thread. */
+/**
+ * Measures a store with thousands of evicted partitions of a few traces each. Confined to one
+ * thread.
+ */
 public final class ManyPartitionsBench {
 
   private static final String SUBJECT = "spans";
   private static final DataSetSize PARTITION = new DataSetSize(3, 1, 20, 1);
   private static final Duration PARTITION_AGE = TraceStoreConfig.DEFAULT.pages().partitionAge();
 
-  /** Partitions that one store makes, in memory: on a disk each would be forced twenty times. */
+  /** The partitions built per in-memory store. On disk, each would need twenty fsyncs. */
   private static final int BATCH = 50;
 
-  /** Most of the time they wait for the disk. */
+  /** The writer threads mostly wait for the disk. */
   private static final int WRITERS = 16;
 
   private static final int TRACES = 60;
   private static final int BATCHES = 2_000;
 
-  /** The serial collector leaves some garbage in place in three of four. */
+  /** The serial collector leaves some garbage in place in three of every four collections. */
   private static final int COLLECTIONS = 4;
 
   private final Path work;
@@ -76,7 +79,7 @@ public final class ManyPartitionsBench {
     this.seed = seed;
   }
 
-  /** Measures a store with so many stubs. */
+  /** Measures a store with the given number of stubs. */
   public Section run(int partitions) throws IOException, InterruptedException {
     System.err.println("history: making " + partitions + " partitions");
     RequestFile pass =
@@ -141,7 +144,7 @@ public final class ManyPartitionsBench {
     }
   }
 
-  /** Opens and closes the store; returns the heap in between. */
+  /** Opens and closes the store, and returns the heap usage while it was open. */
   private long open(Archived archived) throws IOException {
     long startNanos = System.nanoTime();
     try (Archived.Opened _ = archived.open()) {
@@ -177,7 +180,7 @@ public final class ManyPartitionsBench {
     add(what + ", requests when cold", (double) costs.getFirst().requests(), "requests", "");
   }
 
-  /** The consumer's work after each batch, with a new view each time. */
+  /** Measures the consumer's work after each batch, which publishes a new view. */
   private void applyBatches(PageStoreConsumer<?> consumer, int offset) {
     Archived.seal(consumer, offset, nowUnixNanos);
     consumer.checkpoint();

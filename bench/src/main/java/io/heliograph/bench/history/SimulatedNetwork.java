@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** An object store whose reads wait as if they shared one link. Thread-safe. */
+/** An object store whose reads are delayed as if they shared one network link. Thread-safe. */
 final class SimulatedNetwork implements ObjectStore {
 
   static final Duration LATENCY = Duration.ofMillis(20);
@@ -23,12 +23,12 @@ final class SimulatedNetwork implements ObjectStore {
       "The network is simulated: a directory whose reads wait %d ms each, and share %d MB/s."
           .formatted(LATENCY.toMillis(), BYTES_PER_SECOND / 1_000_000);
 
-  /** Bytes of a stream that the link carries at once, before it is another's turn. */
+  /** The bytes that one stream may transfer before the link switches to another stream. */
   private static final int TURN_BYTES = 256 << 10;
 
   private final ObjectStore store;
 
-  /** When the link has carried all that it was given. */
+  /** The time at which the link will have transferred all queued data. */
   private final AtomicLong freeNanos = new AtomicLong(System.nanoTime());
 
   SimulatedNetwork(ObjectStore store) {

@@ -1,9 +1,9 @@
 /**
- * Reads of evicted partitions, in the driver's own process: a directory is the object store, behind
- * a {@link io.heliograph.bench.history.SimulatedNetwork} and the server's cache.
+ * Measures reads of evicted partitions in the driver's own process. A directory acts as the object
+ * store, behind a {@link io.heliograph.bench.history.SimulatedNetwork} and the server's cache.
  *
- * <p>Starting points: {@link io.heliograph.bench.history.DayBench} has few partitions of real size,
- * {@link io.heliograph.bench.history.ManyPartitionsBench} very many small ones.
+ * <p>{@link io.heliograph.bench.history.DayBench} uses a few full-size partitions, and {@link
+ * io.heliograph.bench.history.ManyPartitionsBench} uses many small ones.
  */
 @NullMarked
 package io.heliograph.bench.history;

@@ -30,8 +30,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * A server that is plain and open, and one that is sent to over TLS with a token, get the same
- * bytes by turns. Confined to one thread.
+ * Compares a plaintext server without authentication to a server with TLS and a token. The servers
+ * receive the same requests in alternating turns. Confined to one thread.
  */
 public final class AccessBench {
 
@@ -43,7 +43,7 @@ public final class AccessBench {
 
   /**
    * @param work an empty directory for the servers' data
-   * @param phase how long a signal's warm-up takes, and then the turns that count
+   * @param phase the length of each signal's warm-up, and of its measurement
    */
   public AccessBench(ServerCommand command, Path work, Duration phase) {
     this.command = command;
@@ -65,7 +65,7 @@ public final class AccessBench {
     }
   }
 
-  /** Its query port stays plain: it only tells when a turn is over. */
+  /** Starts the TLS server. Its query port is plaintext, as it only detects the end of a turn. */
   private ComparedServer startSecured() throws IOException, InterruptedException {
     TestAuthority authority = TestAuthority.create("bench");
     Path trusted = authority.write(work, "ca");

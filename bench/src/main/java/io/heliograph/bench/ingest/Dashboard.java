@@ -20,17 +20,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The panels of a dashboard over otlpload's metrics, asked of any server with Prometheus's HTTP
+ * Runs a dashboard's queries over otlpload's metrics against any server with the Prometheus HTTP
  * API. Confined to one thread.
  */
 final class Dashboard {
 
   private static final int STEP_SECONDS = 15;
 
-  /** Reads of each panel; one of them takes a second. */
+  /** The reads per panel. This is low because one of the queries takes a second. */
   private static final int READS = 30;
 
-  /** Panels by what they show. */
+  /** The panels' queries, by title. */
   private static final Map<String, String> PANELS = new LinkedHashMap<>();
 
   static {
@@ -50,13 +50,13 @@ final class Dashboard {
   private final HttpClient http = HttpClient.newHttpClient();
 
   /**
-   * @param api its root, such as {@code http://127.0.0.1:9090/api/v1}
+   * @param api the API's base URL, such as {@code http://127.0.0.1:9090/api/v1}
    */
   Dashboard(String api) {
     this.api = api;
   }
 
-  /** Adds the time of each panel over the time of the file's points. */
+  /** Measures each panel's query over the time range of the file's data points. */
   void measure(String subject, RequestFile file, List<Figure> figures) {
     PointTimes times = Samples.pointTimes(file);
     ReadTimer timer = new ReadTimer(subject, figures);

@@ -10,9 +10,9 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long an item takes from its acknowledgement to the end of the first read that finds it, while
- * others load the server: a thread sends probes and asks for each until it is there. Closing it
- * waits for the probe under way; the times may be read after that.
+ * Measures freshness under load: the time from an item's acknowledgement to the end of the first
+ * read that finds it. A thread sends probes and polls for each until it is visible. Closing waits
+ * for the probe in flight; the results may be read after that.
  */
 final class Freshness implements AutoCloseable {
 

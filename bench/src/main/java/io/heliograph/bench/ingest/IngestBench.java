@@ -24,17 +24,17 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Each signal alone, into a fresh server: first as fast as it is acknowledged, which gives the cost
- * of an item and the times of reads; then into another one that is warmed up, again as fast as it
- * can and at four fifths of the rate that its store kept up with, which gives freshness. Peers get
- * the same bytes as the first. Confined to one thread.
+ * Measures ingestion, one signal at a time. A new server is loaded at maximum rate, which gives the
+ * cost per item and the read latencies. A second, warmed-up server is loaded at maximum rate and
+ * then at 80% of the rate that its store sustained, which gives freshness. Peers receive the same
+ * requests as the first server. Confined to one thread.
  */
 public final class IngestBench {
 
   static final String HELIOGRAPH = "Heliograph";
   private static final double STEADY_SHARE = 0.8;
 
-  /** Rounds of warm load that are measured: checkpoints and merges come in some of them. */
+  /** The measured rounds of warm load. Several are needed to include checkpoints and merges. */
   private static final int WARM_ROUNDS = 4;
 
   private static final double NO_LIMIT = 0;
@@ -145,10 +145,7 @@ public final class IngestBench {
     }
   }
 
-  /**
-   * Returns the rate that the store keeps up with when the JVM has compiled what it needs, in items
-   * a second.
-   */
+  /** Returns the rate, in items per second, that the store sustains after JIT warm-up. */
   private double highestWarmRate(
       Traffic traffic, ServerUnderTest running, OtlpTarget target, IngestFigures add)
       throws IOException, InterruptedException {
@@ -162,7 +159,7 @@ public final class IngestBench {
     return rate;
   }
 
-  /** Returns how many items the store has taken when it has caught up. */
+  /** Sends at maximum rate, waits for the store to catch up, and returns the item count. */
   private long highestLoad(
       Traffic traffic, ServerUnderTest running, OtlpTarget target, Duration duration)
       throws IOException, InterruptedException {

@@ -7,7 +7,7 @@ import io.heliograph.ingestlog.Signal;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
-/** Names what is measured of a server, the same for all of them. Confined to one thread. */
+/** Adds ingest figures under the same names for every server. Confined to one thread. */
 final class IngestFigures {
 
   private static final double BYTES_PER_MB = 1e6;
@@ -37,19 +37,20 @@ final class IngestFigures {
     add("pushed back", (double) report.pushedBack(), "requests");
   }
 
-  /** Items a second until all of them were found. */
+  /** Adds the rate, in items per second, measured until all items were searchable. */
   void found(double itemsPerSecond) {
     add("found", itemsPerSecond, "items/s");
   }
 
-  /** The rate that was kept on purpose. */
+  /** Adds the rate achieved in the rate-limited phase. */
   void steady(LoadReport report) {
     add("steady rate", report.items() / report.seconds(), "items/s");
   }
 
   /**
-   * @param settled until some seconds after the last acknowledgement and until all was found
-   * @param flushed until it was durable in the store as well
+   * @param settled the CPU time until all items were searchable and a few seconds had passed since
+   *     the last acknowledgement
+   * @param flushed the CPU time until the items were also durable in the store
    */
   void cpu(CpuTime settled, CpuTime flushed, long items, Signal signal) {
     add("CPU of an item", settled.nanos() / NANOS_PER_MICRO / items, "µs", cpuTarget(signal));
@@ -57,21 +58,21 @@ final class IngestFigures {
   }
 
   /**
-   * As fast as it can when the JVM has compiled what it needs.
+   * Adds the figures for maximum load after JIT warm-up.
    *
-   * @param rate that the store kept up with, in items a second
+   * @param rate the rate that the store sustained, in items per second
    */
   void warm(CpuTime cpu, long items, double rate, Signal signal) {
     add("found, warm", rate, "items/s");
     add("CPU of an item, warm", cpu.nanos() / NANOS_PER_MICRO / items, "µs", cpuTarget(signal));
   }
 
-  /** Adds the CPU time of the JVM's compilers meanwhile. */
+  /** Adds the CPU time that the JIT compilers used in the same period. */
   void compiling(CpuTime compiling, long items) {
     add("of that, the JVM's compiling", compiling.nanos() / NANOS_PER_MICRO / items, "µs");
   }
 
-  /** Adds the CPU time of a server that cannot be asked to flush. */
+  /** Adds the CPU time of a server that has no flush call. */
   void cpu(CpuTime settled, long items) {
     add("CPU of an item", settled.nanos() / NANOS_PER_MICRO / items, "µs");
   }

@@ -5,19 +5,19 @@ import io.heliograph.bench.server.ServerUnderTest;
 import java.time.Duration;
 
 /**
- * How ingest is measured.
+ * The settings of an ingest benchmark.
  *
- * @param connections of gRPC
- * @param senders requests under way at once
- * @param isHttp whether Heliograph is sent to over HTTP instead of gRPC
- * @param settle after the last acknowledgement, whose CPU time still counts
- * @param freshness how long the load at four fifths of the highest rate lasts
- * @param reads of each kind
+ * @param connections the number of gRPC connections
+ * @param senders the number of concurrent requests
+ * @param isHttp whether to send to Heliograph over HTTP instead of gRPC
+ * @param settle how long CPU time is still counted after the last acknowledgement
+ * @param freshness the duration of the load at 80% of the maximum rate
+ * @param reads the number of reads of each kind
  */
 public record IngestOptions(
     int connections, int senders, boolean isHttp, Duration settle, Duration freshness, int reads) {
 
-  /** As the peers were measured. */
+  /** The settle time that was used to measure the peers. */
   public static final Duration SETTLE = Duration.ofSeconds(10);
 
   /** Opens connections to the server, over HTTP or gRPC. */

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A server that others run, where its program is on the PATH. */
+/** A third-party server to compare with, if its program is on the PATH. */
 public enum Peer {
   VICTORIA_TRACES(
       "VictoriaTraces", "victoria-traces", Signal.TRACES, "/insert/opentelemetry/v1/traces"),
@@ -43,22 +43,24 @@ public enum Peer {
     this.path = path;
   }
 
-  /** The peers that take a signal. */
+  /** Returns the peers that accept a signal. */
   public static List<Peer> of(Signal signal) {
     return Stream.of(values()).filter(peer -> peer.signal == signal).toList();
   }
 
-  /** Its options, to listen on a port and to store in a directory; by default VictoriaMetrics'. */
+  /**
+   * Returns the flags that set the port and data directory, by default in VictoriaMetrics' syntax.
+   */
   public List<String> options(Path directory, int port) {
     return List.of("-storageDataPath=" + directory, "-httpListenAddr=127.0.0.1:" + port);
   }
 
-  /** Where it says that it is ready. */
+  /** Returns the path of the readiness endpoint. */
   public String readyPath() {
     return "/health";
   }
 
-  /** Where it takes export requests. */
+  /** Returns the URL of the OTLP endpoint. */
   public URI address(int port) {
     return URI.create("http://127.0.0.1:" + port + path);
   }

@@ -59,10 +59,10 @@ final class PeerBench {
   }
 
   /**
-   * CPU of an item in microseconds, after a first pass that makes the peer's series and streams.
-   * Empty, with a note, if it is not installed.
+   * Returns the CPU time per item in microseconds, after a first pass that creates the peer's
+   * series and streams. Returns empty and adds a note if the peer is not installed.
    *
-   * @param least whole passes are counted until so much time is over
+   * @param least the minimum measurement time; only whole passes are sent
    */
   OptionalDouble warmItemMicros(Peer peer, Traffic traffic, Duration least, List<String> notes)
       throws IOException, InterruptedException {

@@ -29,14 +29,14 @@ import java.time.Instant;
 import java.util.HexFormat;
 
 /**
- * One item of its own request that can be told from all others. Immutable.
+ * A uniquely identifiable item, sent in its own request. Immutable.
  *
- * @param signal of the item
- * @param number of the probe, from 1
+ * @param signal the item's signal
+ * @param number the probe's sequence number, starting at 1
  */
 record Probe(Signal signal, long number) {
 
-  /** High half of the IDs, which no generator is likely to draw. */
+  /** The high half of the trace IDs, which no generator is likely to produce. */
   private static final long MARK = 0x70726f6265L;
 
   private static final String NAME = "bench.probe.";
@@ -109,7 +109,7 @@ record Probe(Signal signal, long number) {
         .build();
   }
 
-  /** Whether a read that is not strong finds it now. */
+  /** Returns whether an eventually consistent read finds the item now. */
   boolean isFound(HeliographClient client) {
     return switch (signal) {
       case TRACES -> isTraceFound(client);

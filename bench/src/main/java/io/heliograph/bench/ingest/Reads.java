@@ -13,21 +13,21 @@ import io.heliograph.client.HeliographClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The reads that go with an ingest, of things that were sent. Confined to one thread. */
+/** The reads of an ingest benchmark, which query items that were sent. Confined to one thread. */
 final class Reads {
 
   private final HeliographClient client;
   private final int count;
 
   /**
-   * @param count reads of each kind
+   * @param count the number of reads of each kind
    */
   Reads(HeliographClient client, int count) {
     this.client = client;
     this.count = count;
   }
 
-  /** The reads that fit the file's signal. */
+  /** Runs the reads for the file's signal. */
   List<Figure> of(RequestFile file) {
     List<Figure> figures = new ArrayList<>();
     ReadTimer timer = new ReadTimer(IngestBench.HELIOGRAPH, figures);

@@ -21,18 +21,19 @@ import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /**
- * The CPU of an item in a server that has run for a while, and in its peers: each gets the same
- * requests, again and again as live traffic. Confined to one thread.
+ * Measures the CPU time per item in a warm server and in its peers. Each receives the same requests
+ * repeatedly, as live traffic. Confined to one thread.
  */
 public final class WarmCostBench {
 
-  /** Checkpoints and merges come in some of them. */
+  /** Several rounds are needed to include checkpoints and merges. */
   private static final int COUNTED_ROUNDS = 4;
 
   /**
-   * A partition is at most a quarter of its store's size limit: here 1 GiB of requests instead of 8
-   * or 10. So several are sealed in the counted time, and each item pays its share of that. With
-   * the default size, the count would have either no sealing or that of many earlier items.
+   * A partition is at most a quarter of its store's size limit, so these settings reduce it from 8
+   * or 10 GiB of requests to 1 GiB. Several partitions are then sealed during the measurement, and
+   * the cost per item includes its share of sealing. With the default size, the measurement would
+   * include either no sealing or the sealing of many earlier items.
    */
   private static final List<String> SETTINGS =
       Stream.concat(
@@ -49,7 +50,7 @@ public final class WarmCostBench {
 
   /**
    * @param work an empty directory for the servers' data
-   * @param round least time of one; it is of whole passes over the requests
+   * @param round the minimum length of a round, which consists of whole passes over the requests
    */
   public WarmCostBench(ServerCommand command, Path work, IngestOptions options, Duration round) {
     this.command = command;
@@ -58,7 +59,7 @@ public final class WarmCostBench {
     this.round = round;
   }
 
-  /** A section for each signal. One server gets them all, one after the other. */
+  /** Returns a section per signal. One server receives all signals in sequence. */
   public List<Section> run(DataSet data, List<Signal> signals)
       throws IOException, InterruptedException {
     List<Section> sections = new ArrayList<>();

@@ -1,10 +1,10 @@
 /**
- * The whole server under load, and peers beside it: what an item costs in CPU, memory and disk, how
- * soon it is found, and how long reads take.
+ * Measures the whole server under load and compares it with peers: CPU, memory and disk per item,
+ * freshness, and read latency.
  *
- * <p>Starting points: {@link io.heliograph.bench.ingest.IngestBench}; {@link
+ * <p>Start with {@link io.heliograph.bench.ingest.IngestBench}. {@link
  * io.heliograph.bench.ingest.WarmCostBench} and {@link io.heliograph.bench.ingest.AccessBench}
- * compare servers that take turns. Confined to one thread.
+ * compare servers that receive load in turn. Confined to one thread.
  */
 @NullMarked
 package io.heliograph.bench.ingest;

@@ -27,7 +27,7 @@ public final class Brokers implements AutoCloseable {
     this.addresses = List.copyOf(addresses);
   }
 
-  /** Starts them in an empty directory, and waits until they serve. */
+  /** Starts the brokers in an empty directory and waits until they are ready. */
   public static Brokers start(Path directory) throws IOException, InterruptedException {
     Path data = directory.resolve("data");
     Path addresses = directory.resolve("addresses");
@@ -53,7 +53,7 @@ public final class Brokers implements AutoCloseable {
     }
   }
 
-  /** HOST:PORT of each. */
+  /** Returns each broker's HOST:PORT. */
   public List<String> addresses() {
     return addresses;
   }
@@ -63,12 +63,12 @@ public final class Brokers implements AutoCloseable {
     return process.cpuTime();
   }
 
-  /** Puts on the disk what they have written, so that it is in nobody's way later. */
+  /** Fsyncs the brokers' files, so that writeback does not disturb later measurements. */
   public void force() throws IOException {
     DirectoryTree.force(data);
   }
 
-  /** Stops them and deletes their data, which is many gigabytes. */
+  /** Stops the brokers and deletes their data, which is many gigabytes. */
   @Override
   public void close() throws IOException {
     process.close();
@@ -76,9 +76,11 @@ public final class Brokers implements AutoCloseable {
   }
 
   /**
-   * The program of the brokers' process. It ends with its standard input, so with the driver.
+   * The entry point of the broker process. It exits when standard input closes, so it does not
+   * outlive the driver.
    *
-   * <p>Takes the directory of the data, and the file that gets the addresses when they serve.
+   * <p>The arguments are the data directory, and the file to write the addresses to once the
+   * brokers are ready.
    */
   public static void main(String[] arguments) throws IOException {
     try (LocalBrokers brokers = LocalBrokers.start(Path.of(arguments[0]), COUNT)) {

@@ -16,7 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A log that requests are appended to, with a reader that takes and drops each. Thread-safe. */
+/** Appends requests to an ingest log while a reader consumes and discards them. Thread-safe. */
 final class FollowedLog implements OtlpTarget {
 
   private static final Duration POLL = Duration.ofMillis(100);
@@ -29,7 +29,7 @@ final class FollowedLog implements OtlpTarget {
   private volatile boolean isClosed;
 
   /**
-   * @param log stays the caller's
+   * @param log a log that the caller must close
    */
   FollowedLog(IngestLog log) {
     this.log = log;
@@ -61,7 +61,7 @@ final class FollowedLog implements OtlpTarget {
     return Outcome.PUSHED_BACK;
   }
 
-  /** Waits until the reader has had as many frames as were acknowledged. */
+  /** Waits until the reader has consumed as many frames as were acknowledged. */
   void awaitRead() throws IOException, InterruptedException {
     int expected = appended.getAndSet(0);
     if (!delivered.tryAcquire(expected, PATIENCE.toSeconds(), TimeUnit.SECONDS)) {

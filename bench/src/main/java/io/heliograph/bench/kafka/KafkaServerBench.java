@@ -22,8 +22,8 @@ import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * A server whose log is local files beside one whose log is in Kafka. Both run all the time, and
- * get the same bytes by turns, one signal after the other. Confined to one thread.
+ * Compares a server with a file-based ingest log to a server with a Kafka log. Both run throughout
+ * and receive the same requests in alternating turns, one signal at a time. Confined to one thread.
  */
 public final class KafkaServerBench {
 
@@ -33,17 +33,18 @@ public final class KafkaServerBench {
   private static final String RATIO_TARGET = "ratio <= 1.3";
   private static final int SENDERS = 8;
 
-  /** So few that Kafka's client gets them one by one, and nothing queues. */
+  /** Low enough that the Kafka client handles requests individually, without queueing. */
   private static final int MODERATE_REQUESTS_PER_SECOND = 100;
 
   /**
-   * How long each part takes, for both servers together.
+   * The duration of each phase, for both servers together.
    *
-   * @param warmUp of a signal, and until both have had as many turns
-   * @param highest the same of the turns that count
-   * @param moderate one turn each
-   * @param idle in which nothing is sent or asked
-   * @param reads of each kind at each server, after as long a warm-up
+   * @param warmUp the warm-up per signal, extended until both servers have had the same number of
+   *     turns
+   * @param highest the measurement at maximum rate, extended in the same way
+   * @param moderate the moderate load, with one turn per server
+   * @param idle the time without ingestion or queries
+   * @param reads the time per read kind and server, after a warm-up of the same length
    */
   public record Phases(
       Duration warmUp, Duration highest, Duration moderate, Duration idle, Duration reads) {
@@ -51,7 +52,7 @@ public final class KafkaServerBench {
     public static final Phases FULL = ofSeconds(40, 24, 14, 10, 2);
     public static final Phases QUICK = ofSeconds(4, 4, 4, 2, 1);
 
-    /** The phases of a run with fewer signals, which get the time of the others. */
+    /** Extends the phases of a run with fewer signals, so that the total time stays the same. */
     public Phases forSignals(int signals) {
       int all = Signal.values().length;
       return new Phases(
@@ -87,7 +88,7 @@ public final class KafkaServerBench {
     this.phases = phases;
   }
 
-  /** A section for each signal, and one of reads and memory. */
+  /** Returns a section per signal, and one for reads and memory. */
   public List<Section> run(DataSet data, List<Signal> signals)
       throws IOException, InterruptedException {
     String kafka = "--set=ingest-log.kafka.brokers=" + String.join(",", brokers.addresses());
@@ -210,7 +211,7 @@ public final class KafkaServerBench {
     return all;
   }
 
-  /** A measure with local files, with Kafka, and their ratio. */
+  /** Returns a measure's value with local files, its value with Kafka, and their ratio. */
   private static <T> List<Figure> row(
       List<T> both, String measure, String unit, ToDoubleFunction<T> value) {
     double files = value.applyAsDouble(both.getFirst());

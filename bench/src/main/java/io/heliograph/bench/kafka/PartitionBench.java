@@ -20,8 +20,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The throughput of one partition: the log alone, in the driver's process, is appended to as fast
- * as it acknowledges, while a reader follows it. Confined to one thread.
+ * Measures the throughput of one Kafka partition. The driver appends directly to the log at maximum
+ * rate while a reader consumes it. Confined to one thread.
  */
 public final class PartitionBench {
 
@@ -36,7 +36,7 @@ public final class PartitionBench {
 
   /**
    * @param work an empty directory
-   * @param length of a measured phase; half as much is sent before it
+   * @param length the length of a measured phase, which follows a warm-up of half that length
    */
   public PartitionBench(Brokers brokers, RequestFile requests, Path work, Duration length) {
     this.brokers = brokers;
@@ -122,7 +122,7 @@ public final class PartitionBench {
     return report;
   }
 
-  /** The share of the requests' bytes that the log's compression leaves. */
+  /** Returns the ratio of compressed to uncompressed request bytes. */
   private double storedShare() {
     long stored = 0;
     try (PayloadCompressor compressor = new PayloadCompressor()) {

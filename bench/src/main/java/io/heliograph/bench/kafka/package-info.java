@@ -1,8 +1,8 @@
 /**
- * Apache Kafka's brokers in a process of their own, what one partition of theirs carries, and a
- * server whose log is there.
+ * Runs Apache Kafka brokers in a separate process, and measures the throughput of one partition and
+ * of a server that uses Kafka as its ingest log.
  *
- * <p>Starting points: {@link io.heliograph.bench.kafka.PartitionBench} and {@link
+ * <p>Start with {@link io.heliograph.bench.kafka.PartitionBench} and {@link
  * io.heliograph.bench.kafka.KafkaServerBench}.
  */
 @NullMarked

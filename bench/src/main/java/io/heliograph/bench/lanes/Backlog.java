@@ -22,17 +22,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
- * The directory of a server that was stopped with spans in its log and none in its store.
+ * The directory of a stopped server whose spans are in the ingest log but not yet in the store.
  *
- * @param directory as {@link ServerUnderTest} has it
- * @param lanes that its log begins with
+ * @param directory the directory, in the layout of {@link ServerUnderTest}
+ * @param lanes the lane count set at the start of the log
  */
 record Backlog(Path directory, int lanes, long spans) {
 
-  /** Appends that wait for their answers. */
+  /** The maximum number of in-flight appends. */
   private static final int UNDER_WAY = 256;
 
-  /** Has a server make the directory, then appends to its log. */
+  /** Runs a server to initialize the directory, then appends the requests to its log. */
   static Backlog write(ServerCommand command, Path directory, int lanes, Requests requests)
       throws IOException, InterruptedException {
     long spans = IntStream.range(0, requests.size()).mapToLong(requests::items).sum();
@@ -66,7 +66,7 @@ record Backlog(Path directory, int lanes, long spans) {
     }
   }
 
-  /** The caller closes it. */
+  /** Opens the ingest log, which the caller must close. */
   IngestLog openLog() {
     return FileIngestLog.open(
         FileIngestLogConfig.DEFAULT,
@@ -76,7 +76,7 @@ record Backlog(Path directory, int lanes, long spans) {
         System::nanoTime);
   }
 
-  /** A server on it, which uses it up. */
+  /** Starts a server on the directory, which consumes the backlog. */
   ServerUnderTest start(ServerCommand command) throws IOException, InterruptedException {
     List<String> settings = new ArrayList<>(ServerUnderTest.PATIENT);
     settings.add("--set=ingest-log.lanes=" + lanes);

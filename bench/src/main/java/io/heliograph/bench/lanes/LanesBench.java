@@ -36,24 +36,21 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The same backlog of spans with different numbers of lanes: in the store alone, warm, and in a
- * server that has just been started. Confined to one thread.
+ * Replays the same backlog of spans with different numbers of lanes (indexing workers), both in a
+ * warm standalone store and in a newly started server. Confined to one thread.
  */
 public final class LanesBench {
 
   private static final String TENANT = "default";
   private static final Filter ERRORS = Filter.equal(Field.intrinsic("status"), Value.of("error"));
 
-  /**
-   * One in so many frames of the backlog is replayed with each number of lanes, before anything
-   * counts.
-   */
+  /** For each lane count, the warm-up replays one in this many of the backlog's frames. */
   private static final int WARM_UP_PART = 6;
 
   private static final int TRACES_READ = 400;
   private static final int SEARCHES = 40;
 
-  /** Each read is made so often by turns; the first time does not count. */
+  /** The rounds of each read, alternating between stores. The first round is not measured. */
   private static final int READ_ROUNDS = 3;
 
   /** The roles of threads, by the prefix of their names. */
@@ -98,7 +95,7 @@ public final class LanesBench {
     this.work = work;
   }
 
-  /** Measures with each number of lanes. */
+  /** Measures each lane count. */
   public List<Section> run(Requests spans, List<Integer> lanes)
       throws IOException, InterruptedException {
     List<Backlog> backlogs = new ArrayList<>();
@@ -200,7 +197,7 @@ public final class LanesBench {
     }
   }
 
-  /** A question that is asked {@code times} in a turn. */
+  /** A query that runs {@code times} times per round. */
   private record Read(String name, int times, Question question) {}
 
   private interface Question {

@@ -15,7 +15,7 @@ import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A store of spans in this process, on threads as a server has them. Confined to one thread. */
+/** An in-process trace store with the same thread pools as in a server. Confined to one thread. */
 final class ReplayedStore implements AutoCloseable {
 
   private static final long LIVE_ROWS_BYTES = 192L << 20;
@@ -44,7 +44,7 @@ final class ReplayedStore implements AutoCloseable {
     return store;
   }
 
-  /** Takes the frames below an offset, and commits them. The log keeps them. */
+  /** Applies and commits the frames below an offset, without truncating the log. */
   void replay(IngestLog log, long endOffset) {
     try (FrameDelivery delivery =
         FrameDelivery.open(

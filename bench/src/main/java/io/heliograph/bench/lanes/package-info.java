@@ -1,7 +1,7 @@
 /**
- * How fast a backlog of spans is indexed with different numbers of lanes.
+ * Measures how fast a backlog of spans is indexed with different numbers of lanes.
  *
- * <p>Starting point: {@link io.heliograph.bench.lanes.LanesBench}. Confined to one thread.
+ * <p>Start with {@link io.heliograph.bench.lanes.LanesBench}. Confined to one thread.
  */
 @NullMarked
 package io.heliograph.bench.lanes;

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** OTLP over gRPC; requests are sent as they are, without making messages of them. */
+/** Sends OTLP over gRPC as raw bytes, without building message objects. */
 public final class GrpcTarget implements OtlpTarget {
 
   private static final long DEADLINE_SECONDS = 60;
@@ -41,9 +41,9 @@ public final class GrpcTarget implements OtlpTarget {
   }
 
   /**
-   * The same over TLS, with a bearer token.
+   * Creates a target that uses TLS and a bearer token.
    *
-   * @param authority of the server's certificate, as PEM
+   * @param authority the PEM file of the CA that issued the server's certificate
    */
   public static GrpcTarget secured(int port, int connections, Path authority, String token)
       throws IOException {
@@ -101,7 +101,7 @@ public final class GrpcTarget implements OtlpTarget {
     channels.forEach(ManagedChannel::shutdownNow);
   }
 
-  /** A message that is bytes already. */
+  /** A marshaller for messages that are already serialized. */
   private static final class RawBytes implements MethodDescriptor.Marshaller<byte[]> {
 
     private static final class KnownStream extends ByteArrayInputStream implements KnownLength {

@@ -19,13 +19,13 @@ public final class HttpTarget implements OtlpTarget {
   private final Map<Signal, URI> addresses;
 
   /**
-   * @param addresses where each signal is posted to
+   * @param addresses the URL for each signal
    */
   public HttpTarget(Map<Signal, URI> addresses) {
     this.addresses = Map.copyOf(addresses);
   }
 
-  /** OTLP's own paths on a port of this machine. */
+  /** Creates a target for the standard OTLP paths on a local port. */
   public static HttpTarget ofPort(int port) {
     String base = "http://127.0.0.1:" + port + "/v1/";
     return new HttpTarget(

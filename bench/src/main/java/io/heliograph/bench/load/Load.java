@@ -11,18 +11,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Sends requests to a target from several threads. Every request belongs to one sender, which sends
- * one after the other, so that the points of a metric series arrive in order: its requests all come
- * from one resource, and a resource has one sender.
+ * Sends requests to a target from several threads. Each request is assigned to one sender, which
+ * sends sequentially. All metric requests of a resource have the same sender, so each series' data
+ * points arrive in order.
  */
 public final class Load {
 
   private Load() {}
 
   /**
-   * Sends and waits for the last acknowledgement.
+   * Sends the requests and waits for the last acknowledgement.
    *
-   * @throws IOException if a request failed for good
+   * @throws IOException if a request failed permanently
    */
   public static LoadReport run(Requests requests, OtlpTarget target, LoadOptions options)
       throws IOException, InterruptedException {

@@ -3,12 +3,12 @@ package io.heliograph.bench.load;
 import java.time.Duration;
 
 /**
- * How requests are sent.
+ * The settings of a load.
  *
- * @param senders requests under way at once
- * @param itemsPerSecond at most; 0 for no limit
- * @param duration after which sending ends, beginning again with the first request if need be; zero
- *     sends each request once
+ * @param senders the number of concurrent requests
+ * @param itemsPerSecond the rate limit; 0 for none
+ * @param duration how long to send, repeating the requests if necessary; zero sends each request
+ *     once
  */
 public record LoadOptions(int senders, double itemsPerSecond, Duration duration) {
 
@@ -22,12 +22,12 @@ public record LoadOptions(int senders, double itemsPerSecond, Duration duration)
     }
   }
 
-  /** Each request once, as fast as they are answered. */
+  /** Sends each request once, at maximum rate. */
   public static LoadOptions once(int senders) {
     return new LoadOptions(senders, 0, Duration.ZERO);
   }
 
-  /** As fast as they are answered, for a while. */
+  /** Sends at maximum rate for the given duration. */
   public static LoadOptions during(int senders, Duration duration) {
     return new LoadOptions(senders, 0, duration);
   }

@@ -3,15 +3,15 @@ package io.heliograph.bench.load;
 import org.HdrHistogram.Histogram;
 
 /**
- * The acknowledged requests, and how long they took.
+ * The results of a load.
  *
- * @param requests acknowledged
- * @param items of them
- * @param bytes of them
- * @param pushedBack times that the server asked to send again later
- * @param elapsedNanos from the first send to the last acknowledgement
- * @param ackNanos from when a request was due to its acknowledgement; without a rate it is due when
- *     its sender is free
+ * @param requests the number of acknowledged requests
+ * @param items the number of items in those requests
+ * @param bytes the size of those requests
+ * @param pushedBack the number of retryable errors (backpressure)
+ * @param elapsedNanos the time from the first send to the last acknowledgement
+ * @param ackNanos the latencies from each request's scheduled time to its acknowledgement; without
+ *     a rate limit, a request is scheduled when its sender becomes free
  */
 public record LoadReport(
     long requests, long items, long bytes, long pushedBack, long elapsedNanos, Histogram ackNanos) {
@@ -22,7 +22,7 @@ public record LoadReport(
     return elapsedNanos / 1e9;
   }
 
-  /** A percentile of the acknowledgement's latency. */
+  /** Returns a percentile of the acknowledgement latency. */
   public double ackMillis(double percentile) {
     return ackNanos.getValueAtPercentile(percentile) / NANOS_PER_MILLI;
   }

@@ -3,21 +3,21 @@ package io.heliograph.bench.load;
 import io.heliograph.ingestlog.Signal;
 import java.io.IOException;
 
-/** Where export requests go. Thread-safe; the creator closes it. */
+/** The destination of export requests. Thread-safe; the creator must close it. */
 public interface OtlpTarget extends AutoCloseable {
 
   /** The outcome of a request. */
   enum Outcome {
     ACKNOWLEDGED,
-    /** The server asks to send it again later. */
+    /** The server applied backpressure, so the request must be retried later. */
     PUSHED_BACK
   }
 
   /**
-   * Sends a request and waits for the answer.
+   * Sends a request and waits for the response.
    *
-   * @param lane chooses the connection: requests of one lane take the same one
-   * @throws IOException if it failed or was refused for good
+   * @param lane selects the connection; requests with the same value use the same connection
+   * @throws IOException if the request failed or was rejected permanently
    */
   Outcome send(Signal signal, byte[] request, int lane) throws IOException, InterruptedException;
 

@@ -3,7 +3,7 @@ package io.heliograph.bench.load;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** When the next request is due, over all senders. Thread-safe. */
+/** Schedules the requests of all senders to meet the rate limit. Thread-safe. */
 final class Pace {
 
   private final double nanosPerItem;
@@ -13,7 +13,7 @@ final class Pace {
   private final AtomicLong itemsDue = new AtomicLong();
 
   /**
-   * @param startNanos as {@link System#nanoTime} has it
+   * @param startNanos the start time, from {@link System#nanoTime}
    */
   Pace(LoadOptions options, long startNanos) {
     this.nanosPerItem = options.itemsPerSecond() == 0 ? 0 : 1e9 / options.itemsPerSecond();
@@ -22,7 +22,7 @@ final class Pace {
     this.endNanos = startNanos + options.duration().toNanos();
   }
 
-  /** Whether a sender begins again with its first request. */
+  /** Returns whether a sender repeats its requests after the last one. */
   boolean repeats() {
     return isEndless;
   }
@@ -31,7 +31,7 @@ final class Pace {
     return isEndless && System.nanoTime() - endNanos >= 0;
   }
 
-  /** Waits until a request of so many items is due, and says since when it is. */
+  /** Waits until a request with this many items is due, and returns its scheduled time. */
   long awaitDue(int items) {
     long dueNanos = startNanos + (long) (nanosPerItem * itemsDue.getAndAdd(items));
     long now = System.nanoTime();

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** Sends its requests one after the other. Confined to its thread until that has ended. */
+/** Sends its requests sequentially. Confined to its thread until that thread has ended. */
 final class Sender implements Callable<@Nullable Void> {
 
   private static final long RETRY_MILLIS = 20;
@@ -62,7 +62,7 @@ final class Sender implements Callable<@Nullable Void> {
     bytes += payload.length;
   }
 
-  /** The joint report of senders that have ended. */
+  /** Returns the combined report of finished senders. */
   static LoadReport report(List<Sender> senders, long elapsedNanos) {
     Histogram all = new Histogram(SIGNIFICANT_DIGITS);
     senders.forEach(sender -> all.add(sender.ackNanos));

@@ -1,8 +1,8 @@
 /**
- * The load driver: sends prepared requests over several connections, as fast as they are answered
- * or at a rate, and tells how long the answers took.
+ * The load generator. It sends prepared requests over several connections, at maximum or fixed
+ * rate, and reports the latencies.
  *
- * <p>Starting points: {@link io.heliograph.bench.load.Load} sends, to an {@link
+ * <p>Start with {@link io.heliograph.bench.load.Load}, which sends to an {@link
  * io.heliograph.bench.load.OtlpTarget}. Targets are thread-safe.
  */
 @NullMarked

@@ -21,7 +21,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A step of ten seconds, scored and learned: a thousand times as long is a percent of a core. */
+/** Measures scoring and training on one ten-second step. 100 ms per step is 1% of a core. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -32,7 +32,7 @@ public class DetectorBenchmark {
 
   private static final long MONDAY = 1_796_601_600L;
 
-  /** Different steps, so that nothing is known beforehand. */
+  /** The number of distinct steps, so that the input is not predictable. */
   private static final int STEPS = 64;
 
   private static final int OPERATIONS_OF_SERVICE = 10;

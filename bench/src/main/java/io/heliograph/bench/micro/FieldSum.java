@@ -16,7 +16,9 @@ import io.heliograph.wire.metric.SummaryPointView;
 import io.heliograph.wire.trace.SpanView;
 import io.heliograph.wire.trace.TraceVisitor;
 
-/** Looks at the fields that a store keeps, and sums something of each. Confined to one thread. */
+/**
+ * Reads the fields that a store keeps and adds a value from each to a sum. Confined to one thread.
+ */
 final class FieldSum implements TraceVisitor, LogVisitor, MetricVisitor {
 
   private long sum;

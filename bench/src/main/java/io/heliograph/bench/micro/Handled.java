@@ -5,8 +5,8 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * The items and bytes that a benchmark's operations handled. JMH shows each field as a rate beside
- * the operations, so that dividing gives the cost of one item or byte. Confined to one thread.
+ * Counts the items and bytes that a benchmark processed. JMH reports each field as a rate next to
+ * the operation rate, which gives the cost per item or byte. Confined to one thread.
  */
 @AuxCounters(AuxCounters.Type.OPERATIONS)
 @State(Scope.Thread)
@@ -15,6 +15,6 @@ public class Handled {
   /** Spans, log records, points or values. */
   public long items;
 
-  /** Bytes of input, or of output where the benchmark makes something. */
+  /** Input bytes, or output bytes for a benchmark that encodes data. */
   public long bytes;
 }

@@ -36,8 +36,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Appends to a file log, many under way at once so that they share a force. The CPU time is counted
- * for the whole process, which does nothing else.
+ * Measures concurrent appends to a file log, which share fsyncs. CPU time is measured for the whole
+ * process, which does nothing else.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
@@ -49,10 +49,10 @@ public class IngestLogBenchmark {
 
   private static final int UNDER_WAY = 32;
 
-  /** Appends between two truncations, which keep the log small: nobody reads it. */
+  /** The appends between truncations. No store consumes the log, so truncation keeps it small. */
   private static final long TRUNCATION_INTERVAL = 64;
 
-  /** Enough for a request of the greatest size. */
+  /** Enough items for the largest request size. */
   private static final int ITEMS = 20_000;
 
   private static final OperatingSystemMXBean PROCESS =
@@ -101,7 +101,7 @@ public class IngestLogBenchmark {
     log = ReceiveServer.openLog(directory, compression);
   }
 
-  /** Requests one after the other, as a collector batches them. */
+  /** Returns concatenated requests, like a collector's batch. */
   private static byte[] payload(int sizeBytes) {
     List<byte[]> requests = TelemetryGenerator.requests(Signal.TRACES, ITEMS);
     byte[] payload = new byte[sizeBytes];

@@ -36,10 +36,10 @@ public final class Micro {
   private Micro() {}
 
   /**
-   * Runs benchmarks; a section for each class.
+   * Runs benchmarks and returns a section per class.
    *
-   * @param include regular expression of names
-   * @param isQuick whether one short iteration is enough
+   * @param include a regular expression for benchmark names
+   * @param isQuick whether to run only one short iteration
    */
   public static List<Section> run(String include, boolean isQuick) throws RunnerException {
     ChainedOptionsBuilder options =
@@ -94,7 +94,7 @@ public final class Micro {
       figures.add(
           Figure.of(subject, "time of an item", nanosOfItem, "ns")
               .withError(nanosOfItem * errorShare));
-      // On a shared machine the others slow all iterations but a few.
+      // On a shared machine, other processes slow down all but a few iterations.
       double fastest = primary.getStatistics().getMax() / operations;
       figures.add(
           Figure.of(subject, "time of an item, fastest iteration", nanosOfItem / fastest, "ns"));

@@ -31,7 +31,7 @@ final class PageFile implements AutoCloseable {
     return new PageFile(path, ReadableFile.open(path));
   }
 
-  /** Reads, verifies and decodes every column, and counts that; returns the number of rows. */
+  /** Reads, verifies and decodes every column, updates the counters, and returns the row count. */
   int decode(Handled handled) {
     EncodedPage page = EncodedPage.open(file, 0, Math.toIntExact(sizeBytes()), DecodeMeter.NONE);
     page.verify();

@@ -28,7 +28,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** PromQL over samples that are decoded: counters with one every 15 seconds for a day. */
+/** Measures PromQL over decoded samples: counters with a sample every 15 seconds for a day. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -41,7 +41,7 @@ public class RateBenchmark {
   private static final int SAMPLES = 24 * 240;
   private static final long INTERVAL_MILLIS = 15_000;
 
-  /** The query; each sample is in one range, or in several. */
+  /** The query. Its range windows either overlap or contain each sample once. */
   public enum Expression {
     RATE_ONCE("rate(a_total[5m])", 300_000),
     RATE_OVERLAPPING("rate(a_total[5m])", 60_000),

@@ -28,7 +28,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A page of log records: made with its tokens and terms, and read back column by column. */
+/** Measures building a page of log records with its index terms, and decoding its columns. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -61,7 +61,7 @@ public class RecordPageBenchmark {
     rows.clear();
   }
 
-  /** Adds what it is shown to the page. */
+  /** Adds each visited record to the page. */
   private record RowAdder(RecordRows rows) implements LogVisitor {
     @Override
     public void resource(ResourceView resource) {

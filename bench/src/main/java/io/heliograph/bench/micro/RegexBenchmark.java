@@ -32,7 +32,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A regular expression on the bodies of a page of log records. */
+/** Measures matching a regular expression against the bodies in a page of log records. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -46,19 +46,19 @@ public class RegexBenchmark {
   private static final ColumnKey BODIES = ColumnKey.intrinsic("body");
 
   /**
-   * Expressions, by the literals that they offer to a search for bytes; each is looked for anywhere
-   * in a body.
+   * Expressions, classified by the literals available for a substring search. Each may match
+   * anywhere in a body.
    */
   public enum Expression {
-    /** Begins with a text that few bodies have. */
+    /** Starts with a rare literal. */
     TEXT_FIRST("garbage collection [0-9a-f]+ paused"),
-    /** Has such a text further on. */
+    /** Contains a rare literal after the start. */
     TEXT_INSIDE("[0-9a-f]{4,} lags by \\d+"),
-    /** The same in either case. */
+    /** Contains a rare literal and ignores case. */
     TEXT_FOLDED("(?i)[0-9a-f]{4,} LAGS BY \\d+"),
-    /** Has a text that every other body has. */
+    /** Contains a frequent literal. */
     TEXT_FREQUENT("\\d{3} ms"),
-    /** Has none that every match contains. */
+    /** Contains no required literal. */
     NO_TEXT("\\d{3} ?(?:ms|us)");
 
     final String pattern;

@@ -35,7 +35,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A page of whole traces: made with its index terms, and read back column by column. */
+/** Measures building a page of whole traces with its index terms, and decoding its columns. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -51,8 +51,8 @@ public class SpanPageBenchmark {
   private List<Row> rows = List.of();
   private @Nullable PageFile file;
 
-  /** A span's bytes in its request, and what encloses it. */
-  // Bytes that are read and never compared.
+  /** A span's bytes within its request, with its resource and scope. */
+  // Instances are never compared.
   @SuppressWarnings("ArrayRecordComponent")
   private record Row(
       TraceId traceId, byte[] request, int offset, int length, byte[] resource, byte[] scope) {}
@@ -60,7 +60,7 @@ public class SpanPageBenchmark {
   @Setup
   public void collect() throws IOException {
     Collector collector = new Collector();
-    // Twice as many, for a page's traces come from more requests than they fill.
+    // Generate twice as many spans, because a page's traces are spread over many requests.
     for (byte[] request : TelemetryGenerator.requests(Signal.TRACES, 2 * PAGE_SPANS)) {
       new TraceWalker().walk(request, 0, request.length, collector);
     }
@@ -91,7 +91,7 @@ public class SpanPageBenchmark {
       scope = shared();
     }
 
-    /** Equal ones are one array, as the store's live spans have them. */
+    /** Interns the encoded resource or scope, as the store does for live spans. */
     private byte[] shared() {
       byte[] encoded = out.toByteArray();
       return origins.computeIfAbsent(Bytes.copyOf(encoded), bytes -> encoded);

@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Full vectors of doubles through the metric store's codec, both ways. */
+/** Measures encoding and decoding full vectors of doubles with the metric store's codec. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -29,16 +29,16 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 50, time = 200, timeUnit = TimeUnit.MILLISECONDS)
 public class VectorCodecBenchmark {
 
-  /** Many enough that branches aren't learnt by heart. */
+  /** Enough vectors that the branch predictor cannot memorize them. */
   private static final int VECTORS = 64;
 
   private static final int VALUES = VECTORS * VectorEncoder.LENGTH;
 
   /** The pattern of the values. */
   public enum Shape {
-    /** A counter of whole events. */
+    /** An integer counter. */
     COUNTER,
-    /** Measured with three decimal places. */
+    /** Measurements with three decimal places. */
     DECIMAL,
     /** All bits of the mantissa are noise. */
     NOISE
@@ -86,7 +86,7 @@ public class VectorCodecBenchmark {
     return out.length();
   }
 
-  /** Into the same place each time, as a reader does that goes from vector to vector. */
+  /** Reuses one output buffer, like a reader that iterates over vectors. */
   @Benchmark
   public long decode(Handled handled) {
     ByteInput in = new ByteInput(encoded);

@@ -1,8 +1,8 @@
 /**
- * JMH benchmarks of code, through the entrances that the product itself uses. Each measures what
- * one request, page or vector costs; the auxiliary columns divide by items and bytes.
+ * JMH microbenchmarks that use the same entry points as production code. Each measures the cost of
+ * one request, page or vector. Auxiliary counters give the cost per item and per byte.
  *
- * <p>Starting point: {@code ./heliograph bench jmh}. A benchmark class is confined to one thread.
+ * <p>Run them with {@code ./heliograph bench jmh}. A benchmark class is confined to one thread.
  */
 @NullMarked
 package io.heliograph.bench.micro;

@@ -12,13 +12,14 @@ import jdk.jfr.consumer.RecordedMethod;
 import jdk.jfr.consumer.RecordingFile;
 
 /**
- * Where the CPU time of a recording went, by the flight recorder's samples of Java threads. Time of
- * the collector and the compilers is not in it. Immutable.
+ * The CPU profile from a flight recording's samples of Java threads. It excludes garbage collection
+ * and JIT compilation. Immutable.
  *
- * @param samples how many there are
- * @param byPackage samples whose topmost frame is in a package
- * @param byMethod samples whose topmost frame is a method
- * @param byOwner samples whose topmost frame of ours is a method of it; {@code elsewhere} has none
+ * @param samples the total number of samples
+ * @param byPackage sample counts by the top frame's package
+ * @param byMethod sample counts by the top frame's method
+ * @param byOwner sample counts by the topmost Heliograph method, or {@code elsewhere} if there is
+ *     none
  */
 public record CpuProfile(
     long samples,
@@ -37,8 +38,8 @@ public record CpuProfile(
   }
 
   /**
-   * Reads a recording: its samples by CPU time where it has some, which this JDK takes on Linux
-   * alone, else those by wall-clock time of what ran Java code.
+   * Reads a recording. Uses CPU-time samples if there are any, which this JDK records only on
+   * Linux. Otherwise uses wall-clock samples of threads running Java code.
    */
   static CpuProfile read(Path recording) throws IOException {
     Map<String, Tally> tallies = new HashMap<>();
@@ -56,7 +57,7 @@ public record CpuProfile(
     return (byCpu == null ? byWall : byCpu).profile();
   }
 
-  /** The greatest shares, largest first. */
+  /** Returns the entries with the highest counts, in descending order. */
   public static List<Map.Entry<String, Long>> top(Map<String, Long> counts, int limit) {
     return counts.entrySet().stream()
         .sorted(

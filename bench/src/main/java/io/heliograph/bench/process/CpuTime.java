@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * CPU time that was used. Immutable.
+ * An amount of CPU time. Immutable.
  *
- * @param userNanos in the program
- * @param systemNanos in the kernel on its behalf
+ * @param userNanos the time in user mode
+ * @param systemNanos the time in kernel mode
  */
 public record CpuTime(long userNanos, long systemNanos) {
 

@@ -13,12 +13,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A directory with all that is in it. */
+/** Recursive operations on a directory. */
 public final class DirectoryTree {
 
   private DirectoryTree() {}
 
-  /** Bytes of all files. */
+  /** Returns the total size of all files. */
   public static long sizeBytes(Path directory) throws IOException {
     long sum = 0;
     for (Path file : files(directory)) {
@@ -27,7 +27,7 @@ public final class DirectoryTree {
     return sum;
   }
 
-  /** Waits until all files are on the disk. Their owner may go on writing and deleting. */
+  /** Fsyncs all files. Their owner may write and delete files concurrently. */
   public static void force(Path directory) throws IOException {
     Files.walkFileTree(
         directory,

@@ -19,7 +19,7 @@ public final class FlightRecording {
     this.file = file;
   }
 
-  /** Starts to sample where the CPU time goes. */
+  /** Starts CPU profiling. */
   public static FlightRecording start(MeasuredProcess process, Path file)
       throws IOException, InterruptedException {
     FlightRecording recording = new FlightRecording(process.pid(), file);

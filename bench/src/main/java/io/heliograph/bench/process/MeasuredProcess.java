@@ -9,8 +9,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A process that is measured: a server of ours or a peer. Its output goes to a file. Closing it
- * asks it to stop, and kills it when it does not. Confined to one thread.
+ * A Heliograph or peer process under measurement. Its output goes to a file. Closing requests a
+ * graceful stop, and kills the process after a timeout. Confined to one thread.
  */
 public final class MeasuredProcess implements AutoCloseable {
 
@@ -39,9 +39,9 @@ public final class MeasuredProcess implements AutoCloseable {
   }
 
   /**
-   * Requires that the process runs.
+   * Checks that the process is running.
    *
-   * @throws IllegalStateException with the process's output when it has ended
+   * @throws IllegalStateException if the process has exited; the message contains its output
    */
   public void requireAlive() throws IOException {
     if (!process.isAlive()) {
@@ -59,28 +59,28 @@ public final class MeasuredProcess implements AutoCloseable {
     return ThreadTimes.of(pid());
   }
 
-  /** Memory that is resident now. */
+  /** Returns the current resident set size (RSS). */
   public double residentMegabytes() {
     return megabytes("VmRSS");
   }
 
-  /** Memory that is resident now and no file's. */
+  /** Returns the current anonymous RSS, which excludes mapped files. */
   public double anonymousMegabytes() {
     return megabytes("RssAnon");
   }
 
-  /** The most that was resident at once. */
+  /** Returns the peak RSS. */
   public double peakResidentMegabytes() {
     return megabytes("VmHWM");
   }
 
-  /** NaN where the system does not tell. */
+  /** Returns NaN if the operating system does not report the field. */
   private double megabytes(String field) {
     OptionalLong bytes = ProcFile.bytes("/proc/" + pid() + "/status", field);
     return bytes.isPresent() ? bytes.getAsLong() / 1e6 : Double.NaN;
   }
 
-  /** Asks it to stop and waits until it has. */
+  /** Stops the process and waits for it to exit. */
   public void stop() throws InterruptedException {
     process.destroy();
     if (!process.waitFor(STOP_PATIENCE.toSeconds(), TimeUnit.SECONDS)) {

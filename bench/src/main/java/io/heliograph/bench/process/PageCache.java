@@ -3,16 +3,16 @@ package io.heliograph.bench.process;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The operating system's cache of files. */
+/** The operating system's page cache. */
 public final class PageCache {
 
   private PageCache() {}
 
   /**
-   * Has it forget the files of a directory, which no process may have mapped. GNU's {@code dd} asks
-   * the kernel for that, which takes no privilege.
+   * Evicts a directory's files from the page cache, using GNU {@code dd}, which needs no
+   * privileges. No process may have the files mapped.
    *
-   * @return whether that was possible
+   * @return whether the eviction succeeded
    */
   public static boolean forget(Path directory) throws IOException, InterruptedException {
     for (Path file : DirectoryTree.files(directory)) {

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Finds ports, and waits until a process answers on one. */
+/** Finds free ports, and waits until a process responds on a port. */
 public final class Ports {
 
   private static final long POLL_MILLIS = 2;
@@ -34,19 +34,19 @@ public final class Ports {
     await(process, () -> isListening(port));
   }
 
-  /** Waits until {@code GET path} is answered with 200. */
+  /** Waits until {@code GET path} returns status 200. */
   public static void awaitOk(MeasuredProcess process, int port, String path)
       throws IOException, InterruptedException {
     await(process, () -> isOk(port, path));
   }
 
-  /** Waits for the file in which a process tells its ports. */
+  /** Waits until the process has written the file with its addresses. */
   public static void awaitFile(MeasuredProcess process, Path file)
       throws IOException, InterruptedException {
     await(process, () -> Files.exists(file));
   }
 
-  /** Something that is so, or not yet. */
+  /** A condition to poll. */
   @FunctionalInterface
   private interface Condition {
     boolean holds() throws IOException;

@@ -7,24 +7,24 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Reads Linux's files about the machine and its processes. What is not there is unknown. */
+/** Reads Linux's /proc files. Missing values are reported as unknown. */
 public final class ProcFile {
 
   private static final String UNKNOWN = "unknown";
 
-  /** Linux counts CPU time for users in these, whatever the kernel's own tick is. */
+  /** USER_HZ, the unit of CPU time in /proc, which is independent of the kernel's tick rate. */
   private static final long TICKS_PER_SECOND = 100;
 
   private static final long NANOS_PER_TICK = 1_000_000_000L / TICKS_PER_SECOND;
 
-  /** Places of user and system time among the fields after the command's name. */
+  /** The indexes of user and system time among the fields after the command name. */
   private static final int USER_TIME = 11;
 
   private static final int SYSTEM_TIME = 12;
 
   private ProcFile() {}
 
-  /** The text behind {@code name:} in a file of such lines. */
+  /** Returns the value after {@code name:} in a file of key-value lines. */
   public static String field(String file, String name) {
     for (String line : lines(Path.of(file))) {
       int colon = line.indexOf(':');
@@ -35,7 +35,7 @@ public final class ProcFile {
     return UNKNOWN;
   }
 
-  /** A field in {@code kB}, in bytes. */
+  /** Reads a field given in {@code kB} and returns it in bytes. */
   public static OptionalLong bytes(String file, String name) {
     String text = field(file, name);
     return text.endsWith(" kB")
@@ -55,14 +55,14 @@ public final class ProcFile {
    * @param stat the content of its {@code stat} file
    */
   static CpuTime cpuTime(String stat) {
-    // The command's name may hold spaces and parentheses.
+    // The command name may contain spaces and parentheses.
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
     return new CpuTime(
         Long.parseLong(fields[USER_TIME]) * NANOS_PER_TICK,
         Long.parseLong(fields[SYSTEM_TIME]) * NANOS_PER_TICK);
   }
 
-  /** The command's name of a {@code stat} file. */
+  /** Returns the command name from a {@code stat} file. */
   static String command(String stat) {
     return stat.substring(stat.indexOf('(') + 1, stat.lastIndexOf(')'));
   }

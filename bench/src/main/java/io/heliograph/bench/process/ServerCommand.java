@@ -7,10 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How the launcher starts the server: the JVM with its options, the class path, the main class.
- * Immutable.
+ * The launcher's command line for the server: JVM options, class path and main class. Immutable.
  *
- * @param words of the command, without the server's own options
+ * @param words the command line, without the server's own options
  */
 public record ServerCommand(List<String> words) {
 
@@ -21,23 +20,23 @@ public record ServerCommand(List<String> words) {
     }
   }
 
-  /** Reads what the launcher has written: one word a line. */
+  /** Reads the file that the launcher wrote, with one argument per line. */
   public static ServerCommand read(Path file) throws IOException {
     return new ServerCommand(Files.readAllLines(file));
   }
 
-  /** The server with these options. */
+  /** Returns the command line with the given server options. */
   public List<String> with(List<String> options) {
     List<String> command = new ArrayList<>(words);
     command.addAll(options);
     return command;
   }
 
-  /** Another program on this program's class path, in a JVM with the server's options. */
+  /** Returns a command line that runs another main class with the server's JVM options. */
   public List<String> running(Class<?> main, List<String> arguments) {
     int classPath = words.indexOf("-cp");
     List<String> command = new ArrayList<>(words.subList(0, classPath));
-    // Between the class path's value and the main class there may be options too.
+    // JVM options may also appear between the class path and the main class.
     for (String word : words.subList(classPath + 2, words.size())) {
       if (word.startsWith("-")) {
         command.add(word);

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * CPU time of a process by kind of thread: names without their numbers, at most 15 characters, as
- * the kernel keeps them. Immutable.
+ * A process's CPU time by thread group. A group's name is the kernel's thread name, at most 15
+ * characters, without its number. Immutable.
  *
- * @param byName kinds of threads with their time
+ * @param byName the CPU time of each group
  */
 public record ThreadTimes(Map<String, CpuTime> byName) {
 
@@ -23,7 +23,7 @@ public record ThreadTimes(Map<String, CpuTime> byName) {
     byName = Map.copyOf(byName);
   }
 
-  /** The times of a process, since its threads began. */
+  /** Returns the CPU time of a process's live threads since they started. */
   static ThreadTimes of(long pid) {
     Map<String, CpuTime> times = new TreeMap<>();
     try (DirectoryStream<Path> tasks =
@@ -45,12 +45,12 @@ public record ThreadTimes(Map<String, CpuTime> byName) {
     return new ThreadTimes(times);
   }
 
-  /** {@code GC Thread#1} and {@code receiver-worker-2} without their numbers. */
+  /** Strips the number from a name such as {@code GC Thread#1} or {@code receiver-worker-2}. */
   static String kind(String name) {
     return name.replaceFirst("[-#]?\\d*$", "").strip();
   }
 
-  /** The CPU time of the JVM's compilers, which work most in a new one. */
+  /** Returns the CPU time of the JIT compilers, which are busiest after startup. */
   public CpuTime compiling() {
     return byName.entrySet().stream()
         .filter(kind -> kind.getKey().matches("C[12] Compiler.*"))

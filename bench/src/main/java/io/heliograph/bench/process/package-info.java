@@ -1,9 +1,9 @@
 /**
- * The processes that are measured: how they are started and stopped, what the operating system and
- * the JVM's flight recorder tell of them, and what they leave on the disk.
+ * Starts and stops the processes under measurement, and collects their operating system statistics,
+ * flight recordings and disk usage.
  *
- * <p>Starting point: {@link io.heliograph.bench.process.MeasuredProcess}. It is confined to one
- * thread; what is read from the operating system may be read by any.
+ * <p>Start with {@link io.heliograph.bench.process.MeasuredProcess}, which is confined to one
+ * thread. Any thread may read operating system statistics.
  */
 @NullMarked
 package io.heliograph.bench.process;

@@ -41,21 +41,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/**
- * Answers that are made of all three signals, from one server that has them all. Confined to one
- * thread.
- */
+/** Measures queries that combine all three signals on one server. Confined to one thread. */
 public final class CorrelateBench {
 
   private static final int CONNECTIONS = 2;
   private static final int SENDERS = 8;
 
-  /** A pass over the data set stands for what arrives until a partition is old enough to seal. */
+  /** Each pass over the data set represents the time after which a partition is sealed. */
   private static final Duration PARTITION_AGE = Duration.ofHours(6);
 
   private static final int CHANGES = 20;
 
-  /** The step of series that are made of spans. */
+  /** The step of TraceQL metrics queries. */
   private static final Duration STEP = Duration.ofMinutes(1);
 
   private final ServerCommand server;
@@ -66,8 +63,8 @@ public final class CorrelateBench {
 
   /**
    * @param work an empty directory for the server's data
-   * @param items spans, and as many log records
-   * @param reads of each kind
+   * @param items the number of spans, and of log records
+   * @param reads the number of reads of each kind
    */
   public CorrelateBench(ServerCommand server, DataSet data, Path work, ItemCount items, int reads) {
     this.server = server;
@@ -104,7 +101,7 @@ public final class CorrelateBench {
     int requests = 0;
     try (GrpcTarget target = running.grpcTarget(CONNECTIONS)) {
       for (int pass = 0; pass < passes; pass++) {
-        // Points are few beside the others, and belong to series that must go on.
+        // Send all data points: they are comparatively few, and their series must have no gaps.
         long wanted = history.signal() == Signal.METRICS ? Long.MAX_VALUE : items.items() - sent;
         Requests part = history.part(requests, wanted);
         requests += part.size();
@@ -120,7 +117,7 @@ public final class CorrelateBench {
     List<SpanSample> spans = Samples.spans(requireNonNull(sent.get(Signal.TRACES)), reads);
     PointTimes times = Samples.pointTimes(requireNonNull(sent.get(Signal.METRICS)));
     List<String> traceIds = Samples.traceIds(requireNonNull(sent.get(Signal.TRACES)), reads);
-    // These calls are the widest, and the JVM compiles for a minute what they need.
+    // These calls run the most code, so the JIT needs about a minute to warm up.
     new ReadTimer("warm-up", new ArrayList<>())
         .time("trace to everything", "", traceIds, traceId -> ofTrace(client, traceId));
     ReadTimer timer = new ReadTimer(items.toString(), figures);
@@ -167,7 +164,7 @@ public final class CorrelateBench {
     return last.getSummary().getSpanCount() > 0 && last.getSummary().getStatistics().getComplete();
   }
 
-  /** IDs of log records, one of each trace that has any. */
+  /** Returns one log record ID for each trace that has log records. */
   private static List<String> records(HeliographClient client, List<SpanSample> spans) {
     List<String> ids = new ArrayList<>();
     for (SpanSample span : spans) {

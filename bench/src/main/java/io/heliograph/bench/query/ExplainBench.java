@@ -33,7 +33,7 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * The cost of explaining by which attributes some of a million items differ from the others.
+ * Measures finding the attributes that distinguish a subset of a million items from the rest.
  * Confined to one thread.
  */
 public final class ExplainBench {
@@ -43,7 +43,7 @@ public final class ExplainBench {
   private static final Duration DAY = Duration.ofDays(1);
   private static final int SAMPLES = 1_000;
 
-  /** The share of the spans that count as slow: the longest. */
+  /** The fraction of spans, the longest ones, that count as slow. */
   private static final double SLOW_PART = 0.01;
 
   private static final double NANOS_PER_MILLI = 1e6;
@@ -57,8 +57,8 @@ public final class ExplainBench {
 
   /**
    * @param work an empty directory for the servers' data
-   * @param items of each signal
-   * @param answers to each question that are measured, after as many that are not
+   * @param items the number of items per signal
+   * @param answers the number of measured runs per query, after the same number of warm-up runs
    */
   public ExplainBench(ServerCommand server, DataSet data, Path work, long items, int answers) {
     this.server = server;
@@ -126,7 +126,7 @@ public final class ExplainBench {
     figures.add(Figure.of(subject, "allocated by an answer", allocated / BYTES_PER_MB, "MB"));
   }
 
-  /** Each of something that is a part of the items; the rest is what it is compared with. */
+  /** Returns the queries. Each selects a subset of the items and compares it with the rest. */
   private static Map<String, ExplainRequest> questions(Requests sent) {
     Map<String, ExplainRequest> questions = new LinkedHashMap<>();
     if (sent.signal() == Signal.TRACES) {

@@ -17,12 +17,12 @@ public final class Filters {
     return Filter.newBuilder().setCondition(condition).build();
   }
 
-  /** A field of the item equals a text. */
+  /** Matches items whose intrinsic field equals a string. */
   public static Filter field(String name, String value) {
     return of(equalTo(value).setIntrinsic(name).build());
   }
 
-  /** The span took at least so long. */
+  /** Matches spans with at least the given duration. */
   static Filter lastingAtLeast(long nanos) {
     return of(
         Condition.newBuilder()
@@ -32,7 +32,7 @@ public final class Filters {
             .build());
   }
 
-  /** An attribute of any level equals a text. */
+  /** Matches items with an attribute, at any level, that equals a string. */
   static Condition attribute(String key, String value) {
     return equalTo(value).setAttribute(key).build();
   }
@@ -49,12 +49,12 @@ public final class Filters {
         .build();
   }
 
-  /** The body has a word. */
+  /** Matches bodies that contain a word. */
   static Filter word(String word) {
     return text(TextMatch.Mode.MODE_WORD, word);
   }
 
-  /** The body has a match of an expression. */
+  /** Matches bodies that contain a match of a regular expression. */
   static Filter regex(String expression) {
     return text(TextMatch.Mode.MODE_REGEX, expression);
   }

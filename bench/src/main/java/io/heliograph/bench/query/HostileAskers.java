@@ -15,15 +15,15 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Asks hostile queries, many at a time, until it is closed. Each asker asks the next when the last
- * one has ended. Thread-safe.
+ * Sends hostile queries concurrently until closed. Each worker sends its next query when the
+ * previous one ends. Thread-safe.
  */
 final class HostileAskers implements AutoCloseable {
 
-  /** Different requests: each kind is among them. */
+  /** The number of distinct requests, enough to include every kind. */
   private static final int REQUESTS = 100;
 
-  /** Stands for a connection that ended before its answer did. */
+  /** The status recorded when a connection ends before the response is complete. */
   private static final int BROKEN = 0;
 
   private final String queryPort;
@@ -37,7 +37,7 @@ final class HostileAskers implements AutoCloseable {
     this.queryPort = queryPort;
   }
 
-  /** Begins to ask, and to follow as many tails. */
+  /** Starts {@code count} query workers and the same number of live tails. */
   static HostileAskers start(String queryPort, long seed, int count) {
     HostileAskers all = new HostileAskers(queryPort);
     SplittableRandom random = new SplittableRandom(seed);
@@ -78,7 +78,7 @@ final class HostileAskers implements AutoCloseable {
     }
   }
 
-  /** How many requests ended with each HTTP status; 0 for none. */
+  /** Returns the request counts by HTTP status, with 0 for a broken connection. */
   Map<Integer, LongAdder> outcomes() {
     return outcomes;
   }

@@ -28,18 +28,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One signal at a time as fast as it is acknowledged, by turns alone and beside hostile queries
- * over what is already there. Before that are rounds that do not count, as the JVM compiles for
- * some minutes what the first queries and requests need. Confined to one thread.
+ * Ingests one signal at a time at maximum rate, alternately with and without hostile queries over
+ * the stored data. Unmeasured rounds run first, because the JIT needs a few minutes to warm up.
+ * Confined to one thread.
  */
 public final class HostileBench {
 
   private static final int CONNECTIONS = 2;
 
-  /** Phases beside queries: each is between two without, as machines change their speed. */
+  /**
+   * The number of phases with queries. Each lies between two without, to offset machine speed
+   * drift.
+   */
   private static final int PHASES = 2;
 
-  /** Requests under way, as many as otlpload has. Fewer would measure how long a disk takes. */
+  /** The number of concurrent requests, as in otlpload. With fewer, disk latency would dominate. */
   private static final int SENDERS = 32;
 
   private static final String SERVER = "Heliograph";
@@ -50,11 +53,11 @@ public final class HostileBench {
   private final Options options;
 
   /**
-   * How much is asked.
+   * The settings of the query load.
    *
-   * @param queries at a time, and as many tails
+   * @param queries the number of concurrent queries, and of live tails
    * @param phase how long each rate is measured
-   * @param seed of the queries
+   * @param seed the seed for generating queries
    */
   public record Options(int queries, Duration phase, long seed) {}
 
@@ -80,8 +83,8 @@ public final class HostileBench {
   /**
    * The server's rates in a phase.
    *
-   * @param acknowledged items a second
-   * @param applied frames a second that the store took
+   * @param acknowledged acknowledged items per second
+   * @param applied frames per second applied by the store
    */
   private record Rates(double acknowledged, double applied) {
 
@@ -122,7 +125,9 @@ public final class HostileBench {
     return new Section(signal, figures, notes);
   }
 
-  /** Notes who used the processors, as all share them: the clients too. */
+  /**
+   * Measures the rates and notes CPU usage by thread, including the clients, which share the cores.
+   */
   private Rates ratesAndCpu(
       String circumstances,
       Traffic traffic,
@@ -177,7 +182,7 @@ public final class HostileBench {
         report.items() / seconds, (applied(running, traffic.signal()) - applied) / seconds);
   }
 
-  /** How many frames of the log the signal's store has taken. */
+  /** Returns the number of frames that the signal's store has applied. */
   private static long applied(ServerUnderTest running, Signal signal)
       throws IOException, InterruptedException {
     HttpRequest request =

@@ -23,8 +23,8 @@ import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
 /**
- * A single trace of very many spans: how long it takes until what its waterfall is drawn from
- * begins to arrive, which is the server's part of opening it. Confined to one thread.
+ * Measures the server's share of opening a very large trace: the time until its skeleton, from
+ * which the waterfall is drawn, starts to arrive. Confined to one thread.
  */
 public final class LargeTraceBench {
 
@@ -41,7 +41,7 @@ public final class LargeTraceBench {
   /**
    * @param trace requests that have spans of one trace only
    * @param work an empty directory for the server's data
-   * @param reads how many are timed, after half as many that are not
+   * @param reads the number of timed reads, after half as many warm-up reads
    */
   public LargeTraceBench(ServerCommand server, RequestFile trace, Path work, int reads) {
     this.server = server;

@@ -10,12 +10,12 @@ import io.heliograph.client.HeliographClient;
 import java.util.Iterator;
 
 /**
- * Questions about log records, over everything. Each says whether it found what there is. Confined
- * to one thread.
+ * Log queries over all data. Each returns whether it got the expected result. Confined to one
+ * thread.
  */
 public final class LogReads {
 
-  /** Records of an answer. */
+  /** The page size. */
   private static final int PAGE = 100;
 
   private final HeliographClient client;
@@ -32,24 +32,24 @@ public final class LogReads {
     return search(Filters.field("trace_id", sample.traceId())) > 0;
   }
 
-  /** The newest records with a word that many have. */
+  /** Searches for the newest records that contain a frequent word. */
   public boolean newestWith(String word) {
     return search(Filters.word(word)) == PAGE;
   }
 
-  /** Records by service. */
+  /** Counts records by service. */
   public boolean countByService(LogSample sample) {
     GetLogFacetsResponse facets =
         client.logFacets(GetLogFacetsRequest.newBuilder().addFields("service").build());
     return facets.getStatistics().getComplete() && facets.getFacetsCount() == 1;
   }
 
-  /** Looks at every body for a match of an expression that has none. */
+  /** Scans every body with a regular expression that matches nothing. */
   public boolean without(String regex) {
     return search(Filters.regex(regex)) == 0;
   }
 
-  /** Returns how many were found; -1 if the answer isn't whole. */
+  /** Returns the number of records found, or -1 if the result is incomplete. */
   private int search(Filter filter) {
     Iterator<SearchLogsResponse> parts =
         client.searchLogs(SearchLogsRequest.newBuilder().setFilter(filter).setLimit(PAGE).build());

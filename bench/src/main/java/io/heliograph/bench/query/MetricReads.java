@@ -7,8 +7,8 @@ import io.heliograph.client.HeliographClient;
 import java.util.Iterator;
 
 /**
- * Questions about metrics, made of a series that was sent. Each says whether it found what there
- * is. Confined to one thread.
+ * Metric queries derived from a series that was sent. Each returns whether it got the expected
+ * result. Confined to one thread.
  */
 public final class MetricReads {
 
@@ -18,7 +18,7 @@ public final class MetricReads {
     this.client = client;
   }
 
-  /** All points of the series that a service has of a metric. */
+  /** Reads all data points of one metric for one service. */
   public boolean series(SeriesSample sample) {
     Iterator<GetSeriesResponse> parts =
         client.series(

@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.HdrHistogram.Histogram;
 
-/** Times reads of a kind, one after the other, and adds the figures. Confined to one thread. */
+/** Times sequential reads of one kind and adds the figures. Confined to one thread. */
 public final class ReadTimer {
 
   private static final double NANOS_PER_MILLI = 1e6;
 
-  /** Reads that are not timed come first, as the JVM compiles what runs often. */
+  /** The maximum length of the untimed JIT warm-up. */
   private static final long WARM_UP_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** Over the samples, if that takes less. */
+  /** The warm-up ends early after this many passes over the samples. */
   private static final int WARM_UP_PASSES = 10;
 
-  /** One in so many cold reads warms up; the others are timed. */
+  /** One in this many cold reads is used for warm-up. The rest are timed. */
   private static final int COLD_WARM_UP_PART = 5;
 
-  /** After which a kind ends early, so that slow reads of a large store do not take days. */
+  /** The time limit per kind of read, so that slow reads on a large store do not take days. */
   private static final long LIMIT_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final String subject;
@@ -34,12 +34,12 @@ public final class ReadTimer {
   }
 
   /**
-   * Reads once for each sample, for a minute at most, after the same for some seconds untimed. What
-   * isn't found, or is refused, such as for want of memory, isn't timed either.
+   * Warms up for a few seconds, then times one read per sample, for at most a minute. Reads that
+   * find nothing or are rejected, for example by a memory limit, are counted but not timed.
    *
-   * @param target of the 99th percentile
-   * @param read whether it found what there is
-   * @return the times in nanoseconds
+   * @param target the target for the 99th percentile
+   * @param read runs a read and returns whether it got the expected result
+   * @return the latencies in nanoseconds
    */
   @CanIgnoreReturnValue
   public <T> Histogram time(String name, String target, List<T> samples, Predicate<T> read) {
@@ -51,7 +51,7 @@ public final class ReadTimer {
     return timed(name, target, samples, read);
   }
 
-  /** Times the read of the first sample alone, with nothing untimed before it. */
+  /** Times only the first sample's read, without warm-up. */
   public <T> void timeFirst(String name, List<T> samples, Predicate<T> read) {
     long startNanos = System.nanoTime();
     boolean isFound = !samples.isEmpty() && isFound(name, samples.getFirst(), read);
@@ -59,7 +59,8 @@ public final class ReadTimer {
   }
 
   /**
-   * As {@link #time} for files that nobody has read: only the first fifth of the reads is untimed.
+   * Like {@link #time}, for a cold page cache. Only the first fifth of the reads is used as
+   * warm-up.
    */
   public <T> void timeCold(String name, List<T> samples, Predicate<T> read) {
     int first = samples.size() / COLD_WARM_UP_PART;

@@ -27,23 +27,23 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Items to ask for: sampled from the requests themselves, evenly over all of them. */
+/** Samples items to query, evenly across the requests that were sent. */
 public final class Samples {
 
   private static final int TIMED_REQUESTS = 500;
 
   private static final byte[] SERVICE = "service.name".getBytes(StandardCharsets.UTF_8);
 
-  /** A word of letters and digits that few records share; not a part of a UUID or a number. */
+  /** Matches a rare word of letters and digits that is not part of a UUID or a number. */
   private static final Pattern NEEDLE =
       Pattern.compile("(?U)(?<![\\w.-])(?=[a-z]*[0-9])(?=[0-9]*[a-z])[a-z0-9]{6,}(?![\\w.-])");
 
-  /** An identifier in an attribute's text, which ties it to one trace. */
+  /** Matches an identifier in an attribute value, which makes the value unique to one trace. */
   private static final Pattern IDENTIFIER = Pattern.compile("[0-9a-f]{10,}");
 
   private Samples() {}
 
-  /** An attribute that is a text. */
+  /** A string attribute. */
   public record TextAttribute(String key, String value) {
     Condition equal() {
       return Filters.attribute(key, value);
@@ -54,7 +54,7 @@ public final class Samples {
    * A span.
    *
    * @param tag an attribute whose value many spans have
-   * @param identifier one whose value only spans of the same trace have
+   * @param identifier an attribute whose value is unique to the span's trace
    */
   public record SpanSample(
       String traceId,
@@ -70,27 +70,29 @@ public final class Samples {
   /** A series. */
   public record SeriesSample(String metric, String service) {}
 
-  /** The first span of about so many requests that has a tag and an identifier. */
+  /**
+   * Returns the first span with a tag and an identifier from each of about {@code count} requests.
+   */
   public static List<SpanSample> spans(Requests requests, int count) {
     return new SpanSampler().walk(requests, count);
   }
 
-  /** About so many traces, each as likely as the others, whatever the number of its spans. */
+  /** Returns about {@code count} trace IDs, sampled uniformly regardless of trace size. */
   public static List<String> traceIds(Requests requests, int count) {
     return new RootSampler().walk(requests, count);
   }
 
-  /** The first record of each that has a needle. */
+  /** Returns the first record with a rare word from each sampled request. */
   public static List<LogSample> logRecords(Requests requests, int count) {
     return new LogSampler().walk(requests, count);
   }
 
-  /** The first metric of each. */
+  /** Returns the first metric from each sampled request. */
   public static List<SeriesSample> series(Requests requests, int count) {
     return new SeriesSampler().walk(requests, count);
   }
 
-  /** When the first and the last of the points were taken, from a sample of the requests. */
+  /** The earliest and latest data point timestamps in a sample of the requests. */
   public record PointTimes(Instant first, Instant last) {}
 
   public static PointTimes pointTimes(Requests requests) {
@@ -103,7 +105,7 @@ public final class Samples {
     return Instant.ofEpochSecond(0, unixNanos);
   }
 
-  /** Places of about so many requests, evenly over all. */
+  /** Returns at most {@code count} evenly spaced request indexes. */
   public static int[] spread(Requests requests, int count) {
     int[] places = new int[Math.min(count, requests.size())];
     for (int i = 0; i < places.length; i++) {
@@ -113,7 +115,7 @@ public final class Samples {
   }
 
   /**
-   * Visits requests of any signal. A subclass looks at one kind of item, and may take one of each
+   * Visits requests of any signal. A subclass handles one kind of item, and may take one sample per
    * request.
    */
   private abstract static class Sampler<T> implements TraceVisitor, LogVisitor, MetricVisitor {
@@ -224,7 +226,7 @@ public final class Samples {
       if (isDone || logRecord.body().type() != AnyValueType.STRING || !logRecord.hasTraceId()) {
         return;
       }
-      // Further lines are stack traces: records of the same failure share their addresses.
+      // Later lines are stack traces, whose addresses repeat across records of the same failure.
       Matcher matcher = NEEDLE.matcher(firstLine(logRecord.body().content().utf8()));
       if (matcher.find()) {
         String traceId = HexFormat.of().formatHex(logRecord.traceId().toByteArray());

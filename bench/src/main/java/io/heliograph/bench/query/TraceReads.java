@@ -12,8 +12,8 @@ import io.heliograph.client.HeliographClient;
 import java.util.Iterator;
 
 /**
- * Questions about traces, made of a span that was sent. Each says whether it found what there is; a
- * search is over everything and ends with its first page. Confined to one thread.
+ * Trace queries derived from a span that was sent. Each returns whether it got the expected result.
+ * A search covers all data and reads only the first page of results. Confined to one thread.
  */
 public final class TraceReads {
 
@@ -46,12 +46,12 @@ public final class TraceReads {
     return search(service(sample), tag(sample)) > 0;
   }
 
-  /** A value that only some spans of one trace have. */
+  /** Searches for a value that occurs in only one trace. */
   public boolean byIdentifier(SpanSample sample) {
     return search(Filters.of(sample.identifier().equal())) > 0;
   }
 
-  /** A value that was never sent, of an attribute that was. */
+  /** Searches an existing attribute for a value that was never sent. */
   public boolean byUnknownValue(SpanSample sample) {
     String key = sample.identifier().key();
     String value = sample.identifier().value() + "-0";
@@ -67,17 +67,17 @@ public final class TraceReads {
     return search(service(sample), other) > 0;
   }
 
-  /** Spans of the service that took at least as long as this one. */
+  /** Searches for the service's spans that took at least as long as the sample. */
   public boolean byServiceAndDuration(SpanSample sample) {
     return search(service(sample), Filters.lastingAtLeast(sample.durationNanos())) > 0;
   }
 
-  /** The traces of the service that took longest. */
+  /** Searches for the service's longest traces. */
   public boolean longestOfService(SpanSample sample) {
     return search(Order.ORDER_DURATION, service(sample)) > 0;
   }
 
-  /** Spans by service, over everything. */
+  /** Counts all spans by service. */
   public boolean countByService(SpanSample sample) {
     return client.services(ListServicesRequest.getDefaultInstance()).getServicesList().stream()
         .anyMatch(service -> service.getName().equals(sample.service()));

@@ -1,10 +1,10 @@
 /**
- * How long queries take: the questions that benchmarks ask, made of the data that was sent, and the
- * benchmarks of single kinds of query.
+ * Query latency: queries derived from the data that was sent, and benchmarks for specific kinds of
+ * query.
  *
- * <p>Starting points: {@link io.heliograph.bench.query.Samples} says what to ask for, {@link
- * io.heliograph.bench.query.ReadTimer} times the answers. Confined to one thread, but for the
- * askers of hostile queries.
+ * <p>{@link io.heliograph.bench.query.Samples} selects the items to query, and {@link
+ * io.heliograph.bench.query.ReadTimer} times the responses. Confined to one thread, except for the
+ * workers that send hostile queries.
  */
 @NullMarked
 package io.heliograph.bench.query;

@@ -28,8 +28,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Bytes that the receive path takes for each second of CPU. The client is another process and isn't
- * counted. Confined to one thread.
+ * Measures the receive path's throughput in bytes per CPU second. The client is a separate process,
+ * whose CPU time is excluded. Confined to one thread.
  */
 public final class ReceiveBench {
 
@@ -38,11 +38,11 @@ public final class ReceiveBench {
   private static final int TOP = 12;
 
   /**
-   * How long each phase takes.
+   * The duration of each phase.
    *
-   * @param warmUp until the JVM has compiled what runs
-   * @param measured whose CPU time counts
-   * @param profiled with the flight recorder on, which costs CPU time of its own
+   * @param warmUp the JIT warm-up
+   * @param measured the phase whose CPU time is measured
+   * @param profiled the phase with the flight recorder on, which adds CPU overhead
    */
   public record Phases(Duration warmUp, Duration measured, Duration profiled) {
 
@@ -53,13 +53,13 @@ public final class ReceiveBench {
         new Phases(Duration.ofSeconds(4), Duration.ofSeconds(5), Duration.ofSeconds(5));
   }
 
-  /** The ways in that are measured. */
+  /** The protocols that are measured. */
   enum Protocol {
     GRPC,
     HTTP
   }
 
-  /** What is sent how, and how the log keeps it. */
+  /** A combination of signal, protocol and log compression. */
   private record Case(Signal signal, Protocol protocol, PayloadCompression compression) {
     String subject() {
       return (signal + " " + protocol + " log " + compression).toLowerCase(Locale.ROOT);
@@ -75,7 +75,7 @@ public final class ReceiveBench {
 
   /**
    * @param work an empty directory for logs and recordings
-   * @param senders requests under way at once
+   * @param senders the number of concurrent requests
    */
   public ReceiveBench(
       ServerCommand server, DataSet data, Path work, Phases phases, int connections, int senders) {

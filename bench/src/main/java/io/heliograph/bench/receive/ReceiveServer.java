@@ -19,8 +19,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A process that receives and acknowledges, until it is told to stop. What it has received it drops
- * again every second, as if stores had checkpointed.
+ * A process that receives and acknowledges requests until it is stopped. It truncates the log every
+ * second, as if stores had checkpointed.
  */
 public final class ReceiveServer {
 
@@ -31,7 +31,7 @@ public final class ReceiveServer {
   /**
    * Runs until SIGTERM.
    *
-   * @param arguments directory of the log, compression, port of gRPC, port of HTTP
+   * @param arguments the log directory, compression, gRPC port and HTTP port
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     CountDownLatch stopping = new CountDownLatch(1);
@@ -54,7 +54,7 @@ public final class ReceiveServer {
     stopped.countDown();
   }
 
-  /** A log with the default settings but for the compression. */
+  /** Opens a log with the given compression and otherwise default settings. */
   public static FileIngestLog openLog(Path directory, PayloadCompression compression) {
     FileIngestLogConfig preset = FileIngestLogConfig.DEFAULT;
     return FileIngestLog.open(

@@ -1,9 +1,9 @@
 /**
- * The receive path alone: ports, validation, the ingest log with its force, the acknowledgement; no
- * store is attached.
+ * Measures the receive path without any store: ports, validation, the ingest log's write and fsync,
+ * and the acknowledgement.
  *
- * <p>Starting points: {@link io.heliograph.bench.receive.ReceiveBench} measures, {@link
- * io.heliograph.bench.receive.ReceiveServer} is the process that it measures.
+ * <p>{@link io.heliograph.bench.receive.ReceiveBench} measures a {@link
+ * io.heliograph.bench.receive.ReceiveServer} process.
  */
 @NullMarked
 package io.heliograph.bench.receive;

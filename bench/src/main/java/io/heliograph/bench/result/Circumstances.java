@@ -11,15 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The conditions that figures depend on. Immutable.
+ * The environment of a benchmark run. Immutable.
  *
- * @param facts each with its name, in the order in which they are shown
+ * @param facts the properties, in display order
  */
 public record Circumstances(List<Fact> facts) {
 
   private static final int MIB = 1 << 20;
 
-  /** One of them. */
+  /** A named property of the environment. */
   public record Fact(String name, String value) {}
 
   public Circumstances {
@@ -27,10 +27,10 @@ public record Circumstances(List<Fact> facts) {
   }
 
   /**
-   * The circumstances of this machine, JVM and clone, now.
+   * Captures the current machine, JVM and commit.
    *
-   * @param commandLine what was run
-   * @param data what made the bytes; empty where there are none
+   * @param commandLine the benchmark's command line
+   * @param data the generator of the input data; empty if there is none
    */
   public static Circumstances now(String commandLine, String data)
       throws IOException, InterruptedException {
@@ -58,7 +58,7 @@ public record Circumstances(List<Fact> facts) {
         .orElse("unknown");
   }
 
-  /** Says so when the clone has changes; results of other measurements are none. */
+  /** Returns the commit, marked as dirty if the clone has changes outside bench/results. */
   private static String commit() throws IOException, InterruptedException {
     if (!Files.exists(root().resolve(".git"))) {
       return "unknown";

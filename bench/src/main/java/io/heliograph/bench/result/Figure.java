@@ -3,12 +3,12 @@ package io.heliograph.bench.result;
 /**
  * One measured number. Immutable.
  *
- * @param subject what was measured, such as a server with its load
- * @param measure what of it
- * @param value in {@code unit}; not a number where it could not be measured
- * @param error half of the 99.9 % confidence interval, in {@code unit}; 0 where there is none
- * @param unit such as MB/s
- * @param target what it should be; empty where nothing is said
+ * @param subject the system measured, such as a server with its load
+ * @param measure the quantity measured
+ * @param value the value in {@code unit}; NaN if it could not be measured
+ * @param error half the width of the 99.9% confidence interval, in {@code unit}; 0 if unknown
+ * @param unit the unit, such as MB/s
+ * @param target the target value; empty if there is none
  */
 public record Figure(
     String subject, String measure, double value, double error, String unit, String target) {

@@ -10,8 +10,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Draws how figures grow: a small chart for each measure, its subjects on a logarithmic axis, its
- * values on one that begins at 0. An SVG that fits light and dark pages. Confined to one thread.
+ * Draws one small chart per measure, with store size on a logarithmic axis and values on an axis
+ * that starts at 0. The SVG supports light and dark themes. Confined to one thread.
  */
 public final class GrowthChart {
 
@@ -56,9 +56,9 @@ public final class GrowthChart {
   }
 
   /**
-   * Draws all figures of the sections, but no measure that is always 0.
+   * Draws the sections' figures, omitting measures that are always 0.
    *
-   * @param sizeOf the number that a subject stands for, above 0
+   * @param sizeOf returns the positive size that a subject represents
    */
   public static String svg(List<Section> sections, ToDoubleFunction<String> sizeOf) {
     GrowthChart chart = new GrowthChart(sizeOf);

@@ -10,7 +10,7 @@ import java.util.Set;
 /** A section as a Markdown table: a row for each measure, a column for each subject. */
 final class MarkdownTable {
 
-  /** A row's head; the same measure in another unit is another row. */
+  /** A row's key. The same measure in another unit gets a separate row. */
   private record Row(String measure, String unit) {}
 
   private final Set<String> subjects = new LinkedHashSet<>();
@@ -57,7 +57,7 @@ final class MarkdownTable {
         : number(figure.value()) + " ± " + number(figure.error());
   }
 
-  /** Three significant digits, or all of a whole number's. */
+  /** Formats a number with three significant digits, without rounding the integer part. */
   static String number(double value) {
     if (Double.isNaN(value)) {
       return "n/a";

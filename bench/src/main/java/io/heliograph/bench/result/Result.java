@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 import java.util.List;
 
 /**
- * The result of one measurement. Immutable.
+ * The result of one benchmark. Immutable.
  *
- * @param name of the files that it is written to
- * @param title for people
- * @param circumstances where, when and of what
+ * @param name the base name of the result files
+ * @param title the human-readable title
+ * @param circumstances the run's environment
  * @param sections the tables
  */
 public record Result(

@@ -7,7 +7,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Writes a result as NAME.md for people and NAME.json for machines. */
+/** Writes a result as NAME.md and NAME.json. */
 public final class ResultFiles {
 
   private ResultFiles() {}
@@ -19,7 +19,7 @@ public final class ResultFiles {
     Files.writeString(directory.resolve(result.name() + ".json"), json(result));
   }
 
-  /** For people. */
+  /** Formats a result as Markdown. */
   public static String markdown(Result result) {
     StringBuilder text = new StringBuilder("# ").append(result.title()).append("\n\n");
     for (Circumstances.Fact fact : result.circumstances().facts()) {
@@ -36,7 +36,7 @@ public final class ResultFiles {
     return text.toString();
   }
 
-  /** For machines: every figure in full precision. */
+  /** Formats a result as JSON, with every figure in full precision. */
   static String json(Result result) throws IOException {
     StringWriter text = new StringWriter();
     try (JsonGenerator out = new JsonFactory().createGenerator(text).useDefaultPrettyPrinter()) {

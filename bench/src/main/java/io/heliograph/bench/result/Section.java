@@ -5,11 +5,11 @@ import static java.util.Objects.requireNonNull;
 import java.util.List;
 
 /**
- * Figures that are read together: a table of measures against subjects. Immutable.
+ * A table of related figures, with measures as rows and subjects as columns. Immutable.
  *
- * @param title of the table
- * @param figures in the order in which measures and subjects first appear
- * @param notes what a reader must know, one sentence each
+ * @param title the table's title
+ * @param figures the figures; their order determines the order of rows and columns
+ * @param notes explanatory notes, one sentence each
  */
 public record Section(String title, List<Figure> figures, List<String> notes) {
 

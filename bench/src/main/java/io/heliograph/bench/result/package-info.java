@@ -1,10 +1,8 @@
 /**
- * Results: figures with their units and targets, beside the machine and the commit that they are
- * of.
+ * Benchmark results: figures with units and targets, and the machine and commit that produced them.
  *
- * <p>Starting points: {@link io.heliograph.bench.result.Result} and {@link
- * io.heliograph.bench.result.ResultFiles}, which writes it for people and for machines. Values are
- * immutable.
+ * <p>Start with {@link io.heliograph.bench.result.Result} and {@link
+ * io.heliograph.bench.result.ResultFiles}, which writes Markdown and JSON. Values are immutable.
  */
 @NullMarked
 package io.heliograph.bench.result;

@@ -68,18 +68,18 @@ final class MeasuredStore implements AutoCloseable {
     applyCpuNanos += SYSTEM.getProcessCpuTime() - begin;
   }
 
-  /** Lets time pass and does what is due then. */
+  /** Advances the clock and runs the tasks that are due. */
   void advance(Duration duration) {
     now = now.plus(duration);
     store.consumer().tick(0, frames);
   }
 
-  /** Writes the head, and merges what is to be merged. */
+  /** Writes the head to a block and runs pending compactions. */
   void checkpoint() {
     store.checkpoint();
   }
 
-  /** CPU of this process while frames were applied, its garbage collector included. */
+  /** Returns the process's CPU time while applying frames, including garbage collection. */
   long applyCpuNanos() {
     return applyCpuNanos;
   }
@@ -89,7 +89,8 @@ final class MeasuredStore implements AutoCloseable {
   }
 
   /**
-   * Reads one series at most, so that it is the selection that takes time; returns how many match.
+   * Reads at most one series, so that selection dominates the time. Returns the number of matching
+   * series that were omitted.
    */
   long select(Filter filter) {
     SeriesQuery query = new SeriesQuery(filter, 0, Long.MAX_VALUE, 1, false);
@@ -99,7 +100,7 @@ final class MeasuredStore implements AutoCloseable {
     }
   }
 
-  /** Heap that is in use after a collection. */
+  /** Returns the heap usage after a garbage collection. */
   static long heapBytes() {
     ManagementFactory.getMemoryMXBean().gc();
     return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();

@@ -16,11 +16,12 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Export requests of pods. Each pod has thirty attributes that describe it, and counters of
- * requests by route, method and status. Immutable.
+ * Generates pods' export requests. Each pod has 30 resource attributes, and request counters by
+ * route, method and status. Immutable.
  *
- * @param seriesOfPod how many there are in a request
- * @param sharesRoutes whether the pods have the same attribute sets; else each series has its own
+ * @param seriesOfPod the number of series per request
+ * @param sharesRoutes whether all pods use the same attribute sets; otherwise each series has its
+ *     own
  */
 record PodExports(int seriesOfPod, boolean sharesRoutes) {
 
@@ -32,7 +33,7 @@ record PodExports(int seriesOfPod, boolean sharesRoutes) {
           .setVersion("2.31.1")
           .build();
 
-  /** One point of each series of a pod. */
+  /** Returns a request with one data point for each of a pod's series. */
   byte[] request(int pod, long timeUnixNanos, int round) {
     ScopeMetrics.Builder scope = ScopeMetrics.newBuilder().setScope(SCOPE);
     for (int first = 0; first < seriesOfPod; first += SERIES_OF_METRIC) {
@@ -70,15 +71,15 @@ record PodExports(int seriesOfPod, boolean sharesRoutes) {
         .build();
   }
 
-  /** Requests until a round: a few dozen come in each, more or less. */
+  /** Returns the cumulative request count, which grows by a few dozen per round. */
   private static long count(int route, int round) {
     int busy = 8 + route % 64;
     return (long) round * busy + new SplittableRandom((long) round << 32 | route).nextInt(busy);
   }
 
   /**
-   * The attributes that the SDK, the collector and Kubernetes give a pod; a third of them are its
-   * own.
+   * Returns the attributes that the SDK, the collector and Kubernetes add to a pod. A third of them
+   * are specific to the pod.
    */
   private static Resource resource(int pod) {
     SplittableRandom random = new SplittableRandom(pod);

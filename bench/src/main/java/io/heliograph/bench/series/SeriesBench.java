@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The cost of series: new ones, two hours of samples, selection, pods that come and go. */
+/** Measures the cost of series: creation, two hours of samples, selection, and pod churn. */
 public final class SeriesBench {
 
   private static final Duration INTERVAL = Duration.ofSeconds(15);
@@ -23,7 +23,7 @@ public final class SeriesBench {
   private static final Duration LIFE_OF_POD = Duration.ofMinutes(10);
   private static final int SELECTIONS = 20;
 
-  /** With two hours of samples there are so many times fewer series: that takes 480 points each. */
+  /** Divides the series count for the two-hour run, in which each series gets 480 data points. */
   private static final int SAMPLED_DIVISOR = 10;
 
   private static final Field NAME = Field.intrinsic("name");
@@ -35,7 +35,7 @@ public final class SeriesBench {
 
   /**
    * @param work an empty directory
-   * @param series how many are made at once
+   * @param series the number of series to create
    */
   public SeriesBench(Path work, int series) {
     this.work = work;
@@ -140,7 +140,7 @@ public final class SeriesBench {
         for (int pod = 0; pod < pods; pod++) {
           store.apply(exports.request(pod, store.unixNanos() + pod, round));
         }
-        // Just before a checkpoint the most points are in the head.
+        // The head is largest just before a checkpoint.
         if (round % (ROUNDS / 8) == 3) {
           heap = Math.max(heap, MeasuredStore.heapBytes() - before);
         }
@@ -168,7 +168,9 @@ public final class SeriesBench {
     }
   }
 
-  /** Pods live ten minutes, each has a successor, and all have the same attribute sets. */
+  /**
+   * Measures churn: each pod is replaced after ten minutes, and all use the same attribute sets.
+   */
   private Section churn() {
     int alive = Math.max(1, series / SAMPLED_DIVISOR / SERIES_OF_POD / 10);
     int roundsOfPod = (int) LIFE_OF_POD.dividedBy(INTERVAL);

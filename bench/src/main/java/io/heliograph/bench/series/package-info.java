@@ -1,7 +1,7 @@
 /**
- * The metric store with many series: what one takes of time, heap and disk.
+ * Measures the metric store at high cardinality: time, heap and disk per series.
  *
- * <p>Starting point: {@link io.heliograph.bench.series.SeriesBench}. Confined to one thread.
+ * <p>Start with {@link io.heliograph.bench.series.SeriesBench}. Confined to one thread.
  */
 @NullMarked
 package io.heliograph.bench.series;

@@ -14,8 +14,9 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
- * One of the servers that take turns, with what it was sent and has used since counting began. Its
- * CPU counts while it is another's turn too: merges go on then. Confined to one thread.
+ * One of several servers that receive load in turn, with its totals since counting began. Its CPU
+ * time also counts during other servers' turns, because merges continue then. Confined to one
+ * thread.
  */
 public final class ComparedServer implements AutoCloseable {
 
@@ -23,8 +24,8 @@ public final class ComparedServer implements AutoCloseable {
   private static final int SIGNIFICANT_DIGITS = 3;
 
   /**
-   * A read of a time without data, so that little but the way there and the wait for the log is
-   * timed.
+   * A read of an empty time range, which measures little more than the round trip and the wait for
+   * the log.
    */
   private static final ListMetricsRequest EMPTY_READ =
       ListMetricsRequest.newBuilder()
@@ -43,8 +44,8 @@ public final class ComparedServer implements AutoCloseable {
   /**
    * The counted totals.
    *
-   * @param busyNanos from the first request of each turn until all of it was found
-   * @param compilingNanos the part of {@code cpuNanos} that the JVM's compilers took
+   * @param busyNanos the total time from each turn's first request until its data was searchable
+   * @param compilingNanos the part of {@code cpuNanos} used by the JIT compilers
    */
   public record Count(
       long items,
@@ -54,7 +55,7 @@ public final class ComparedServer implements AutoCloseable {
       long compilingNanos,
       Histogram ackNanos) {
 
-    /** CPU of an item without the compilers', in microseconds. */
+    /** Returns the CPU time per item in microseconds, excluding JIT compilation. */
     public double itemMicros() {
       return (cpuNanos - compilingNanos) / 1e3 / items;
     }
@@ -78,13 +79,13 @@ public final class ComparedServer implements AutoCloseable {
   }
 
   /**
-   * @param server is this one's from now on
+   * @param server the server, which this object now owns
    */
   public ComparedServer(ServerUnderTest server) {
     this(server, server.grpcTarget(CONNECTIONS));
   }
 
-  /** The same with a way to it, which is this one's too. */
+  /** Takes ownership of a server and of the target that sends to it. */
   public ComparedServer(ServerUnderTest server, OtlpTarget target) {
     this.server = server;
     this.target = target;
@@ -103,7 +104,7 @@ public final class ComparedServer implements AutoCloseable {
     compilingNanosBefore = server.process().threadTimes().compiling().nanos();
   }
 
-  /** Sends the next pass, and waits until it is found. */
+  /** Sends the next pass and waits until it is searchable. */
   public void takeTurn(Traffic traffic, LoadOptions options)
       throws IOException, InterruptedException {
     long startNanos = System.nanoTime();
@@ -115,7 +116,7 @@ public final class ComparedServer implements AutoCloseable {
     ackNanos.add(report.ackNanos());
   }
 
-  /** Returns how many each has had. Who begins changes from round to round. */
+  /** Loads the servers in turn, rotating which goes first, and returns the number of rounds. */
   public static int takeTurns(
       List<ComparedServer> servers, List<Traffic> traffic, int senders, Duration least)
       throws IOException, InterruptedException {
@@ -145,7 +146,7 @@ public final class ComparedServer implements AutoCloseable {
         ackNanos.copy());
   }
 
-  /** Times in nanoseconds of reads that find nothing, one after the other for a while. */
+  /** Runs empty reads sequentially for a duration and returns their latencies in nanoseconds. */
   public Histogram timeReads(boolean isStrong, Duration length) {
     Histogram nanos = new Histogram(SIGNIFICANT_DIGITS);
     try (HeliographClient client = isStrong ? server.strongClient() : server.client()) {

@@ -28,11 +28,15 @@ import java.util.Optional;
 /** Heliograph in a process of its own. Confined to one thread. */
 public final class ServerUnderTest implements AutoCloseable {
 
-  /** A strong read is how the driver waits for the stores, however far behind they are. */
+  /**
+   * Long timeouts, because the driver uses strong reads to wait for stores that may lag far behind.
+   */
   public static final List<String> PATIENT =
       List.of("--set=query.strong-read-timeout=30m", "--set=query.timeout=30m");
 
-  /** A read of any other time would make pages of the live spans, and count as ingest. */
+  /**
+   * An empty range. Any other read would build pages from live spans and inflate the ingest cost.
+   */
   private static final TimeRange NO_DATA =
       TimeRange.newBuilder().setStartUnixNano(1).setEndUnixNano(2).build();
 
@@ -53,9 +57,9 @@ public final class ServerUnderTest implements AutoCloseable {
   }
 
   /**
-   * Starts it and waits until it is ready. Queries may take as long as they need.
+   * Starts a server with long query timeouts and waits until it is ready.
    *
-   * @param directory where its data is or will be
+   * @param directory the directory for new or existing data
    */
   public static ServerUnderTest start(ServerCommand command, Path directory)
       throws IOException, InterruptedException {
@@ -63,10 +67,10 @@ public final class ServerUnderTest implements AutoCloseable {
   }
 
   /**
-   * Starts it and waits until it is ready.
+   * Starts a server and waits until it is ready.
    *
-   * @param directory where its data is or will be
-   * @param settings beside the directory and the addresses
+   * @param directory the directory for new or existing data
+   * @param settings options in addition to the directory and the addresses
    */
   public static ServerUnderTest start(ServerCommand command, Path directory, List<String> settings)
       throws IOException, InterruptedException {
@@ -115,28 +119,28 @@ public final class ServerUnderTest implements AutoCloseable {
     return grpcPort;
   }
 
-  /** Where the query port is. */
+  /** Returns the query port's URL. */
   public String queryPort() {
     return "http://" + queryAddress;
   }
 
-  /** The root of its own API. */
+  /** Returns the base URL of the native API. */
   public String api() {
     return "http://" + queryAddress + "/api/heliograph/v1";
   }
 
-  /** The root of its API that is Prometheus's. */
+  /** Returns the base URL of the Prometheus API. */
   public String prometheusApi() {
     return "http://" + queryAddress + "/prometheus/api/v1";
   }
 
-  /** Has clients that are made from now on show this token. */
+  /** Sets the token that clients created from now on will send. */
   public void authorize(String token) {
     headers.put(
         Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
   }
 
-  /** To the query port; the caller closes it. */
+  /** Opens a channel to the query port, which the caller must close. */
   public ManagedChannel channel() {
     return NettyChannelBuilder.forTarget(queryAddress)
         .usePlaintext()
@@ -145,17 +149,17 @@ public final class ServerUnderTest implements AutoCloseable {
         .build();
   }
 
-  /** The caller closes it. */
+  /** Creates a client, which the caller must close. */
   public HeliographClient client() {
     return HeliographClient.on(channel(), HeliographClient.Options.DEFAULT);
   }
 
-  /** One whose reads find all that was acknowledged. The caller closes it. */
+  /** Creates a client for strong reads, which the caller must close. */
   HeliographClient strongClient() {
     return HeliographClient.on(channel(), new HeliographClient.Options(Optional.empty(), true));
   }
 
-  /** Waits until everything acknowledged is found. */
+  /** Waits until all acknowledged data is searchable. */
   public void awaitApplied(Signal signal) {
     try (HeliographClient strong = strongClient()) {
       switch (signal) {
@@ -180,18 +184,18 @@ public final class ServerUnderTest implements AutoCloseable {
     }
   }
 
-  /** Waits until the signal's store has found what was sent, and makes it durable. */
+  /** Waits until the signal's store has applied all data, then makes the data durable. */
   public void settle(Signal signal) {
     awaitApplied(signal);
     flush();
   }
 
-  /** Where the signal's store keeps its files. */
+  /** Returns the directory of the signal's store. */
   public Path store(Signal signal) {
     return dataDirectory.resolve(DataSet.nameOf(signal));
   }
 
-  /** Stops it; returns the size of what the signal's store has on disk. */
+  /** Stops the server and returns the disk usage of the signal's store. */
   public long stopAndMeasure(Signal signal) throws IOException, InterruptedException {
     process.stop();
     return DirectoryTree.sizeBytes(store(signal));

@@ -7,28 +7,27 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Rounds of load that do not count, until the server's JVM has compiled what they need. That takes
- * some minutes.
+ * Runs unmeasured rounds of load until the server's JIT has warmed up, which takes a few minutes.
  */
 public final class WarmUp {
 
   private static final int ROUNDS_MAX = 16;
 
-  /** A share of a core's time in a round: when the JVM compiles for less, it is warm. */
+  /** The JVM is warm once JIT compilation uses less than this fraction of a core in a round. */
   private static final double COMPILING_SHARE = 0.05;
 
   private WarmUp() {}
 
-  /** Load that takes as long as the others. */
+  /** One round of load. All rounds have the same length. */
   @FunctionalInterface
   public interface Round {
     void run() throws IOException, InterruptedException;
   }
 
   /**
-   * Returns how many rounds it took.
+   * Warms up the server and returns the number of rounds needed.
    *
-   * @param length of a round
+   * @param length the length of a round
    */
   public static int run(MeasuredProcess server, Duration length, Round round)
       throws IOException, InterruptedException {

@@ -1,8 +1,8 @@
 /**
- * Heliograph in a process of its own, as the benchmarks of the whole server start it, warm it up
- * and load it by turns.
+ * Runs Heliograph in a separate process for whole-server benchmarks: startup, warm-up, and loading
+ * servers in turn.
  *
- * <p>Starting point: {@link io.heliograph.bench.server.ServerUnderTest}. Confined to one thread.
+ * <p>Start with {@link io.heliograph.bench.server.ServerUnderTest}. Confined to one thread.
  */
 @NullMarked
 package io.heliograph.bench.server;

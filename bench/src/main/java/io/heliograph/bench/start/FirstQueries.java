@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
- * The first query of each kind to a server that has just become ready, beside some that follow it.
- * Confined to one thread.
+ * Compares the first query of each kind after startup with the queries that follow it. Confined to
+ * one thread.
  */
 final class FirstQueries {
 
@@ -38,7 +38,7 @@ final class FirstQueries {
   private final List<SeriesSample> series;
 
   /**
-   * @param data all of which the server has
+   * @param data a data set that the server has fully ingested
    */
   FirstQueries(DataSet data) throws IOException {
     this.spans = Samples.spans(data.open(Signal.TRACES), SAMPLES);
@@ -46,13 +46,13 @@ final class FirstQueries {
     this.series = Samples.series(data.open(Signal.METRICS), SAMPLES);
   }
 
-  /** Asks another server, so that the driver's own first queries are not among those timed. */
+  /** Warms up the driver against another server, so that its own startup cost is not measured. */
   void warmDriver(ServerUnderTest other) {
     askAll(other, new LinkedHashMap<>(), new LinkedHashMap<>());
   }
 
   /**
-   * @param directory of a server that was stopped
+   * @param directory the directory of a stopped server
    */
   Section measure(ServerCommand server, Path directory) throws IOException, InterruptedException {
     Map<String, List<Double>> first = new LinkedHashMap<>();
@@ -96,7 +96,9 @@ final class FirstQueries {
     }
   }
 
-  /** Each asks for the sample of a number and says whether it was found. */
+  /**
+   * Returns the query kinds. Each queries the sample at an index and returns whether it was found.
+   */
   private Map<String, IntPredicate> kinds(HeliographClient client) {
     TraceReads traces = new TraceReads(client);
     LogReads logs = new LogReads(client);

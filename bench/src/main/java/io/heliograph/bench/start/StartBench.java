@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * From the start of the process to the first 200 of {@code /readyz}, several times, each on an
- * empty directory and with the configuration that the server has without options; then the memory
- * of the last one when nothing is sent to it. Confined to one thread.
+ * Measures the time from process start to the first 200 from {@code /readyz}. Each run uses an
+ * empty directory and the default configuration. Then measures the last server's idle memory.
+ * Confined to one thread.
  */
 public final class StartBench {
 
@@ -30,8 +30,8 @@ public final class StartBench {
 
   /**
    * @param work an empty directory for the servers' data
-   * @param starts how many; the middle one is told
-   * @param idle after which memory is looked at
+   * @param starts the number of starts, of which the median is reported
+   * @param idle the idle time before memory is measured
    */
   public StartBench(ServerCommand server, Path work, int starts, Duration idle) {
     this.server = server;

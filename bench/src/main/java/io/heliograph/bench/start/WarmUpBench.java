@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The same spans round after round, with other IDs, into a server that has just started; then the
- * first queries after a restart on what it has stored. Confined to one thread.
+ * Sends the same spans with new IDs in repeated rounds to a newly started server. Then restarts the
+ * server and measures the first queries on the stored data. Confined to one thread.
  */
 public final class WarmUpBench {
 
@@ -48,7 +48,7 @@ public final class WarmUpBench {
     this.rounds = rounds;
   }
 
-  /** The cost of rounds, until their spans were found and durable. */
+  /** The cost of one or more rounds, until their spans were searchable and durable. */
   private record Cost(long spans, long cpuNanos, long compilingNanos) {
     Cost plus(Cost other) {
       return new Cost(

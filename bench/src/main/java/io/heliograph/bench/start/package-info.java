@@ -1,8 +1,8 @@
 /**
- * A server that has just started: how long the start takes, what it uses when idle, and how ingest
- * and queries warm up.
+ * Measures a newly started server: startup time, idle resource usage, and the warm-up of ingestion
+ * and queries.
  *
- * <p>Starting points: {@link io.heliograph.bench.start.StartBench} and {@link
+ * <p>Start with {@link io.heliograph.bench.start.StartBench} and {@link
  * io.heliograph.bench.start.WarmUpBench}. Confined to one thread.
  */
 @NullMarked
