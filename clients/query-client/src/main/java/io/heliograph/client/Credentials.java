@@ -12,7 +12,8 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's token, client certificate and trusted certificate authorities (CAs). Immutable: files are read immediately. The token and the key never appear in the string form or in error messages.
+ * A client's token, client certificate and trusted certificate authorities (CAs). Immutable: files
+ * are read immediately. The token and the key never appear in the string form or in error messages.
  *
  * {@snippet :
  * Credentials credentials =

@@ -150,7 +150,11 @@ import java.util.stream.StreamSupport;
 /**
  * A connection to a Heliograph server. Thread-safe; the caller must close it.
  *
- * <p>Calls block and throw {@link io.grpc.StatusRuntimeException}: NOT_FOUND if the requested item does not exist, INVALID_ARGUMENT for an invalid request, UNAVAILABLE if the server is unreachable or TLS fails, and UNAUTHENTICATED or PERMISSION_DENIED for invalid or insufficient {@link Credentials}. Streamed responses are returned as {@link Parts}. This example prints the log records of the latest failed traces:
+ * <p>Calls block and throw {@link io.grpc.StatusRuntimeException}: NOT_FOUND if the requested item
+ * does not exist, INVALID_ARGUMENT for an invalid request, UNAVAILABLE if the server is unreachable
+ * or TLS fails, and UNAUTHENTICATED or PERMISSION_DENIED for invalid or insufficient {@link
+ * Credentials}. Streamed responses are returned as {@link Parts}. This example prints the log
+ * records of the latest failed traces:
  *
  * {@snippet :
  * try (HeliographClient client = HeliographClient.connect("127.0.0.1:4319", Options.DEFAULT)) {

@@ -4,7 +4,10 @@ import io.heliograph.syntax.SyntaxException;
 import java.util.Optional;
 import java.util.Set;
 
-/** A parsed Go template: text with actions in double braces, such as {@code {{ .instance }} is down}. Thread-safe. */
+/**
+ * A parsed Go template: text with actions in double braces, such as {@code {{ .instance }} is
+ * down}. Thread-safe.
+ */
 public final class GoTemplate {
 
   private final String text;

@@ -29,7 +29,8 @@ public final class Seeds {
   }
 
   /**
-   * Prints this run's seed and returns random numbers that depend only on that seed and on {@code test}.
+   * Prints this run's seed and returns random numbers that depend only on that seed and on {@code
+   * test}.
    *
    * @param test name of the test that will use them
    */

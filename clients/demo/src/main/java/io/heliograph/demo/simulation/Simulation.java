@@ -56,7 +56,8 @@ public final class Simulation {
   /**
    * Like {@link #pause}, for the thread that runs the simulation.
    *
-   * @throws IllegalStateException if a process has failed, which indicates a bug in the simulated code
+   * @throws IllegalStateException if a process has failed, which indicates a bug in the simulated
+   *     code
    */
   public void advance(long nanos) {
     pause(nanos);
