@@ -15,16 +15,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Series of groups that are there no more. They end, unless another group has come to give them by
- * then: groups are renamed and moved to other files. Confined to one thread at a time.
+ * Series of removed groups. They are marked stale unless another group produces them in time, as
+ * happens when a group is renamed or moved to another file. Confined to one thread at a time.
  */
 final class AbandonedSeries {
 
   /**
    * Series of one group.
    *
-   * @param endedAt when the group ended, in unix milliseconds
-   * @param dueAt when another one would have given them
+   * @param endedAt when the group was removed, in unix milliseconds
+   * @param dueAt when a successor group would have produced them
    */
   private record Entry(Set<Labels> series, long endedAt, long dueAt) {}
 
@@ -36,7 +36,7 @@ final class AbandonedSeries {
     }
   }
 
-  /** Ends the series whose time has come. */
+  /** Writes staleness markers for the entries that are due. */
   void endDue(RulePorts ports) {
     long now = ports.clock().millis();
     for (Iterator<Entry> all = entries.iterator(); all.hasNext(); ) {
@@ -67,7 +67,7 @@ final class AbandonedSeries {
       }
     }
     if (!left.isEmpty()) {
-      // If the log refuses, the series end by themselves when they are too old to be present.
+      // If the write fails, the series go stale anyway after the lookback delta.
       var _ =
           results.write(
               left.stream().map(labels -> RuleSample.end(labels, entry.endedAt)).toList());

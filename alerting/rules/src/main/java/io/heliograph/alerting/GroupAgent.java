@@ -13,14 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that evaluates a group whenever it is time, behind the watermark: what was received
- * before counts. A time that can't be kept is left out and counted. Thread-safe.
+ * The thread that evaluates a group on schedule. Each evaluation waits for the watermark, so it
+ * sees all data received earlier. Missed evaluations are skipped and counted. Thread-safe.
  */
 final class GroupAgent implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(GroupAgent.class);
 
-  /** How long a wait for the watermark can hold up closing. */
+  /** The longest that a wait for the watermark can delay closing. */
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private static final long PAUSE_MILLIS = 100;
@@ -32,10 +32,10 @@ final class GroupAgent implements AutoCloseable {
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
 
-  /** Whether the first evaluation is now, and not when all others of the group are. */
+  /** Whether the first evaluation runs immediately instead of at the next scheduled time. */
   private final boolean isEager;
 
-  /** Whether the last evaluation was left out because of the stores. Confined to the thread. */
+  /** Whether the last evaluation was skipped because the stores lag. Confined to the thread. */
   private boolean isBehind;
 
   private GroupAgent(
@@ -52,7 +52,8 @@ final class GroupAgent implements AutoCloseable {
   /**
    * Starts the thread.
    *
-   * @param isEager whether somebody waits for the first evaluation, so that it is now
+   * @param isEager whether to run the first evaluation immediately, because a user is waiting for
+   *     it
    */
   static GroupAgent start(
       GroupEvaluation evaluation, RulePorts ports, RuleCounts counts, boolean isEager) {
@@ -61,7 +62,7 @@ final class GroupAgent implements AutoCloseable {
     return agent;
   }
 
-  /** The group's evaluation; its owner may go on with it once this is closed. */
+  /** The group's evaluation state. The owner may reuse it once this agent is closed. */
   GroupEvaluation evaluation() {
     return evaluation;
   }
@@ -84,7 +85,7 @@ final class GroupAgent implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
-      // The outermost loop of the thread: what a rule throws is in its status, this is a bug.
+      // Outermost loop of the thread. Rule errors go to the rule's status, so this is a bug.
       log.error("group of rules stopped: {}", evaluation.group().key(), e);
     }
   }
@@ -118,7 +119,7 @@ final class GroupAgent implements AutoCloseable {
       if (mark.awaitApplied(PATIENCE)) {
         return true;
       }
-      // A store that has failed says so at once, and may be started again.
+      // A failed store returns false immediately, and may be restarted.
       if (ports.clock().millis() >= deadline || closing.await(PAUSE_MILLIS, MILLISECONDS)) {
         return false;
       }
@@ -130,7 +131,7 @@ final class GroupAgent implements AutoCloseable {
     return closing.getCount() == 0;
   }
 
-  /** Tells the thread to end after the rule that it is at. */
+  /** Signals the thread to stop after the current rule. */
   void stop() {
     evaluation.stop();
     closing.countDown();

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Which rules there are.
+ * The rule configuration.
  *
  * @param files paths or patterns of rule files
- * @param interval of groups that name none
+ * @param interval the default evaluation interval of groups
  */
 public record RuleConfig(List<String> files, Duration interval, RuleSettings settings) {
 

@@ -2,7 +2,7 @@ package io.heliograph.alerting;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** How often rules and groups were evaluated since the start. Thread-safe. */
+/** Counts rule and group evaluations since startup. Thread-safe. */
 public final class RuleCounts {
 
   private final LongAdder evaluations = new LongAdder();
@@ -28,7 +28,7 @@ public final class RuleCounts {
     return failures.sum();
   }
 
-  /** Evaluations of groups that were left out, because one took too long or data came late. */
+  /** Group evaluations that were skipped because an earlier one overran or the stores lagged. */
   public long missed() {
     return missed.sum();
   }

@@ -17,15 +17,15 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The rule files that the configuration names, and whether they have changed. Immutable. */
+/** Finds and reads the configured rule files, and detects changes to them. Immutable. */
 final class RuleFiles {
 
   private static final Logger log = LoggerFactory.getLogger(RuleFiles.class);
 
-  /** Shows that a file has changed, without reading it. */
+  /** Detects a change to a file without reading the file. */
   record Version(FileTime modified, long sizeBytes) {
 
-    /** Of a file that isn't there, or can't be read. */
+    /** The version of a missing or unreadable file. */
     static final Version MISSING = new Version(FileTime.fromMillis(0), -1);
 
     static Version of(Path file) {
@@ -44,7 +44,7 @@ final class RuleFiles {
     this.config = config;
   }
 
-  /** The files that patterns match now, and the files named by their paths. */
+  /** The versions of the files that are configured by path or currently match a pattern. */
   Map<Path, Version> versions() {
     Map<Path, Version> versions = new TreeMap<>();
     for (String name : config.files()) {
@@ -59,15 +59,15 @@ final class RuleFiles {
     try {
       return FilePattern.find(pattern);
     } catch (UncheckedIOException e) {
-      // Reading it will fail, and say so.
+      // Reading this path will fail and report the error.
       return List.of(Path.of(pattern));
     }
   }
 
   /**
-   * Reads all groups of some files.
+   * Reads all groups from the given files.
    *
-   * @throws RuleFileException if something is wrong with any of them
+   * @throws RuleFileException if any file is invalid
    */
   List<RuleGroup> read(Iterable<Path> files) {
     List<RuleGroup> groups = new ArrayList<>();

@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The rules of one tenant: evaluates the groups of its rule files, and reads the files again when
- * they change. Files in which anything is wrong change nothing. Rules that people made stand beside
- * them, each for itself. Thread-safe.
+ * Evaluates one tenant's rule groups, and reloads the rule files when they change. If any file is
+ * invalid, the previous rules stay in use. User-created rules are evaluated too, each
+ * independently. Thread-safe.
  */
 public final class RuleService implements AutoCloseable {
 
@@ -69,9 +69,10 @@ public final class RuleService implements AutoCloseable {
   }
 
   /**
-   * Reads the rule files and begins to evaluate them. The ports stay open until this is closed.
+   * Reads the rule files and starts evaluating them. The ports must stay open until the service is
+   * closed.
    *
-   * @throws RuleFileException if something is wrong with the files
+   * @throws RuleFileException if a file is invalid
    */
   public static RuleService open(RuleConfig config, RulePorts ports) {
     RuleService service = new RuleService(config, ports);
@@ -101,9 +102,9 @@ public final class RuleService implements AutoCloseable {
   }
 
   /**
-   * Reads the files again, changed or not.
+   * Reloads the files, even if they are unchanged.
    *
-   * @throws RuleFileException if something is wrong with them; then the rules stay as they are
+   * @throws RuleFileException if a file is invalid; the previous rules then stay in use
    */
   public void reload() {
     load(true);
@@ -125,9 +126,10 @@ public final class RuleService implements AutoCloseable {
   }
 
   /**
-   * Goes over to other rules that people made; new and changed ones are evaluated at once.
+   * Replaces the user-created rules. New and changed rules are evaluated immediately.
    *
-   * @param isRunning whether these rules were looked at before, so that nothing is to be restored
+   * @param isRunning whether user-created rules were loaded before, so that no state needs
+   *     restoring
    */
   public void use(List<MadeRule> rules, boolean isRunning) {
     changing.lock();
@@ -140,10 +142,10 @@ public final class RuleService implements AutoCloseable {
   }
 
   /**
-   * Goes over to other groups. Unchanged groups go on; changed ones keep their state.
+   * Switches to the current groups. Unchanged groups keep running; changed groups keep their state.
    *
-   * @param isRunning whether the server has evaluated rules before, so that nothing is to be
-   *     restored
+   * @param isRunning whether the server has evaluated rules before, so that no state needs
+   *     restoring
    */
   private void use(boolean isRunning) {
     Set<String> keys = new HashSet<>();
@@ -203,7 +205,7 @@ public final class RuleService implements AutoCloseable {
     }
   }
 
-  /** Reads the files if they have changed, and ends series that are given no more. */
+  /** Reloads the files if they have changed, and marks abandoned series stale. */
   void look() {
     changing.lock();
     try {
@@ -214,14 +216,14 @@ public final class RuleService implements AutoCloseable {
     } catch (RuleFileException e) {
       log.error("rule files not used, the rules stay as they are: {}", e.getMessage());
     } catch (RuntimeException e) {
-      // The outermost loop of the thread: the next look may go well.
+      // Outermost loop of the thread: the next check may succeed.
       log.warn("rule files were not looked at", e);
     } finally {
       changing.unlock();
     }
   }
 
-  /** Stops all evaluations, each after the rule that it is at. Idempotent. */
+  /** Stops all evaluations, each after its current rule. Idempotent. */
   @Override
   public void close() {
     closing.countDown();

@@ -5,11 +5,11 @@ import io.heliograph.promql.series.Labels;
 import java.util.Map;
 
 /**
- * The times at which a group is evaluated: the same after every restart, and spread over the
- * interval, so that not all groups have their turn at once.
+ * A group's evaluation times. They are stable across restarts, and offset within the interval so
+ * that groups do not all run at once.
  *
- * @param interval from one to the next, in milliseconds
- * @param offset of all of them from the multiples of the interval, in milliseconds
+ * @param interval between evaluations, in milliseconds
+ * @param offset from the multiples of the interval, in milliseconds
  */
 record Schedule(long interval, long offset) {
 
@@ -19,21 +19,21 @@ record Schedule(long interval, long offset) {
     return new Schedule(interval, Math.floorMod(hash, interval));
   }
 
-  /** The last time up to {@code now}, in unix milliseconds. */
+  /** The latest scheduled time at or before {@code now}, in unix milliseconds. */
   long atOrBefore(long now) {
     return now - Math.floorMod(now - offset, interval);
   }
 
   /**
-   * The time that is due behind {@code last}: the next one, or the present one if more than one has
-   * passed. When the clock was set back, it is the next one by the new time.
+   * The evaluation time after {@code last}: the next one, or the latest one if several have passed.
+   * If the clock was set back, returns the next time by the new clock.
    */
   long following(long last, long now) {
     boolean isSetBack = last - now > interval;
     return isSetBack ? atOrBefore(now) + interval : Math.max(last + interval, atOrBefore(now));
   }
 
-  /** Number of times between two. */
+  /** The number of scheduled times strictly between the two. */
   long between(long first, long second) {
     return Math.max(0, (second - first) / interval - 1);
   }

@@ -1,10 +1,10 @@
 /**
- * Recording and alerting rules as Prometheus has them, from the rule file to the notification.
+ * Prometheus-compatible recording and alerting rules, from rule files to notifications.
  *
  * <p>Starting points: {@link io.heliograph.alerting.RuleService} reads rule files and evaluates
- * their groups, each on a virtual thread of its own, {@link
- * io.heliograph.alerting.notification.TenantNotifier} tells of what fires. Series, results and time
- * come through {@link io.heliograph.alerting.evaluation.RulePorts}: nothing here knows a store.
+ * each group on its own virtual thread; {@link io.heliograph.alerting.notification.TenantNotifier}
+ * sends notifications for firing alerts. Series, result output and the clock are supplied by
+ * {@link io.heliograph.alerting.evaluation.RulePorts}, so this module depends on no store.
  */
 @NullMarked
 package io.heliograph.alerting;

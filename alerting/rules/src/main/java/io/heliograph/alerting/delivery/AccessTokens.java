@@ -64,9 +64,9 @@ final class AccessTokens {
   }
 
   /**
-   * A valid token.
+   * Returns a valid token.
    *
-   * @throws IllegalStateException with the reason if there is none now
+   * @throws IllegalStateException with the reason if no token can be obtained
    */
   String token() throws InterruptedException {
     if (!isCached()) {

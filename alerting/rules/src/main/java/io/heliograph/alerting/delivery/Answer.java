@@ -21,11 +21,11 @@ import javax.net.ssl.SSLException;
  *
  * @param isWorthRepeating together with {@code isTaken}: some recipients still need a retry
  * @param text for users and logs; it has no secret, and no text that the receiver sent
- * @param retryAfter how long the receiver wants to be left alone
+ * @param retryAfter the delay that the receiver requested before a retry
  */
 record Answer(boolean isTaken, boolean isWorthRepeating, String text, Duration retryAfter) {
 
-  /** A receiver that asks for more is tried again all the same: somebody waits for an alert. */
+  /** Caps the retry delay that a receiver can request, because alerts are urgent. */
   static final Duration RETRY_AFTER_MAX = Duration.ofMinutes(5);
 
   static Answer taken(String text) {
@@ -42,18 +42,18 @@ record Answer(boolean isTaken, boolean isWorthRepeating, String text, Duration r
     return isTaken && !isWorthRepeating;
   }
 
-  /** The same message would be refused again. */
+  /** A permanent failure: a retry would be rejected too. */
   static Answer refused(String text) {
     return new Answer(false, false, text, Duration.ZERO);
   }
 
-  /** It may go well later. */
+  /** A temporary failure: a retry may succeed. */
   static Answer failed(String text) {
     return new Answer(false, true, text, Duration.ZERO);
   }
 
   /**
-   * There was no answer. The exceptions of clients mostly have no message that people understand.
+   * A failure without a response. Replaces the client's exception message, which is rarely clear.
    */
   static Answer failed(Throwable failure) {
     List<Throwable> causes = Throwables.getCausalChain(failure);
@@ -71,7 +71,7 @@ record Answer(boolean isTaken, boolean isWorthRepeating, String text, Duration r
     if (root instanceof HttpTimeoutException || root instanceof SocketTimeoutException) {
       return failed("the request timed out");
     }
-    // Only these have messages that are known not to quote the other side.
+    // Only the messages of these exceptions are known not to quote the peer.
     return causes.stream()
         .filter(cause -> cause instanceof SSLException || cause instanceof SocketException)
         .findFirst()
@@ -79,7 +79,9 @@ record Answer(boolean isTaken, boolean isWorthRepeating, String text, Duration r
         .orElseGet(() -> failed("no valid response (" + root.getClass().getSimpleName() + ")"));
   }
 
-  /** The same with what the header {@code Retry-After} says: seconds or a date (RFC 9110). */
+  /**
+   * Returns a copy with the delay of a {@code Retry-After} header: seconds or a date (RFC 9110).
+   */
   Answer retryAfter(String header, Instant now) {
     Duration asked = Comparators.max(Duration.ZERO, pause(header.strip(), now));
     return new Answer(isTaken, isWorthRepeating, text, Comparators.min(asked, RETRY_AFTER_MAX));

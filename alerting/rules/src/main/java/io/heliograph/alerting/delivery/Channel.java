@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The way to one receiver, with its connections. Thread-safe. */
+/** The transport to one receiver, including its connections. Thread-safe. */
 final class Channel implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(Channel.class);
@@ -39,7 +39,7 @@ final class Channel implements AutoCloseable {
   }
 
   /**
-   * Connects to nothing yet.
+   * Creates a channel without connecting yet.
    *
    * @param timeout of one request
    */
@@ -78,7 +78,7 @@ final class Channel implements AutoCloseable {
       throws InterruptedException {
     Answer answer = NOTHING_TO_SAY;
     for (List<ToldAlert> batch : Lists.partition(message.alerts(), ALERTMANAGER_BATCH)) {
-      // It takes the valid alerts of a request that it refuses, so the next ones are worth trying.
+      // Alertmanager keeps the valid alerts of a rejected request, so try the remaining batches.
       Answer next = endpoint.post(AlertJson.alerts(message.with(batch)));
       if (next.isWorthRepeating()) {
         return next;
@@ -99,20 +99,20 @@ final class Channel implements AutoCloseable {
         : endpoint.post(PagerDutyEvent.resolve(message, key));
   }
 
-  /** Sends a message and waits for the answer. A secret that can't be read now may be later. */
+  /** Sends a message and waits for the response. An unreadable secret is a retryable failure. */
   Answer send(Message message) throws InterruptedException {
     try {
       return sender.send(message);
     } catch (IllegalArgumentException | IllegalStateException e) {
       return Answer.failed(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
-      // The outermost loop of the receiver's thread: other messages must still go out.
+      // Outermost loop of the receiver's thread: other messages must still be sent.
       log.error("message not sent", e);
       return Answer.refused(e.toString());
     }
   }
 
-  /** Ends requests that are under way. */
+  /** Aborts requests in flight. */
   @Override
   public void close() {
     closing.run();

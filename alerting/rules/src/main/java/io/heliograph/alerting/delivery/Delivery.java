@@ -3,16 +3,16 @@ package io.heliograph.alerting.delivery;
 import java.time.Duration;
 
 /**
- * How hard it is tried to deliver a message.
+ * Timeout, retry and queue settings for delivering messages.
  *
  * @param timeout of one request
- * @param firstPause before a request is repeated; the next three pauses are each twice as long
- * @param attempts requests until a message is given up
- * @param queueLength messages that wait for one receiver
+ * @param firstPause the backoff before the first retry; it doubles for each of the next three
+ * @param attempts the maximum number of requests per message
+ * @param queueLength the maximum number of queued messages per receiver
  */
 public record Delivery(Duration timeout, Duration firstPause, int attempts, int queueLength) {
 
-  /** A receiver may be away for a day, and is told within 8 s when it is back. */
+  /** Retries for a day, and delivers within 8 s of a receiver's recovery. */
   public static final Delivery DEFAULT =
       new Delivery(Duration.ofSeconds(10), Duration.ofSeconds(1), 11_000, 10_000);
 
@@ -26,7 +26,7 @@ public record Delivery(Duration timeout, Duration firstPause, int attempts, int 
     }
   }
 
-  /** The pause after so many failures in a row, one at least. */
+  /** The backoff after the given number of consecutive failures, which must be at least one. */
   Duration pause(int failures) {
     return firstPause.multipliedBy(1L << Math.min(failures - 1, DOUBLINGS_MAX));
   }

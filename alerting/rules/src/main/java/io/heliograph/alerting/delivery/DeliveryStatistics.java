@@ -1,16 +1,16 @@
 package io.heliograph.alerting.delivery;
 
 /**
- * How telling one receiver goes: alerts for an Alertmanager, messages for all others.
+ * Delivery counts for one receiver: of alerts for an Alertmanager, of messages otherwise.
  *
- * @param receiver its address, without what may be secret
- * @param sent taken by the receiver since the start
- * @param dropped given up, or pushed out of the queue
- * @param waiting in the queue now
+ * @param receiver its address, without parts that may be secret
+ * @param sent accepted by the receiver since startup
+ * @param dropped failed permanently, or evicted from a full queue
+ * @param waiting currently queued
  */
 public record DeliveryStatistics(String receiver, long sent, long dropped, int waiting) {
 
-  /** The sum of two of the same receiver. */
+  /** Adds two statistics of the same receiver. */
   public DeliveryStatistics plus(DeliveryStatistics other) {
     return new DeliveryStatistics(
         receiver, sent + other.sent, dropped + other.dropped, waiting + other.waiting);

@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Where messages go, and in which form. Equal ones are the same receiver. Immutable. */
+/** The target and format of messages. Equal destinations are the same receiver. Immutable. */
 public sealed interface Destination {
 
   ReceiverAddress address();
 
-  /** The same on all servers, and of no other destination. It has names of secrets, not values. */
+  /** A unique identifier that is the same on all servers. Contains secret names, not values. */
   String identity();
 
-  /** Gets the message of an Alertmanager's webhook. */
+  /** Receives messages in Alertmanager's webhook format. */
   record Webhook(ReceiverAddress address) implements Destination {
     @Override
     public String identity() {
@@ -34,7 +34,7 @@ public sealed interface Destination {
       return "alertmanager " + address.withoutUser();
     }
 
-    /** Where it takes alerts, without what may be secret. */
+    /** The URL that alerts are posted to, without parts that may be secret. */
     public String shown() {
       return address.shownAt(PATH);
     }
@@ -59,7 +59,7 @@ public sealed interface Destination {
   /** An integration of PagerDuty's Events API. */
   record PagerDuty(ReceiverAddress address, Secret routingKey) implements Destination {
 
-    /** Of accounts in the United States. */
+    /** The endpoint for accounts in the United States. */
     public static final String USUAL_URL = "https://events.pagerduty.com/v2/enqueue";
 
     @Override
@@ -69,9 +69,9 @@ public sealed interface Destination {
   }
 
   /**
-   * People with mailboxes, and the SMTP server that takes e-mail for them.
+   * E-mail recipients and the SMTP server that delivers to them.
    *
-   * @param user empty if the server asks for none
+   * @param user empty if the server requires no login
    * @param oauth2 replaces the password
    */
   record Mail(
@@ -90,7 +90,7 @@ public sealed interface Destination {
         Pattern.compile("[\\w!#$%&'*+/=?^`{|}~.-]{1,64}@[A-Za-z0-9.-]{1,253}");
 
     /**
-     * @throws IllegalArgumentException that names the field which makes no sense
+     * @throws IllegalArgumentException that names the invalid field
      */
     public Mail {
       to = List.copyOf(to);

@@ -40,7 +40,7 @@ final class HttpEndpoint implements AutoCloseable {
   private final HttpClient client;
 
   /**
-   * @param address with a user and a password, if they are asked for
+   * @param address with a user and a password, if the endpoint requires them
    * @param path appended after secrets are expanded, unless it is there; empty to use the address
    *     exactly as it is
    */
@@ -61,7 +61,7 @@ final class HttpEndpoint implements AutoCloseable {
    * Posts JSON and waits for the response headers.
    *
    * @throws IllegalStateException if a secret can't be read, or the destination is rejected
-   * @throws IllegalArgumentException if the secrets make no address
+   * @throws IllegalArgumentException if the address is invalid after expanding secrets
    */
   Answer post(byte[] body) throws InterruptedException {
     try {

@@ -15,7 +15,7 @@ public final class Outbox<P extends Parcel<P>> implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(Outbox.class);
 
-  /** How long closing waits for a receiver that answers slowly. */
+  /** How long closing waits for a slow receiver. */
   private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(5);
 
   private final Destination destination;
@@ -26,7 +26,7 @@ public final class Outbox<P extends Parcel<P>> implements AutoCloseable {
   private final Condition changed = lock.newCondition();
   private final Thread thread;
 
-  /** Guarded by the lock, as the next one. */
+  /** This field and the next are guarded by the lock. */
   private final OutboxQueue<P> queue;
 
   private boolean isClosing;
@@ -44,7 +44,7 @@ public final class Outbox<P extends Parcel<P>> implements AutoCloseable {
   /**
    * Starts the thread.
    *
-   * @param tls of the connections; empty for what Java trusts by itself
+   * @param tls the TLS context; empty for the JVM's default trust store
    */
   public static <P extends Parcel<P>> Outbox<P> start(
       Destination destination, Delivery delivery, Optional<SSLContext> tls) {
@@ -57,7 +57,7 @@ public final class Outbox<P extends Parcel<P>> implements AutoCloseable {
     return destination;
   }
 
-  /** Has a parcel sent; waits for nothing. */
+  /** Queues a message without blocking. */
   public void add(P parcel) {
     change(() -> queue.add(parcel));
   }
@@ -101,7 +101,7 @@ public final class Outbox<P extends Parcel<P>> implements AutoCloseable {
     }
   }
 
-  /** The next parcel, for which it waits; null when closed and empty. */
+  /** Waits for the next message. Returns null once the outbox is closed and empty. */
   private OutboxQueue.@Nullable Waiting<P> next() throws InterruptedException {
     lock.lockInterruptibly();
     try {
@@ -136,7 +136,7 @@ public final class Outbox<P extends Parcel<P>> implements AutoCloseable {
     isFailing = !answer.isComplete();
   }
 
-  /** Sends what waits, each once, for as long as the receiver answers in time. Idempotent. */
+  /** Tries each queued message once, until the close timeout expires. Idempotent. */
   @Override
   public void close() {
     change(() -> isClosing = true);

@@ -11,20 +11,20 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Says which parcel goes to a receiver next, and when. Times are of {@link System#nanoTime}.
- * Confined to one thread at a time.
+ * Decides which message is sent to a receiver next, and when. Times come from
+ * {@link System#nanoTime}. Confined to one thread at a time.
  */
 final class OutboxQueue<P extends Parcel<P>> {
 
   /*
-   * While the receiver answers, parcels go in the order in which they came. When it fails, what
-   * waits becomes the backlog, with one parcel a key, which is tried after pauses. A new parcel
-   * waits neither for the backlog nor for a pause, only for the time that the receiver has asked
-   * for. It takes along the backlog's parcel of its key, so a key is never in both.
+   * While the receiver is healthy, messages are sent in arrival order. After a failure, the queued
+   * messages become the backlog, which has one message per key and is retried with backoff. A new
+   * message bypasses the backlog and the backoff, and waits only for the receiver's Retry-After. It
+   * absorbs the backlog's message with the same key, so a key is never in both.
    */
 
   /**
-   * @param attempts that have failed
+   * @param attempts the number of failed attempts
    */
   record Waiting<P>(P parcel, int attempts) {}
 
@@ -32,10 +32,10 @@ final class OutboxQueue<P extends Parcel<P>> {
   private final Consumer<P> dropped;
   private final Deque<P> fresh = new ArrayDeque<>();
 
-  /** By key, the next one first. */
+  /** By key, in retry order. */
   private final SequencedMap<String, Waiting<P>> backlog = new LinkedHashMap<>();
 
-  /** How many of the fresh ones have come since the last was taken out. */
+  /** The number of fresh messages added since the last dequeue. */
   private int arrivals;
 
   private int failures;
@@ -43,14 +43,14 @@ final class OutboxQueue<P extends Parcel<P>> {
   private Duration retryAfter = Duration.ZERO;
 
   /**
-   * @param dropped is told of what is given up or pushed out
+   * @param dropped called for each message that fails permanently or is evicted
    */
   OutboxQueue(Delivery delivery, Consumer<P> dropped) {
     this.delivery = delivery;
     this.dropped = dropped;
   }
 
-  /** Adds a parcel; when too many wait, one of the backlog or else the oldest is dropped. */
+  /** Adds a message. If the queue is full, drops one from the backlog, or else the oldest. */
   void add(P parcel) {
     fresh.addLast(withBacklog(parcel));
     arrivals++;
@@ -75,7 +75,7 @@ final class OutboxQueue<P extends Parcel<P>> {
     return Stream.concat(fresh.stream(), backlog.values().stream().map(Waiting::parcel));
   }
 
-  /** How long it is until the next parcel may go; 0 or less if it may now. */
+  /** The delay until the next message may be sent; 0 or less if it may be sent now. */
   long delayNanos(long now) {
     if (isEmpty()) {
       return Long.MAX_VALUE;
@@ -87,7 +87,7 @@ final class OutboxQueue<P extends Parcel<P>> {
     return Math.max(pause, retryAfter.toNanos()) - (now - failedAt);
   }
 
-  /** Takes the next parcel out. There has to be one. */
+  /** Dequeues the next message. The queue must not be empty. */
   Waiting<P> next() {
     arrivals = 0;
     return fresh.isEmpty()
@@ -95,14 +95,14 @@ final class OutboxQueue<P extends Parcel<P>> {
         : new Waiting<>(fresh.removeFirst(), 0);
   }
 
-  /** Notes what became of the parcel that was taken out last. */
+  /** Records the outcome of the message that was dequeued last. */
   void onAnswer(Waiting<P> tried, Answer answer, long now) {
     if (answer.isWorthRepeating()) {
       failures = Math.min(failures + 1, delivery.attempts());
       failedAt = now;
       retryAfter = answer.retryAfter();
       if (answer.isTaken()) {
-        // Only some recipients failed: the other parcels must not wait for them.
+        // Only some recipients failed: the other messages must not wait for them.
         arrivals = fresh.size();
       }
       putBack(tried);
@@ -121,7 +121,7 @@ final class OutboxQueue<P extends Parcel<P>> {
     } else if (tried.attempts == 0) {
       backlog.putFirst(failed.parcel.key(), failed);
     } else {
-      // It may be this parcel that the receiver fails on: the others get their turn.
+      // This message may be the cause of the failure, so try the others first.
       backlog.putLast(failed.parcel.key(), failed);
     }
     for (int left = fresh.size(); left > 0; left--) {

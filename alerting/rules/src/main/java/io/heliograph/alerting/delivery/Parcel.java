@@ -3,26 +3,27 @@ package io.heliograph.alerting.delivery;
 import io.heliograph.alerting.message.Message;
 
 /**
- * A message that waits in an {@link Outbox}, with the reason for it. Called by the thread of that.
+ * A pending message in an {@link Outbox}, with callbacks for its outcome. Called by the outbox's
+ * thread.
  *
- * @param <P> the type itself
+ * @param <P> the implementing type
  */
 public interface Parcel<P> {
 
-  /** Parcels of one key arrive in order; others may overtake them. */
+  /** Messages with the same key are delivered in order; others may overtake them. */
   String key();
 
   Message message();
 
-  /** One parcel that says what an earlier one of the key and this one say. */
+  /** Merges this message with an earlier one that has the same key. */
   P after(P earlier);
 
-  /** Asked before each attempt; what is not wanted any more is forgotten. */
+  /** Checked before each attempt. The message is discarded if this returns false. */
   boolean isWanted();
 
-  /** It was discarded because it was not wanted. */
+  /** Called when the message is discarded because it is no longer wanted. */
   default void onDiscarded() {}
 
-  /** The receiver has taken it. */
+  /** Called when the receiver has accepted the message. */
   void onTaken();
 }

@@ -5,8 +5,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * The address of a notification target. It may name secrets, whose values are looked up for each
- * request, so that a new one counts at once. Immutable.
+ * The address of a notification target. It may reference secrets, which are looked up for each
+ * request, so a new value takes effect immediately. Immutable.
  */
 public record ReceiverAddress(
     String text, Protocol protocol, UnaryOperator<String> secrets, DestinationPolicy policy) {
@@ -17,7 +17,6 @@ public record ReceiverAddress(
   private static final Pattern ORIGIN =
       Pattern.compile("(\\w+://)?(\\$\\{[^}]*}|[\\w.-]|\\[[\\w:.%]+])*+(:(\\d+|\\$\\{[^}]*}))?");
 
-  /** The protocol of an address. */
   public enum Protocol {
     HTTP("https?", "http://HOST:PORT"),
     SMTP("smtps?", "smtp://HOST:587");
@@ -32,18 +31,18 @@ public record ReceiverAddress(
   }
 
   /**
-   * An address of HTTP as it is configured.
+   * Creates an HTTP address from its configured form.
    *
-   * @param secrets puts values where secrets are named; may throw an {@link IllegalStateException}
-   *     with the reason
-   * @throws IllegalArgumentException if there are no secrets in it and it is no address. The text
-   *     is not repeated: it may hold a password
+   * @param secrets expands secret references; may throw an {@link IllegalStateException} with the
+   *     reason
+   * @throws IllegalArgumentException if the address is invalid and references no secrets. The
+   *     message omits the address, which may contain a password
    */
   public static ReceiverAddress of(String text, UnaryOperator<String> secrets) {
     return of(text, Protocol.HTTP, secrets);
   }
 
-  /** The same of any protocol. */
+  /** Creates an address with the given protocol. */
   public static ReceiverAddress of(String text, Protocol protocol, UnaryOperator<String> secrets) {
     ReceiverAddress address = new ReceiverAddress(text, protocol, secrets, DestinationPolicy.ANY);
     if (!text.contains(SECRET)) {
@@ -67,7 +66,7 @@ public record ReceiverAddress(
         return address;
       }
     } catch (IllegalArgumentException e) {
-      // Its message has the text.
+      // The exception's message contains the address, which may be secret.
     }
     throw new IllegalArgumentException("no address (expected: such as " + protocol.example + ")");
   }
@@ -98,10 +97,10 @@ public record ReceiverAddress(
   }
 
   /**
-   * Where a request goes now.
+   * Returns the URI with the current secret values.
    *
    * @throws IllegalStateException if a secret can't be read, or the policy rejects the host
-   * @throws IllegalArgumentException if it makes no address
+   * @throws IllegalArgumentException if the resulting address is invalid
    */
   URI resolve() {
     URI target = parse(secrets.apply(text).strip());
@@ -121,7 +120,7 @@ public record ReceiverAddress(
     return address.replaceFirst("^([^/]*//)[^/?#]*@", "$1");
   }
 
-  /** The address without what may be secret: passwords, paths and parameters. */
+  /** The address without parts that may be secret: passwords, paths and parameters. */
   @Override
   public String toString() {
     String origin = withoutUser().replaceFirst("(?s)^((?:[^/?#]*//)?[^/?#]*).*", "$1");

@@ -12,18 +12,18 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 
 /**
- * A receiver's answer to a test message.
+ * The result of sending a test message to a receiver.
  *
- * @param isDelivered whether it took the message
- * @param answer its status code, or why there is no response
+ * @param isDelivered whether the receiver accepted the message
+ * @param answer the status code, or the reason that there was no response
  */
 public record ReceiverTrial(boolean isDelivered, String answer) {
 
   /**
-   * Sends a message once. The alert that it opens at PagerDuty is resolved at once.
+   * Sends a message once. At PagerDuty, the resulting alert is resolved immediately.
    *
-   * @param tls of the connections; empty for what Java trusts by itself
-   * @param patience how long it may take
+   * @param tls the TLS context; empty for the JVM's default trust store
+   * @param patience the overall timeout
    */
   public static ReceiverTrial run(
       Destination destination, Message test, Optional<SSLContext> tls, Duration patience)
@@ -45,7 +45,7 @@ public record ReceiverTrial(boolean isDelivered, String answer) {
     return answer;
   }
 
-  /** The clients bound the time of each step, this the time of all. */
+  /** Applies the overall timeout; the clients only time out individual steps. */
   private static ReceiverTrial await(Future<Answer> pending, Duration patience)
       throws InterruptedException {
     try {

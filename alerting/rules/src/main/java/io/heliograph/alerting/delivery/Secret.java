@@ -3,14 +3,14 @@ package io.heliograph.alerting.delivery;
 import java.util.function.UnaryOperator;
 
 /**
- * A password or key, mostly by its name: {@code ${secret:NAME}}. Immutable.
+ * A password or key, usually a reference: {@code ${secret:NAME}}. Immutable.
  *
- * @param secrets puts values where secrets are named; may throw an {@link IllegalStateException}
- *     that tells people why it can't
+ * @param secrets expands secret references; may throw an {@link IllegalStateException} with a
+ *     message for users
  */
 public record Secret(String text, UnaryOperator<String> secrets) {
 
-  /** The current value, so that a new value counts at once. */
+  /** Looks up the current value, so that a change takes effect immediately. */
   String value() {
     return secrets.apply(text);
   }

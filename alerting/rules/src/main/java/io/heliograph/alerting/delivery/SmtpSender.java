@@ -34,10 +34,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands e-mail to an SMTP server, on a connection for each. Nothing is said before TLS has begun
- * and the server's certificate and host name are verified. The only class that knows Angus Mail,
- * which is so loaded with the first e-mail. Of the server's replies, only the codes are reported.
- * Confined to one thread at a time.
+ * Submits e-mail to an SMTP server, with one connection per message. No credentials or content are
+ * sent before TLS is established and the server's certificate and host name are verified. Only this
+ * class uses Angus Mail, so the library is loaded with the first e-mail. Only the codes of the
+ * server's replies are reported. Confined to one thread at a time.
  */
 final class SmtpSender {
 
@@ -46,7 +46,7 @@ final class SmtpSender {
   private static final int SUBMISSION_PORT = 587;
   private static final int SUBMISSION_TLS_PORT = 465;
 
-  /** Codes from here on say that trying again is of no use (RFC 5321). */
+  /** Reply codes from this value up are permanent failures (RFC 5321). */
   private static final int PERMANENT = 500;
 
   /** A reply code, and the enhanced status code if there is one (RFC 3463). */
@@ -77,10 +77,10 @@ final class SmtpSender {
   }
 
   /**
-   * Sends a message and waits for the answer. A retry goes only to the recipients that deferred it.
+   * Sends a message and waits for the reply. A retry goes only to the recipients that deferred it.
    *
    * @throws IllegalStateException if a secret or a token can't be read, or the host is rejected
-   * @throws IllegalArgumentException if the secrets make no address
+   * @throws IllegalArgumentException if the address is invalid after expanding secrets
    */
   Answer send(Message message) throws InterruptedException {
     Deferred earlier = deferred.getIfPresent(message.groupHash());
@@ -129,7 +129,7 @@ final class SmtpSender {
     } catch (MessagingException e) {
       return connectionFailure(e, transport);
     } finally {
-      // A server that is slow to hang up must not hold back the answer.
+      // A server that is slow to disconnect must not delay the result.
       Thread.ofVirtual().name("smtp-quit").start(() -> quit(transport));
     }
   }
@@ -165,7 +165,7 @@ final class SmtpSender {
 
   private Properties properties(boolean isTlsFirst) {
     Properties properties = new Properties();
-    // Without these two the library asks the name service what this machine is called.
+    // Without these two properties, the library looks up this machine's name in DNS.
     properties.put("mail.from", mail.from());
     properties.put("mail.smtp.localhost", domain());
     for (String limit : List.of("connectiontimeout", "timeout", "writetimeout")) {
@@ -178,7 +178,7 @@ final class SmtpSender {
     properties.put("mail.smtp.socketFactory.fallback", "false");
     tls.ifPresent(own -> properties.put("mail.smtp.ssl.socketFactory", own.getSocketFactory()));
     properties.put("mail.smtp.auth.mechanisms", mechanisms());
-    // One mailbox that is gone must not keep the alert from the others.
+    // One invalid mailbox must not block delivery to the others.
     properties.put("mail.smtp.sendpartial", "true");
     return properties;
   }
@@ -195,7 +195,7 @@ final class SmtpSender {
       mime.addRecipient(RecipientType.TO, new InternetAddress(mailbox));
     }
     mime.setSubject(text.subject(), UTF_8.name());
-    // The messages of a group are one thread, and no program answers that somebody is on holiday.
+    // Thread a group's messages together, and suppress out-of-office replies.
     mime.setHeader("References", "<" + message.groupHash() + "@" + domain() + ">");
     mime.setHeader("Auto-Submitted", "auto-generated");
     mime.setText(text.body(), UTF_8.name());
@@ -247,7 +247,7 @@ final class SmtpSender {
     try {
       transport.close();
     } catch (MessagingException e) {
-      // The connection is closed all the same, and the answer is known.
+      // The connection is closed anyway, and the result is already known.
     }
   }
 }

@@ -1,9 +1,9 @@
 /**
- * Brings messages to receivers, over HTTP or SMTP, and goes on trying while one is away.
+ * Delivers messages to receivers over HTTP or SMTP, and retries while a receiver is unavailable.
  *
- * <p>Starting points: a {@link io.heliograph.alerting.delivery.Destination} says where messages go,
- * an {@link io.heliograph.alerting.delivery.Outbox} sends them. Each outbox has a virtual thread of
- * its own, so that a receiver that doesn't answer holds up no other.
+ * <p>Starting points: a {@link io.heliograph.alerting.delivery.Destination} describes the target,
+ * and an {@link io.heliograph.alerting.delivery.Outbox} sends to it. Each outbox has its own
+ * virtual thread, so an unresponsive receiver does not block the others.
  */
 @NullMarked
 package io.heliograph.alerting.delivery;

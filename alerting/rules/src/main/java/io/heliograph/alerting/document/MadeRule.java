@@ -8,19 +8,20 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A rule of a document, in a group of its own, so that none holds up another. Immutable.
+ * A user-created rule. Each has its own group, so that no rule delays another. Immutable.
  *
+ * @param group the group, which has the document as its file
  * @param group whose file is the document
  * @param isPaused whether it is shown, but not evaluated
  * @param problem why it can't be evaluated; empty if it can
  */
 public record MadeRule(RuleGroup group, boolean isPaused, String problem) {
 
-  /** The group of rules without a folder. */
+  /** The group name for rules without a folder. */
   private static final String NO_FOLDER = "made here";
 
   /**
-   * Where a rule is and how often it is looked at.
+   * A rule's location and evaluation interval.
    *
    * @param document such as {@code alert-rule/errors}, unique
    * @param folder may be empty
@@ -38,7 +39,7 @@ public record MadeRule(RuleGroup group, boolean isPaused, String problem) {
     }
   }
 
-  /** The rule of a draft, or what is wrong with it. */
+  /** Parses a draft. An invalid draft yields a rule with a problem. */
   public static MadeRule of(RuleDraft draft, Place place, boolean isPaused) {
     try {
       return new MadeRule(place.group(draft.rule()), isPaused, "");
@@ -47,7 +48,7 @@ public record MadeRule(RuleGroup group, boolean isPaused, String problem) {
     }
   }
 
-  /** A rule that can't be evaluated, with what can be shown of it. */
+  /** A rule that can't be evaluated, with the parts that can still be displayed. */
   public static MadeRule broken(RuleDraft draft, Place place, String problem) {
     return new MadeRule(place.group(draft.unread()), false, problem);
   }
@@ -56,7 +57,7 @@ public record MadeRule(RuleGroup group, boolean isPaused, String problem) {
     return !isPaused && problem.isEmpty();
   }
 
-  /** How a rule that isn't evaluated does. */
+  /** The status of a rule that is not evaluated. */
   public GroupStatus status() {
     return new GroupStatus(
         group,

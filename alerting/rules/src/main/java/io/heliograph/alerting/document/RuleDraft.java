@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An alerting rule as it was written, which may make no sense. Immutable.
+ * An alerting rule as the user wrote it, not yet validated. Immutable.
  *
  * @param expression in any language, with its condition
  * @param holdDuration how long there must be a result before an alert fires
@@ -34,7 +34,7 @@ public record RuleDraft(
     SortedMap<String, String> labels,
     SortedMap<String, String> annotations) {
 
-  /** So long that nobody waits for it, and short enough to be added to times. */
+  /** Longer than any practical duration, but small enough to add to timestamps without overflow. */
   private static final Duration HOLD_MAX = Duration.ofDays(366);
 
   public RuleDraft {
@@ -43,9 +43,9 @@ public record RuleDraft(
   }
 
   /**
-   * The rule.
+   * Validates the draft and returns the rule.
    *
-   * @throws IllegalArgumentException that tells everything that is wrong with it
+   * @throws IllegalArgumentException that lists all problems
    */
   public Rule.Alerting rule() {
     List<String> problems = new ArrayList<>();
@@ -66,7 +66,7 @@ public record RuleDraft(
         title, read, holdDuration, Duration.ZERO, labelTemplates, annotationTemplates);
   }
 
-  /** An invalid rule, as far as it can be shown. */
+  /** The displayable parts of an invalid rule. */
   Rule.Alerting unread() {
     return new Rule.Alerting(
         title, expression, Duration.ZERO, Duration.ZERO, new TreeMap<>(), new TreeMap<>());
@@ -90,7 +90,7 @@ public record RuleDraft(
       return switch (expression.condition().orElse(null)) {
         case null -> promql;
         case Threshold threshold -> promql.with(threshold);
-        // Only who has the store knows what is usual.
+        // The baseline needs access to the store, so this condition is evaluated there.
         case Unusual _ -> expression;
       };
     } catch (SyntaxException e) {

@@ -1,8 +1,8 @@
 /**
- * Rules that people made in the product, of the texts that their documents have.
+ * User-created rules, parsed from the fields of their documents.
  *
- * <p>Starting points: {@link io.heliograph.alerting.document.RuleDraft} is a rule as written,
- * {@link io.heliograph.alerting.document.MadeRule} the result of reading it. Both are immutable.
+ * <p>Starting points: {@link io.heliograph.alerting.document.RuleDraft} is a rule as written, and
+ * {@link io.heliograph.alerting.document.MadeRule} is the result of parsing it. Both are immutable.
  */
 @NullMarked
 package io.heliograph.alerting.document;

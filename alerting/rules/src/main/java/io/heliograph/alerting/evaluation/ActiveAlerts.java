@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The alerts of one rule, each with labels of its own. Confined to the group's thread. */
+/** The alerts of one rule, keyed by their labels. Confined to the group's thread. */
 final class ActiveAlerts {
 
   static final String STATE_METRIC = "ALERTS";
@@ -30,18 +30,18 @@ final class ActiveAlerts {
     return List.copyOf(alerts.values());
   }
 
-  /** Goes on with the alerts of a rule that this one replaces. */
+  /** Takes over the alerts of the rule that this one replaces. */
   void takeOver(ActiveAlerts earlier) {
     alerts.putAll(earlier.alerts);
   }
 
   /**
-   * Brings the alerts to the time of an evaluation.
+   * Updates the alerts with the results of an evaluation.
    *
-   * @param results an alert for each series that the expression gave, as if it were new
-   * @param limit most alerts that may be pending or firing; 0 for any number
-   * @throws UnusableResultException if two results have the same labels, which changes nothing, or
-   *     there are too many, which ends all alerts
+   * @param results a new alert for each series that the expression returned
+   * @param limit the maximum number of pending and firing alerts; 0 for no limit
+   * @throws UnusableResultException if two results have the same labels (nothing changes), or if
+   *     the limit is exceeded (all alerts are cleared)
    */
   void update(Rule.Alerting rule, List<Alert> results, long now, int limit) {
     Map<Labels, Alert> latest = new TreeMap<>();
@@ -97,7 +97,7 @@ final class ActiveAlerts {
     return labels.with(Labels.METRIC_NAME, name);
   }
 
-  /** Adds pending alerts that have been active since some time, by their labels. */
+  /** Adds pending alerts with the given activation times, unless they already exist. */
   void join(Map<Labels, Long> activeAt) {
     activeAt.forEach((labels, time) ->
         alerts.putIfAbsent(labels, Alert.begin(labels, new TreeMap<>(), 0, time)));
@@ -112,7 +112,7 @@ final class ActiveAlerts {
     }
   }
 
-  /** Lets pending alerts have been active since other times, by their labels. */
+  /** Sets the activation times of pending alerts, which are identified by their labels. */
   void restore(Map<Labels, Long> activeAt) {
     activeAt.forEach((labels, time) ->
         alerts.computeIfPresent(

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One series of an alerting rule's result, and what became of it. All times are unix milliseconds
+ * One series of an alerting rule's result, and its state. All times are unix milliseconds
  * of evaluations. Immutable.
  *
  * <pre>
@@ -17,10 +17,10 @@ import java.util.TreeMap;
  *                   └──no result──► forgotten     └──a result, or not long ago──┘ (keeps firing)
  * </pre>
  *
- * @param labels what tells it from others, with {@code alertname}
+ * @param labels identify the alert, and include {@code alertname}
  * @param annotations of the last result
  * @param value of the last result; 0 if that is a histogram
- * @param activeAt since when there are results
+ * @param activeAt when the alert became active
  */
 public record Alert(
     Labels labels,
@@ -29,29 +29,29 @@ public record Alert(
     long activeAt,
     Phase phase) {
 
-  /** The label that has the rule's name. */
+  /** The label that holds the rule's name. */
   public static final String NAME_LABEL = "alertname";
 
-  /** A resolved alert is told again for a while, in case that nobody heard it. */
+  /** A resolved alert is kept this long, so that it can be resent if a notification was lost. */
   static final Duration RESOLVED_RETENTION = Duration.ofMinutes(15);
 
-  /** The clocks of the servers that share an alert may differ by this much. */
+  /** The tolerated clock skew between servers that share an alert. */
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
   public Alert {
     annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
   }
 
-  /** How far an alert is. */
+  /** The state of an alert. */
   public sealed interface Phase {
 
-    /** When it began. */
+    /** When this state began. */
     long since();
 
-    /** The name that Prometheus has for it. */
+    /** The state's name in Prometheus. */
     String text();
 
-    /** There are results, not yet for long enough. */
+    /** The expression has results, but not yet for the hold duration. */
     record Pending(long since) implements Phase {
       @Override
       public String text() {
@@ -60,9 +60,9 @@ public record Alert(
     }
 
     /**
-     * There were results for long enough.
+     * The expression has had results for the hold duration.
      *
-     * @param keptSince since when there are none, if it goes on firing without
+     * @param keptSince when the results stopped, if the alert keeps firing without them
      */
     record Firing(long since, OptionalLong keptSince) implements Phase {
       @Override
@@ -71,7 +71,7 @@ public record Alert(
       }
     }
 
-    /** It fired, and there are no results any more. */
+    /** The alert fired, and the expression no longer has a result for it. */
     record Resolved(long firedAt, long since) implements Phase {
       @Override
       public String text() {
@@ -80,7 +80,7 @@ public record Alert(
     }
   }
 
-  /** The alert of a series that had none. */
+  /** Creates a pending alert for a series that had none. */
   static Alert begin(Labels labels, SortedMap<String, String> annotations, double value, long now) {
     return new Alert(labels, annotations, value, now, new Phase.Pending(now));
   }
@@ -93,7 +93,7 @@ public record Alert(
     return phase instanceof Phase.Resolved;
   }
 
-  /** The alert when there is a result again. */
+  /** Returns the next state after an evaluation with a result. */
   Alert with(Alert latest, long now, Duration holdDuration) {
     return isResolved()
         ? latest.held(OptionalLong.empty(), now, holdDuration)
@@ -102,7 +102,8 @@ public record Alert(
   }
 
   /**
-   * Fires when it has been active for long enough; a rule may also have come to want more.
+   * Fires the alert once it has been active for the hold duration. A firing alert becomes pending
+   * again if the rule's hold duration was increased beyond that time.
    *
    * @param keptSince as in {@link Phase.Firing}
    */
@@ -121,7 +122,7 @@ public record Alert(
     return isLongEnough ? in(new Phase.Firing(now, keptSince)) : this;
   }
 
-  /** The alert when nobody looks at it any more. */
+  /** Resolves the alert because its rule is no longer evaluated. */
   Alert resolved(long now) {
     return in(new Phase.Resolved(phase.since(), now));
   }
@@ -130,12 +131,12 @@ public record Alert(
     return new Alert(labels, annotations, value, activeAt, next);
   }
 
-  /** The alert as if it had been active since another time. */
+  /** Returns a copy with another activation time. */
   Alert activeSince(long time) {
     return new Alert(labels, annotations, value, time, phase);
   }
 
-  /** The alert when there is no result; empty if it is forgotten. */
+  /** Returns the next state after an evaluation without a result; empty to drop the alert. */
   Optional<Alert> without(long now, Duration holdDuration, Duration keepFiringFor) {
     return switch (phase) {
       case Phase.Pending ignored -> Optional.empty();

@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.function.LongBinaryOperator;
 
 /**
- * Since when alerts were active before a restart, as their series tell. An alert that was held goes
- * on from there, without the time that the server was away.
+ * Reads the state of alerts before a restart from their stored series. A pending alert continues
+ * where it was; the downtime does not count towards its hold duration.
  */
 final class AlertHistory {
 
-  /** For so long no server may hold the lease, so that no results are written. */
+  /** The longest time that the cluster may be without a leader, so that no results are written. */
   private static final Duration TAKEOVER = Duration.ofMinutes(1);
 
   private final SeriesAccess access;
@@ -31,10 +31,10 @@ final class AlertHistory {
   }
 
   /**
-   * The alerts that were active within the outage tolerance, by their labels, with the time since
-   * when they shall count as active.
+   * Returns the adjusted activation times of the alerts that were active within the outage
+   * tolerance, by labels.
    *
-   * @param now of the evaluation after which they are restored, in unix milliseconds
+   * @param now the time of the evaluation after which they are restored, in unix milliseconds
    */
   Map<Labels, Long> activeAt(Rule.Alerting rule, long now) {
     if (rule.holdDuration().compareTo(settings.gracePeriod()) < 0) {
@@ -49,8 +49,8 @@ final class AlertHistory {
   }
 
   /**
-   * The alerts that another server has written as active in its last evaluation, by their labels,
-   * with the time since when they are.
+   * Returns the activation times of the alerts that another server wrote as active in its last
+   * evaluation, by labels.
    *
    * @param interval between two evaluations
    */
@@ -93,7 +93,7 @@ final class AlertHistory {
   /**
    * The alerts that were active when they were last written between the two times.
    *
-   * @param since an alert's time, from when it became active and when it was last written
+   * @param since computes an alert's time from its activation time and its last sample's time
    */
   private Map<Labels, Long> read(
       Rule.Alerting rule, long from, long now, LongBinaryOperator since) {
@@ -118,7 +118,7 @@ final class AlertHistory {
     return active;
   }
 
-  /** Conditions on the labels that all alerts of the rule have in common. */
+  /** Matchers for the labels that all alerts of the rule share. */
   private static List<LabelMatcher> matchers(Rule.Alerting rule) {
     List<LabelMatcher> matchers = new ArrayList<>();
     matchers.add(equal(Labels.METRIC_NAME, ActiveAlerts.SINCE_METRIC));
@@ -137,9 +137,9 @@ final class AlertHistory {
   }
 
   /**
-   * @param hold how long alerts are held, in milliseconds
-   * @param activeAt since when the alert was active
-   * @param downAt when the server saw it last
+   * @param hold the hold duration, in milliseconds
+   * @param activeAt when the alert became active
+   * @param downAt when the server last saw the alert
    */
   private long activeAt(long hold, long activeAt, long downAt, long now) {
     long grace = settings.gracePeriod().toMillis();

@@ -1,12 +1,12 @@
 package io.heliograph.alerting.evaluation;
 
-/** The port that alerts leave through. Thread-safe. */
+/** Receives the alerts of rules. Thread-safe. */
 @FunctionalInterface
 public interface AlertListener {
 
   /** Called after each successful evaluation of an alerting rule; must return quickly. */
   void onAlerts(RuleAlerts alerts);
 
-  /** Called in its place when no alert of the rule fires or was resolved lately. */
+  /** Called instead when the rule has no firing or recently resolved alerts. */
   default void onQuiet(RuleAlerts none) {}
 }

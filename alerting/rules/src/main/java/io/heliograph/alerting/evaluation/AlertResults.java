@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Makes alerts of the series that an expression gave: their labels and annotations. */
+/** Turns an expression's result series into alerts, expanding their labels and annotations. */
 final class AlertResults {
 
   private final Rule.Alerting rule;
@@ -21,7 +21,7 @@ final class AlertResults {
   private final long unixMillis;
 
   /**
-   * @param queries of the rule's templates
+   * @param queries evaluates the queries in the rule's templates
    */
   AlertResults(Rule.Alerting rule, RuleSettings settings, InstantQueries queries, long unixMillis) {
     this.rule = rule;
@@ -34,7 +34,7 @@ final class AlertResults {
             text -> queries.evaluate(Expression.parse(text), unixMillis));
   }
 
-  /** An alert for each series, as if it were new. */
+  /** Returns a new alert for each series. */
   List<Alert> of(List<VectorSample> vector) {
     return vector.stream().map(this::alert).toList();
   }
@@ -68,7 +68,7 @@ final class AlertResults {
     return texts;
   }
 
-  /** An alert with a text that has failed is better than none. */
+  /** Returns the error as the value if expansion fails, so that the alert is not lost. */
   private String expanded(Template template, VectorSample sample) {
     try {
       return template.expand(sample, context);

@@ -5,8 +5,8 @@ import java.time.Duration;
 /**
  * The time that all rules of a group are evaluated at.
  *
- * @param unixMillis when alerts change
- * @param queryMillis when series are looked at, and the time of what is recorded
+ * @param unixMillis the time of alert state changes
+ * @param queryMillis the query time, and the timestamp of recorded samples
  */
 record EvaluationTime(long unixMillis, long queryMillis) {
 

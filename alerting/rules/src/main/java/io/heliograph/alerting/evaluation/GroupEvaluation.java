@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A group with what its rules remember, evaluated at one time after the other. {@link #status} may
- * be read by all threads; everything else is confined to one thread at a time.
+ * A rule group and the state that its rules keep between evaluations. Any thread may call
+ * {@link #status}; everything else is confined to one thread at a time.
  */
 public final class GroupEvaluation {
 
   /**
-   * After a restart alerts are restored behind this many evaluations: before, not everything may
-   * have been received and recorded that they depend on.
+   * After a restart, pending alerts are restored after this many evaluations. Until then, the data
+   * that they depend on may not have been received and recorded.
    */
   private static final int EVALUATIONS_BEFORE_RESTORATION = 2;
 
@@ -27,7 +27,7 @@ public final class GroupEvaluation {
   private final RulePorts ports;
   private final List<RunningRule> rules;
 
-  /** Series of rules that are there no more; they end with the next evaluation. */
+  /** Series of removed rules. The next evaluation marks them stale. */
   private final Set<Labels> orphans = new HashSet<>();
 
   private int evaluationsToRestoration;
@@ -35,7 +35,7 @@ public final class GroupEvaluation {
   private volatile boolean isStopped;
 
   /**
-   * @param isRestored whether there is nothing to restore: the server has been running
+   * @param isRestored true if the server was already running, so that no state needs restoring
    */
   public GroupEvaluation(
       RuleGroup group, RulePorts ports, RuleSettings settings, boolean isRestored) {
@@ -53,14 +53,14 @@ public final class GroupEvaluation {
     return group;
   }
 
-  /** How the group does since its last evaluation. */
+  /** The group's status as of its last evaluation. */
   public GroupStatus status() {
     return status;
   }
 
   /**
    * Takes over from the group that this one replaces: rules of the same name and labels keep their
-   * alerts; the other rules' alerts are resolved and their series end.
+   * alerts; the other rules' alerts are resolved and their series are marked stale.
    */
   public void takeOver(GroupEvaluation earlier) {
     List<RunningRule> left = new ArrayList<>(earlier.rules);
@@ -83,26 +83,26 @@ public final class GroupEvaluation {
         && rule.writtenLabels().equals(other.writtenLabels());
   }
 
-  /** Tells that all alerts are resolved: the group is there no more. */
+  /** Reports all firing alerts as resolved, because the group was removed. */
   public void endAlerts() {
     long now = ports.clock().millis();
     rules.forEach(rule -> rule.end(now, ports.alerts()));
   }
 
-  /** The series that the group's rules have given and not ended. */
+  /** The series that the group's rules have produced and not marked stale. */
   public Set<Labels> series() {
     Set<Labels> series = new HashSet<>(orphans);
     rules.forEach(rule -> series.addAll(rule.series()));
     return series;
   }
 
-  /** Ends an evaluation after the rule that it is at. May be called by any thread. */
+  /** Stops evaluating after the current rule. May be called by any thread. */
   public void stop() {
     isStopped = true;
   }
 
   /**
-   * Evaluates all rules, one after the other.
+   * Evaluates all rules in order.
    *
    * @param unixMillis later than the previous evaluation
    */

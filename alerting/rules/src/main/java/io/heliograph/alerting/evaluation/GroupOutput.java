@@ -25,9 +25,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The results of one evaluation of a group, before they are written; and the series as these rules
- * see them. Results are written together, unless a rule looks for what an earlier one gave: then
- * they are written at once, and the rule waits until they are found. Confined to one thread.
+ * Buffers the results of one group evaluation, and gives the group's rules access to series.
+ * Results are written together, unless a rule selects an earlier rule's output. The buffer is then
+ * flushed, and the rule waits until the results are visible to queries. Confined to one thread.
  */
 final class GroupOutput implements SeriesAccess {
 
@@ -41,17 +41,17 @@ final class GroupOutput implements SeriesAccess {
 
   private final Map<Labels, RuleSample> unwritten = new LinkedHashMap<>();
 
-  /** Rules whose results are not written yet, with the series that they gave. */
+  /** Rules whose results are not written yet, with the series that they produced. */
   private final Map<RunningRule, Set<Labels>> unconfirmed = new LinkedHashMap<>();
 
-  /** Metrics that may not be found yet. */
+  /** Metrics whose new samples may not be visible to queries yet. */
   private final Set<String> unseen = new HashSet<>();
 
   GroupOutput(RulePorts ports) {
     this.ports = ports;
   }
 
-  /** Takes the results of a rule, and ends the series that it gives no more. */
+  /** Adds a rule's results, and marks the series that it no longer produces stale. */
   void add(RunningRule rule, List<RuleSample> results, EvaluationTime time) {
     Set<Labels> given = new HashSet<>();
     for (RuleSample sample : results) {
@@ -74,7 +74,7 @@ final class GroupOutput implements SeriesAccess {
         : Optional.of("duplicate sample for timestamp: " + sample.labels());
   }
 
-  /** Ends those series that have no value in this evaluation. */
+  /** Marks the given series stale, unless they have a value in this evaluation. */
   void end(Set<Labels> series, EvaluationTime time) {
     for (Labels labels : series) {
       if (!values.containsKey(labels)) {
@@ -88,7 +88,7 @@ final class GroupOutput implements SeriesAccess {
     unseen.add(sample.labels().metricName());
   }
 
-  /** Writes what is not written yet. */
+  /** Writes the buffered samples. */
   void flush() {
     Optional<String> failure = Optional.empty();
     for (List<RuleSample> batch : Lists.partition(List.copyOf(unwritten.values()), BATCH_SAMPLES)) {
@@ -156,7 +156,7 @@ final class GroupOutput implements SeriesAccess {
     };
   }
 
-  /** Waits until the results of earlier rules are found, if they can be among what is asked for. */
+  /** Waits until earlier rules' results are visible, if the matchers could select them. */
   private void settle(List<LabelMatcher> matchers) {
     SeriesMatcher names =
         new SeriesMatcher(

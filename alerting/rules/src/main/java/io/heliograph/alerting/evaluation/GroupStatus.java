@@ -3,7 +3,7 @@ package io.heliograph.alerting.evaluation;
 import io.heliograph.alerting.rulefile.RuleGroup;
 import java.util.List;
 
-/** How a group does, with its rules in their order. Immutable. */
+/** The status of a group and of its rules, in order. Immutable. */
 public record GroupStatus(RuleGroup group, RuleStatus.Run lastRun, List<RuleStatus> rules) {
 
   public GroupStatus {

@@ -28,7 +28,7 @@ final class ReplicaLabels {
     /** The labels of the results at this evaluation, with the given labels requested. */
     List<Labels> now(Set<String> names);
 
-    /** The same at the previous evaluation. */
+    /** The labels of the results at the previous evaluation, with the given labels requested. */
     List<Labels> before(Set<String> names);
   }
 
@@ -38,7 +38,7 @@ final class ReplicaLabels {
   /** Labels that alerts do not take from their series. All keys here are without them. */
   private final Set<String> ignored;
 
-  /** The series of the alerts whose labels differ from it, by the alert. */
+  /** Maps an alert's labels to those of its series, where the two differ. */
   private Map<Labels, Labels> seriesOfAlerts = Map.of();
 
   /**

@@ -3,16 +3,16 @@ package io.heliograph.alerting.evaluation;
 import java.util.List;
 import java.util.Optional;
 
-/** The port that the results of rules leave through. Thread-safe. */
+/** Writes the results of rules. Thread-safe. */
 public interface ResultWriter {
 
-  /** Why a sample can never be kept; empty if it can. */
+  /** Returns the reason that a sample can never be stored, or empty if it is valid. */
   Optional<String> defect(RuleSample sample);
 
   /**
    * Writes samples without a {@link #defect}, and returns when they are durable.
    *
-   * @return why they are not; empty if they are
+   * @return the error, or empty on success
    */
   Optional<String> write(List<RuleSample> samples);
 }

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The alerts of a rule that fire or were resolved lately.
+ * A rule's firing and recently resolved alerts.
  *
- * @param group that the rule is in
- * @param previousUnixMillis when the rule was evaluated successfully before
- * @param unixMillis when it was evaluated now
- * @param pending the labels of its alerts that do not fire yet
+ * @param group the rule's group
+ * @param previousUnixMillis the time of the previous successful evaluation
+ * @param unixMillis the time of this evaluation
+ * @param pending the labels of the pending alerts
  */
 public record RuleAlerts(
     RuleGroup group,
@@ -28,24 +28,24 @@ public record RuleAlerts(
     pending = Set.copyOf(pending);
   }
 
-  /** The rule, told from all others of its tenant. */
+  /** Identifies the rule within its tenant. */
   public String ruleKey() {
     return group.key() + ";" + rule.name() + ";" + rule.writtenLabels();
   }
 
-  /** The same with other alerts. */
+  /** Returns a copy with other alerts. */
   public RuleAlerts with(List<Alert> others) {
     return new RuleAlerts(group, rule, previousUnixMillis, unixMillis, others, pending);
   }
 
-  /** Whether an alert came to fire or was resolved in this evaluation. */
+  /** Whether an alert started firing or was resolved in this evaluation. */
   public boolean isNew(Alert alert) {
     return alert.phase().since() > previousUnixMillis;
   }
 
   /**
-   * Whether it is time to tell of an alert: it {@link #isNew}, or another {@code repetition} has
-   * passed since it was.
+   * Whether a notification is due: the alert {@link #isNew}, or another {@code repetition} has
+   * passed since its state changed.
    */
   public boolean isDue(Alert alert, Duration repetition) {
     if (isNew(alert)) {

@@ -34,7 +34,7 @@ final class RuleInput {
   private HeldAlerts held = new HeldAlerts();
   private @Nullable StoreQuery storeQuery;
 
-  /** Of the last query. */
+  /** The warnings of the last query. */
   private Set<String> warnings = Set.of();
 
   /** The time of the last query; 0 before the first. */
@@ -93,7 +93,7 @@ final class RuleInput {
   }
 
   /**
-   * The alerts of the last query, and those that must not end because its data was incomplete.
+   * The alerts of the last query, plus the alerts that stay active because the data was incomplete.
    *
    * @param alerts of the rule before this evaluation
    */

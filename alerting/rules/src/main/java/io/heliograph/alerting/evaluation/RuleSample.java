@@ -5,9 +5,9 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.Staleness;
 
 /**
- * A value that a rule gives to a series.
+ * A sample that a rule produces.
  *
- * @param labels with the metric's name
+ * @param labels including the metric name
  */
 public record RuleSample(Labels labels, long unixMillis, VectorSample.Value value) {
 
@@ -15,7 +15,7 @@ public record RuleSample(Labels labels, long unixMillis, VectorSample.Value valu
     return new RuleSample(labels, unixMillis, new VectorSample.Value.FloatValue(number));
   }
 
-  /** Says that a series has ended. */
+  /** Creates a staleness marker. */
   public static RuleSample end(Labels labels, long unixMillis) {
     return of(labels, unixMillis, Staleness.MARKER);
   }

@@ -10,12 +10,13 @@ import java.util.TreeMap;
 /**
  * The settings that all rules share.
  *
- * @param externalLabels what tells this server's alerts from others'
- * @param externalUrl where people reach this server
- * @param outageTolerance after how long without an evaluation alerts begin anew
- * @param gracePeriod how long an alert that was pending before a restart is at least pending after
- *     it; rules that hold alerts for less begin anew
- * @param isShared whether other servers evaluate the same rules, whose alerts a rule begins with
+ * @param externalLabels labels that distinguish this server's alerts from those of other servers
+ * @param externalUrl the URL at which users reach this server
+ * @param outageTolerance the longest downtime after which alert state is still restored
+ * @param gracePeriod the minimum time that a restored pending alert stays pending; pending alerts
+ *     with a shorter hold duration are not restored
+ * @param isShared whether other servers evaluate the same rules, so that a rule starts with their
+ *     alerts
  */
 public record RuleSettings(
     Query.Settings queries,
@@ -29,7 +30,7 @@ public record RuleSettings(
     externalLabels = new TreeMap<>(externalLabels);
   }
 
-  /** With Prometheus's defaults. */
+  /** Creates settings with Prometheus's defaults. */
   public static RuleSettings of(Map<String, String> externalLabels, URI externalUrl) {
     return new RuleSettings(
         Query.Settings.DEFAULT,
@@ -40,13 +41,13 @@ public record RuleSettings(
         false);
   }
 
-  /** The same for one of several servers. */
+  /** Returns a copy for a server in a cluster. */
   public RuleSettings shared() {
     return new RuleSettings(
         queries, externalLabels, externalUrl, outageTolerance, gracePeriod, true);
   }
 
-  /** The same with another step for subqueries that name none. */
+  /** Returns a copy with another default step for subqueries. */
   public RuleSettings withSubqueryStep(Duration step) {
     return new RuleSettings(
         new Query.Settings(queries.lookbackMillis(), step.toMillis()),

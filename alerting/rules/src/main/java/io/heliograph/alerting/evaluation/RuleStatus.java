@@ -5,10 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * How a rule does. Immutable.
+ * The status of a rule. Immutable.
  *
  * @param error of the last evaluation; empty if there was none
- * @param alerts all that are known, resolved ones too; none of a recording rule
+ * @param alerts all known alerts, including resolved ones; empty for a recording rule
  */
 public record RuleStatus(Rule rule, Run lastRun, String error, List<Alert> alerts) {
 
@@ -17,9 +17,9 @@ public record RuleStatus(Rule rule, Run lastRun, String error, List<Alert> alert
   }
 
   /**
-   * When something ran, and for how long.
+   * The start and duration of an evaluation.
    *
-   * @param startUnixMillis -1 if it never did
+   * @param startUnixMillis -1 if there has been none
    */
   public record Run(long startUnixMillis, double seconds) {
 
@@ -34,7 +34,7 @@ public record RuleStatus(Rule rule, Run lastRun, String error, List<Alert> alert
     return new RuleStatus(rule, Run.NEVER, "", List.of());
   }
 
-  /** Prometheus's word: {@code ok}, {@code err} or {@code unknown}. */
+  /** The health as Prometheus reports it: {@code ok}, {@code err} or {@code unknown}. */
   public String health() {
     return error.isEmpty() ? (lastRun.isNever() ? "unknown" : "ok") : "err";
   }
@@ -44,7 +44,10 @@ public record RuleStatus(Rule rule, Run lastRun, String error, List<Alert> alert
     return alerts.stream().filter(alert -> !alert.isResolved()).toList();
   }
 
-  /** Of the alert that is farthest: {@code firing}, {@code pending}, or none. */
+  /**
+   * The most advanced alert state: {@code firing}, {@code pending} or inactive. Unknown before the
+   * first evaluation.
+   */
   public String state() {
     if (lastRun.isNever()) {
       return "unknown";

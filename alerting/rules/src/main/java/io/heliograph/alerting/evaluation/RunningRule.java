@@ -16,9 +16,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A rule with what it remembers from one evaluation to the next. Confined to the group's thread.
- */
+/** A rule and the state that it keeps between evaluations. Confined to the group's thread. */
 final class RunningRule {
 
   private static final Logger log = LoggerFactory.getLogger(RunningRule.class);
@@ -32,8 +30,8 @@ final class RunningRule {
   private Set<Labels> series = Set.of();
 
   /**
-   * Whether it is known what the alerts were before a restart; the series of pending ones wait for
-   * it.
+   * Whether the alert state from before a restart has been restored. The series of pending alerts
+   * are not written until then.
    */
   private boolean isRestored;
 
@@ -41,7 +39,7 @@ final class RunningRule {
   private RuleStatus.Run lastRun = RuleStatus.Run.NEVER;
   private String error = "";
 
-  /** Whether the log was told last that the rule fails. */
+  /** Whether the last log message about this rule reported a failure. */
   private boolean isFailing;
 
   RunningRule(RuleGroup group, Rule rule, RuleSettings settings, boolean isRestored) {
@@ -57,7 +55,7 @@ final class RunningRule {
     return rule;
   }
 
-  /** The series that the last results which were written had. */
+  /** The series of the last results that were written. */
   Set<Labels> series() {
     return series;
   }
@@ -66,7 +64,7 @@ final class RunningRule {
     return new RuleStatus(rule, lastRun, error, alerts.all());
   }
 
-  /** Goes on where a rule was that this one replaces. */
+  /** Takes over the state of the rule that this one replaces. */
   void takeOver(RunningRule earlier) {
     series = earlier.series;
     alerts.takeOver(earlier.alerts);
@@ -75,7 +73,7 @@ final class RunningRule {
     isRestored = earlier.isRestored;
   }
 
-  /** Evaluates the rule. Whatever is wrong with it is in its status, and keeps no other back. */
+  /** Evaluates the rule. Errors go to its status and do not affect other rules. */
   void evaluate(EvaluationTime time, GroupOutput output, RulePorts ports) {
     Instant start = ports.clock().instant();
     error = "";
@@ -98,7 +96,7 @@ final class RunningRule {
     lastRun = new RuleStatus.Run(start.toEpochMilli(), duration.toNanos() / 1e9);
   }
 
-  /** After a restart, and on a replica that starts a rule or has skipped evaluations. */
+  /** True after a restart, and on a replica that starts a rule or has skipped evaluations. */
   private boolean mayHaveMissedAlerts(EvaluationTime time) {
     return succeededAt == 0
         ? !isRestored || settings.isShared()
@@ -135,7 +133,7 @@ final class RunningRule {
         .toList();
   }
 
-  /** Goes on with the alerts that another server has now, so that they fire at the same time. */
+  /** Adopts another server's active alerts, so that they fire at the same time on both. */
   private void join(Rule.Alerting alerting, EvaluationTime time, RulePorts ports) {
     Map<Labels, Long> active =
         new AlertHistory(ports.series(), settings)
@@ -144,7 +142,7 @@ final class RunningRule {
     isRestored |= !active.isEmpty();
   }
 
-  /** Tells the log when the rule comes to fail, and when it succeeds again. */
+  /** Logs when the rule starts failing and when it recovers. */
   void logChange() {
     boolean failsNow = !error.isEmpty();
     if (failsNow && !isFailing) {
@@ -155,12 +153,12 @@ final class RunningRule {
     isFailing = failsNow;
   }
 
-  /** Notes what is wrong with the last evaluation. */
+  /** Records the error of the last evaluation. */
   void fail(String problem) {
     error = problem;
   }
 
-  /** Notes that the results of the last evaluation are written. */
+  /** Records that the results of the last evaluation were written. */
   void confirm(Set<Labels> written) {
     series = written;
   }
@@ -227,7 +225,7 @@ final class RunningRule {
     }
   }
 
-  /** Tells that the alerts which fire are resolved, since nobody looks at them any more. */
+  /** Reports the firing alerts as resolved, because the rule is no longer evaluated. */
   void end(long unixMillis, AlertListener listener) {
     List<Alert> ended =
         alerts.all().stream()
@@ -240,13 +238,13 @@ final class RunningRule {
     }
   }
 
-  /** Finds out since when alerts were active before the restart. */
+  /** Restores the activation times that alerts had before the restart. */
   void restore(long unixMillis, RulePorts ports) {
     if (!isRestored && rule instanceof Rule.Alerting alerting) {
       try {
         alerts.restore(new AlertHistory(ports.series(), settings).activeAt(alerting, unixMillis));
       } catch (RuntimeException e) {
-        // The alerts begin anew, as without a history.
+        // The alerts start over, as if they had no history.
         log.warn("alerts not restored: {} in {}", rule.name(), group.key(), e);
       }
     }

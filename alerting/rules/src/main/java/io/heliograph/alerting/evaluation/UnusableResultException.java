@@ -1,6 +1,6 @@
 package io.heliograph.alerting.evaluation;
 
-/** An expression gave an answer that its rule can't use. */
+/** Thrown when a rule cannot use the result of its expression. */
 final class UnusableResultException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

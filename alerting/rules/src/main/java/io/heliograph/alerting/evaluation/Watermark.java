@@ -4,29 +4,28 @@ import io.heliograph.alerting.query.Language;
 import java.time.Duration;
 
 /**
- * The port that tells how far the series are: what was received is found a little later.
- * Thread-safe.
+ * Lets rules wait until received data is visible to queries, which takes a short time. Thread-safe.
  */
 @FunctionalInterface
 public interface Watermark {
 
-  /** Everything is found at once. */
+  /** For sources whose data is visible immediately. */
   Watermark IMMEDIATE = () -> patience -> true;
 
-  /** A mark behind everything that has been received up to now. */
+  /** Returns a mark that covers all data received so far. */
   Mark mark();
 
-  /** The same for what expressions in a language look at. */
+  /** Returns a mark for the data that the given language queries. */
   default Mark mark(Language language) {
     return mark();
   }
 
-  /** A place in what is received. */
+  /** A position in the received data. */
   @FunctionalInterface
   interface Mark {
 
     /**
-     * Waits until everything before the mark is found. May be called again.
+     * Waits until all data before the mark is visible to queries. May be called again.
      *
      * @return false if that takes longer than {@code patience}
      */

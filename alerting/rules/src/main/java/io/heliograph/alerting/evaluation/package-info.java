@@ -1,12 +1,12 @@
 /**
- * Evaluates rules: what they record, and which alerts they keep.
+ * Evaluates rules: records their series and tracks their alerts.
  *
  * <p>Starting points: {@link io.heliograph.alerting.evaluation.GroupEvaluation} evaluates a group
- * at one time after the other, {@link io.heliograph.alerting.evaluation.Alert} says how an alert
- * goes from pending to firing to resolved, {@link io.heliograph.alerting.evaluation.RulePorts} is
- * what it all needs from outside.
+ * at successive times, {@link io.heliograph.alerting.evaluation.Alert} defines the transitions from
+ * pending to firing to resolved, and {@link io.heliograph.alerting.evaluation.RulePorts} holds the
+ * external dependencies.
  *
- * <p>A group is confined to one thread at a time; others read the status that it publishes.
+ * <p>A group is confined to one thread at a time; other threads read the status that it publishes.
  */
 @NullMarked
 package io.heliograph.alerting.evaluation;

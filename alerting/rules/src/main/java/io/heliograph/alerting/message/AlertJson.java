@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The bodies of requests: Alertmanager's API version 2, and its webhook message version 4. */
+/** Request bodies for Alertmanager's API version 2 and its webhook format version 4. */
 public final class AlertJson {
 
   /** Go's zero time, for a time that isn't known. */
@@ -34,7 +34,7 @@ public final class AlertJson {
         "endsAt", endsAt);
   }
 
-  /** The body that a webhook gets. */
+  /** The body of a webhook request. */
   public static byte[] webhook(Message message) {
     List<ToldAlert> alerts = message.alerts();
     return Json.bytes(

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A message in words for people. All texts are plain, have no control characters, and are so short
- * that a digest of one alert is within the limits of every receiver. Immutable.
+ * The human-readable form of a message. All strings are plain text without control characters, and
+ * short enough that a digest of one alert fits the limits of every receiver. Immutable.
  *
  * @param subject the alerts' name, and the labels that their group shares; one line
  * @param alerts firing ones before resolved ones, and the newest first
@@ -34,7 +34,7 @@ record Digest(String subject, List<Item> alerts, int firing, int resolved) {
   private static final int LABELS_LENGTH_MAX = 600;
   private static final int LINK_LENGTH_MAX = 1_500;
 
-  /** Also halves of surrogate pairs, and what turns the direction of the text behind it. */
+  /** Includes unpaired surrogates and bidirectional control characters. */
   private static final Pattern UNPRINTABLE =
       Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\u202A-\\u202E\\u2066-\\u2069&&[^\\n]]");
 
@@ -60,11 +60,11 @@ record Digest(String subject, List<Item> alerts, int firing, int resolved) {
   }
 
   /**
-   * @param url of HTTP or HTTPS, in ASCII
+   * @param url an HTTP or HTTPS URL, in ASCII
    */
   record Link(String text, String url) {}
 
-  /** A digest that shows at most so many alerts. */
+  /** Creates a digest that shows at most {@code alertsMax} alerts. */
   static Digest of(Message message, int alertsMax) {
     List<Item> shown =
         message.alerts().stream()
@@ -129,7 +129,7 @@ record Digest(String subject, List<Item> alerts, int firing, int resolved) {
         .toList();
   }
 
-  /** Annotations are anybody's text: only an address of the web becomes a link. */
+  /** Annotations are untrusted, so only HTTP and HTTPS URLs become links. */
   private static Optional<Link> link(String text, String url) {
     try {
       String ascii = new URI(UNPRINTABLE.matcher(url).replaceAll(" ").strip()).toASCIIString();
@@ -141,7 +141,7 @@ record Digest(String subject, List<Item> alerts, int firing, int resolved) {
     }
   }
 
-  /** A text on one line, cut to a length. */
+  /** Converts a string to one line and truncates it. */
   static String line(String text, int lengthMax) {
     return text(text.replace('\n', ' '), lengthMax);
   }
@@ -168,13 +168,13 @@ record Digest(String subject, List<Item> alerts, int firing, int resolved) {
         + subject;
   }
 
-  /** Tells of the alerts that are not shown; empty if all are. */
+  /** A note with the number of omitted alerts; empty if all are shown. */
   Optional<String> rest() {
     int more = firing + resolved - alerts.size();
     return more == 0 ? Optional.empty() : Optional.of("and " + more + " more");
   }
 
-  /** The JSON of a form with as many of the alerts as fit into a size, and one at least. */
+  /** Renders JSON with as many alerts as fit into {@code bytesMax}, but at least one. */
   byte[] fit(int bytesMax, Function<Digest, Object> form) {
     for (int shown = alerts.size(); ; shown--) {
       byte[] json =

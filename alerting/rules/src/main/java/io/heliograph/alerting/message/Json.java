@@ -11,14 +11,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes JSON of maps, lists, texts, numbers and booleans. */
+/** Writes maps, lists, strings, numbers and booleans as JSON. */
 final class Json {
 
   private static final JsonFactory FACTORY = new JsonFactory();
 
   private Json() {}
 
-  /** An object of names and values in turn, which keeps their order. */
+  /** Builds an object from alternating names and values, preserving their order. */
   static Map<String, Object> object(Object... namesAndValues) {
     Map<String, Object> object = new LinkedHashMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {

@@ -18,7 +18,7 @@ public record MailText(String subject, String body) {
       body.append('\n');
     }
     digest.rest().ifPresent(rest -> body.append(rest + ": " + message.pages().alerts() + '\n'));
-    // The reader's program would decode what looks like an encoded word of RFC 2047.
+    // Mail clients would decode anything that looks like an RFC 2047 encoded word.
     return new MailText(digest.title().replace("=?", "= ?"), body.toString());
   }
 }

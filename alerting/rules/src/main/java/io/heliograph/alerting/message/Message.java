@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
  * A message about a group of alerts: all firing ones, and the ones resolved since the last message.
  * Immutable.
  *
- * @param groupId the same in all messages of the group, on all servers, and in no others of the
- *     tenant
- * @param groupKey the group as webhooks know it; rules of one name and group have the same
- * @param isPartial whether the receiver takes others of the group for firing, such as silenced ones
- * @param expiresAt when an Alertmanager takes what fires for resolved if it hears no more, in unix
+ * @param groupId identifies the group within the tenant; the same on all servers
+ * @param groupKey the group key sent to webhooks; rules with the same name and rule group share it
+ * @param isPartial whether the message omits alerts of the group that the receiver considers
+ *     firing, such as silenced ones
+ * @param expiresAt when an Alertmanager resolves the firing alerts unless they are resent, in unix
  *     milliseconds
  */
 public record Message(
@@ -37,7 +37,7 @@ public record Message(
     alerts = List.copyOf(alerts);
   }
 
-  /** A message that looks like one of an alert, and says that it is a test. */
+  /** Creates a message with one alert that is marked as a test. */
   public static Message test(SortedMap<String, String> externalLabels, Pages pages, long now) {
     SortedMap<String, String> name = new TreeMap<>(Map.of(Alert.NAME_LABEL, "Test"));
     SortedMap<String, String> annotations =
@@ -52,18 +52,18 @@ public record Message(
         pages);
   }
 
-  /** Of the messages about something that is no rule's. */
+  /** The group key for an alert that does not come from a rule. */
   public static String groupKey(String name, String id) {
     return "{}/{%s=\"%s\"}:{id=\"%s\"}".formatted(Alert.NAME_LABEL, name, id);
   }
 
-  /** Of the messages about a rule. */
+  /** The group key for the alerts of a rule. */
   public static String groupKey(RuleAlerts alerts) {
     return "{}/{group=\"%s\"}:{%s=\"%s\"}"
         .formatted(alerts.group().key(), Alert.NAME_LABEL, alerts.rule().name());
   }
 
-  /** Of the messages about alerts of any rule that have these labels. */
+  /** The group key for alerts that are grouped by these labels, across rules. */
   public static String groupKey(SortedMap<String, String> labels) {
     return labels.entrySet().stream()
         .map(label -> "%s=\"%s\"".formatted(label.getKey(), quoted(label.getValue())))
@@ -74,7 +74,7 @@ public record Message(
     return value.replace("\\", "\\\\").replace("\"", "\\\"");
   }
 
-  /** The same with other alerts. */
+  /** Returns a copy with other alerts. */
   public Message with(List<ToldAlert> others) {
     return new Message(groupId, groupKey, groupLabels, others, isPartial, expiresAt, pages);
   }
@@ -84,12 +84,12 @@ public record Message(
     return alerts.stream().allMatch(ToldAlert::isResolved);
   }
 
-  /** 64 hexadecimal digits that tell the group from all others, also of other tenants. */
+  /** 64 hexadecimal digits that identify the group across all tenants. */
   public String groupHash() {
     return Hashing.sha256().hashString(pages.tenant() + '\n' + groupId, UTF_8).toString();
   }
 
-  /** The texts that all alerts have in common. */
+  /** The labels or annotations that all alerts share. */
   SortedMap<String, String> common(Function<ToldAlert, SortedMap<String, String>> texts) {
     SortedMap<String, String> common = new TreeMap<>(texts.apply(alerts.getFirst()));
     for (ToldAlert alert : alerts) {

@@ -9,32 +9,32 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * The bodies for PagerDuty's Events API version 2. A group of alerts is one alert there: all its
- * events have the same {@code dedup_key}.
+ * Request bodies for PagerDuty's Events API version 2. A group of alerts is one PagerDuty alert:
+ * all its events have the same {@code dedup_key}.
  */
 public final class PagerDutyEvent {
 
   private static final int ALERTS_MAX = 50;
 
-  /** The API takes 512 KB. */
+  /** The API accepts up to 512 KB. */
   private static final int BYTES_MAX = 400_000;
 
   private static final int SOURCE_LENGTH_MAX = 255;
 
-  /** All that the API knows, the worst first. */
+  /** The API's severities, most severe first. */
   private static final List<String> SEVERITIES = List.of("critical", "error", "warning", "info");
 
-  /** Labels that say where something is wrong, the most exact first. */
+  /** Labels that identify the affected system, most specific first. */
   private static final List<String> SOURCES = List.of("instance", "service", "service_name", "job");
 
   private PagerDutyEvent() {}
 
-  /** Ends the group's alert. */
+  /** Resolves the group's alert. */
   public static byte[] resolve(Message message, String routingKey) {
     return Json.bytes(event("resolve", message, routingKey));
   }
 
-  /** Opens the group's alert, or adds to the log of the open one. Some alert has to fire. */
+  /** Opens the group's alert, or adds to its log if open. At least one alert must be firing. */
   public static byte[] trigger(Message message, String routingKey) {
     Message firing =
         message.with(message.alerts().stream().filter(alert -> !alert.isResolved()).toList());
@@ -73,7 +73,7 @@ public final class PagerDutyEvent {
         "custom_details", Json.object("firing", digest.firing(), "alerts", texts));
   }
 
-  /** Less than the 1,024 characters that it may have. */
+  /** Stays below the API's limit of 1,024 characters. */
   private static String summary(Digest digest) {
     String first = digest.alerts().getFirst().summary();
     return digest.subject()

@@ -12,19 +12,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The addresses of a tenant's pages in the UI, for links in messages. Immutable.
+ * Builds the URLs of a tenant's UI pages, for links in messages. Immutable.
  *
- * @param externalUrl where people reach this server
- * @param tenant empty for the one that pages begin with
+ * @param externalUrl the URL at which users reach this server
+ * @param tenant empty for the default tenant
  */
 public record Pages(URI externalUrl, String tenant) {
 
-  /** A chart shows so much of the time before an alert, and of the time after it. */
+  /** The time that a chart shows before an alert. The next constant is the time after it. */
   private static final Duration BEFORE = Duration.ofHours(1);
 
   private static final Duration AFTER = Duration.ofMinutes(10);
 
-  /** The labels that people can give an incident. */
+  /** The feedback labels that users can give an incident. */
   private static final List<String> ANSWERS = List.of("problem", "expected", "noise");
 
   /** The list of alerts. */
@@ -32,7 +32,10 @@ public record Pages(URI externalUrl, String tenant) {
     return page("/alerts");
   }
 
-  /** Annotations that lead to an incident's page, and to its answers: the page asks first. */
+  /**
+   * Annotations that link to an incident's page, and one link per feedback label. The page asks for
+   * confirmation before it applies a label.
+   */
   public SortedMap<String, String> incident(String id) {
     String path = "/incidents/" + ExpressionLink.escaped(id);
     SortedMap<String, String> links = new TreeMap<>(Map.of("link", page(path)));
@@ -41,7 +44,7 @@ public record Pages(URI externalUrl, String tenant) {
   }
 
   /**
-   * The page that shows what a rule's expression gave around an alert.
+   * The page that shows a rule's query around the time of an alert.
    *
    * @param resolvedAt 0 while the alert fires
    */

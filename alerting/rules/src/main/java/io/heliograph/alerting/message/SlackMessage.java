@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The body for an incoming webhook of Slack, in Block Kit. Users' text stands in {@code
- * plain_text}, which has no markup and no mentions, or is escaped.
+ * The body for an incoming webhook of Slack, in Block Kit. User-supplied text goes into
+ * {@code plain_text}, which has no markup and no mentions, or is escaped.
  */
 public final class SlackMessage {
 
-  /** Each takes two of the 50 blocks that a message may have. */
+  /** Each alert uses two of the 50 blocks that a message may have. */
   private static final int ALERTS_MAX = 20;
 
-  /** Slack refuses blocks that have some 13,000 characters together. */
+  /** Slack rejects blocks that total about 13,000 characters. */
   private static final int BYTES_MAX = 12_000;
 
-  /** Of a text object. */
+  /** The limit for one text object. */
   private static final int TEXT_LENGTH_MAX = 3_000;
 
   private SlackMessage() {}
@@ -35,7 +35,7 @@ public final class SlackMessage {
     digest
         .rest()
         .ifPresent(rest -> addLinks(List.of(new Digest.Link(rest, pages.alerts())), blocks));
-    // The text is what a push notification shows.
+    // Push notifications show the text field.
     return Json.object("text", escaped(digest.title()), "mrkdwn", false, "blocks", blocks);
   }
 

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The body for a Workflows webhook of Microsoft Teams: a message with one Adaptive Card. Users'
- * text stands in text runs, which unlike text blocks have no Markdown.
+ * The body for a Workflows webhook of Microsoft Teams: a message with one Adaptive Card.
+ * User-supplied text goes into text runs, which unlike text blocks have no Markdown.
  */
 public final class TeamsCard {
 
   private static final int ALERTS_MAX = 20;
 
-  /** Teams takes about 28 KB, and may count two bytes a character. */
+  /** Teams accepts about 28 KB, and may count two bytes per character. */
   private static final int BYTES_MAX = 13_000;
 
   private TeamsCard() {}

@@ -10,11 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An alert as others are told of it.
+ * An alert as it appears in a notification.
  *
- * @param startsAt when it came to fire, in unix milliseconds
+ * @param startsAt when it started firing, in unix milliseconds
  * @param resolvedAt when it was resolved, in unix milliseconds; 0 while it fires
- * @param generatorUrl where people see what the rule's expression gives
+ * @param generatorUrl the page that shows the results of the rule's expression
  */
 public record ToldAlert(
     SortedMap<String, String> labels,
@@ -27,7 +27,7 @@ public record ToldAlert(
   private static final long FNV_PRIME = 0x100000001b3L;
   private static final byte[] SEPARATOR = {(byte) 0xff};
 
-  /** An alert of the rule that has this expression. */
+  /** Converts an alert of the rule with the given expression. */
   public static ToldAlert of(Alert alert, Expression expression, Pages pages) {
     long since = alert.phase().since();
     long startsAt = alert.phase() instanceof Phase.Resolved(long firedAt, long _) ? firedAt : since;
@@ -40,7 +40,7 @@ public record ToldAlert(
         pages.query(expression, startsAt, resolvedAt));
   }
 
-  /** The same with those external labels that it has none of the name for. */
+  /** Returns a copy with the external labels added. The alert's own labels take precedence. */
   public ToldAlert with(SortedMap<String, String> externalLabels) {
     SortedMap<String, String> all = new TreeMap<>(externalLabels);
     all.putAll(labels);
@@ -52,7 +52,7 @@ public record ToldAlert(
     return new ToldAlert(labels, annotations, unixMillis, resolvedAt, generatorUrl);
   }
 
-  /** The same when it is over. */
+  /** Returns a copy that is resolved at the given time. */
   public ToldAlert resolved(long unixMillis) {
     return new ToldAlert(labels, annotations, startsAt, unixMillis, generatorUrl);
   }
@@ -61,12 +61,12 @@ public record ToldAlert(
     return resolvedAt > 0;
   }
 
-  /** The hash of the labels by which an Alertmanager knows the alert. */
+  /** The hash of the labels by which an Alertmanager identifies the alert. */
   String fingerprint() {
     return fingerprint(labels);
   }
 
-  /** The same of labels, in the order of their names. */
+  /** The Alertmanager fingerprint of labels that are sorted by name. */
   public static String fingerprint(SortedMap<String, String> labels) {
     long hash = FNV_BASIS;
     for (Map.Entry<String, String> label : labels.entrySet()) {

@@ -1,9 +1,10 @@
 /**
- * Messages about alerts, in the form of each kind of receiver: Alertmanager's API and webhook
- * message, Slack's blocks, an Adaptive Card, a PagerDuty event, the text of an e-mail.
+ * Formats alert messages for each kind of receiver: Alertmanager's API and webhook format, Slack
+ * blocks, Adaptive Cards, PagerDuty events and e-mail.
  *
- * <p>Starting point: {@link io.heliograph.alerting.message.Message}; {@code Digest} has the words
- * that all forms for people share. Everything is immutable, and nothing is sent here.
+ * <p>Starting point: {@link io.heliograph.alerting.message.Message}. {@code Digest} holds the
+ * wording that all human-readable formats share. All types are immutable, and this package sends
+ * nothing.
  */
 @NullMarked
 package io.heliograph.alerting.message;

@@ -12,27 +12,28 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
-/** Tells a tenant's receivers of its subjects. Thread-safe. */
+/** Dispatches notifications about a tenant's rules and incidents to its receivers. Thread-safe. */
 final class Dispatcher {
 
   /*
-   * To tell what has changed since the last evaluation would lose what changes while nobody holds
-   * the lease, what is held back, and what a server had not delivered when it went. So each server
-   * keeps how all subjects stand, and the holder tells each receiver the difference between that
-   * and what the receiver has taken: from the receipts when its epoch begins, then from memory.
+   * Sending only the changes since the last evaluation would lose changes made while there is no
+   * leader, suppressed notifications, and messages that a stopped server had not delivered. So each
+   * server tracks the state of all subjects, and the leader sends each receiver the difference
+   * between that state and the state that the receiver has accepted. The leader reads the latter
+   * from the receipts at the start of its epoch, and then keeps it in memory.
    */
 
-  /** For so long the end of an alert is told to a receiver that has not heard of its begin. */
+  /** How long a resolved alert is still sent to a receiver that was never notified of it. */
   private static final Duration END_RETENTION = Duration.ofMinutes(15);
 
-  /** Rules are evaluated once a day at least. */
+  /** Subjects expire after this time; rules are evaluated at least once per day. */
   private static final Duration FORGOTTEN = Duration.ofHours(25);
 
   /**
-   * A receiver with the way to it.
+   * A receiver with its outbox.
    *
-   * @param owner the name of its document; empty for one of the settings
-   * @param routes as {@link Policy} has them
+   * @param owner the name of its document; empty for a receiver from the settings
+   * @param routes as in {@link Policy}
    */
   record Receiver(
       String owner, Outbox<Notification> outbox, Function<Labels, Optional<Route>> routes) {}
@@ -42,7 +43,7 @@ final class Dispatcher {
 
   private final Object lock = new Object();
 
-  /** By key. Guarded by the lock, as all below. */
+  /** By key. This field and all below are guarded by the lock. */
   private final Map<String, Subject> subjects = new TreeMap<>();
 
   /** The latest evaluations of subjects whose alerts are kept firing because data is missing. */
@@ -52,14 +53,14 @@ final class Dispatcher {
   private long ends;
 
   /**
-   * @param silences says whether labels are silenced at a time
+   * @param silences tests whether labels are silenced at a given time
    */
   Dispatcher(Notification.Tenant tenant, BiPredicate<Labels, Long> silences) {
     this.tenant = tenant;
     this.silences = silences;
   }
 
-  /** Goes over to other receivers. */
+  /** Replaces the receivers. */
   void use(List<Receiver> receivers) {
     synchronized (lock) {
       Map<String, Subscription> next = new HashMap<>();
@@ -79,7 +80,7 @@ final class Dispatcher {
     }
   }
 
-  /** Takes a subject as it is now, and tells what is due of it. */
+  /** Records a subject's current state, and sends the notifications that are due for it. */
   void put(Subject seen) {
     synchronized (lock) {
       Subject before = subjects.get(seen.key());

@@ -11,10 +11,13 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Gathers the next message of a group from its subjects. Confined to one thread. */
+/** Builds a group's next message from its subjects. Confined to one thread. */
 final class GroupMessage {
 
-  /** An Alertmanager keeps an alert over as many evaluations or repetitions that fail, less one. */
+  /**
+   * An alert expires in Alertmanager after this many evaluation or resend intervals, so it survives
+   * one fewer consecutive failures.
+   */
   private static final int LIVES = 4;
 
   private final String id;
@@ -24,7 +27,7 @@ final class GroupMessage {
   private final Map<Knowledge, Map<String, Receipt.Entry>> alerts = new LinkedHashMap<>();
   private boolean isPartial;
 
-  /** Begins with no alerts, for the group of one that is due. */
+  /** Starts an empty message for the group of an alert that is due. */
   GroupMessage(Subject subject, Knowledge.Standing due) {
     this.id = id(subject, due);
     this.groupKey = due.group().isEmpty() ? subject.groupKey() : id;
@@ -36,7 +39,7 @@ final class GroupMessage {
     this.expiresAt = subject.unixMillis() + LIVES * period.toMillis();
   }
 
-  /** Tells an alert's group from all others. */
+  /** The unique ID of an alert's group. */
   static String id(Subject subject, Knowledge.Standing alert) {
     return alert.group().isEmpty() ? subject.key() : Message.groupKey(alert.group());
   }

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An incident that the detection found, for people.
+ * An incident from anomaly detection, as it is sent to recipients.
  *
  * @param id its page is {@code /incidents/ID}
  * @param summary a sentence: what, how much, since when

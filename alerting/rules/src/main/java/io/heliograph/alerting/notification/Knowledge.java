@@ -14,19 +14,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * One receiver's knowledge of one subject in an epoch. Confined to one thread at a time, but for
- * {@link #onTaken} and {@link #onDiscarded}, which the outbox calls.
+ * The notification log of one receiver for one subject in one epoch. Confined to one thread at a
+ * time, except for {@link #onTaken} and {@link #onDiscarded}, which the outbox calls.
  */
 final class Knowledge {
 
-  /** A receipt that is further ahead was written by a clock that was wrong. */
+  /** A receipt further in the future than this was written with a wrong clock. */
   private static final Duration AHEAD_MAX = Duration.ofMinutes(5);
 
   /**
-   * An alert that matters to the receiver.
+   * An alert that is relevant to the receiver.
    *
-   * @param group the labels of its group; none if that is its subject
-   * @param isKnown whether the receiver takes it for firing
+   * @param group the labels of its group; empty if it is grouped by subject
+   * @param isKnown whether the receiver considers it firing
    */
   record Standing(
       String fingerprint,
@@ -37,16 +37,16 @@ final class Knowledge {
 
   private final Consumer<Receipt> keeping;
 
-  /** The ends of alerts that the receiver takes for firing: it may be told days later. */
+  /** Resolved alerts that the receiver still considers firing. Notification can be days later. */
   private final Map<String, Subject.Seen> ends = new HashMap<>();
 
-  /** When this server saw the alerts start that an earlier epoch left firing; 0 until it has. */
+  /** This server's start times for alerts that an earlier epoch left firing; 0 until it has one. */
   private final Map<String, Long> localStarts = new HashMap<>();
 
-  /** Once it has taken the messages that wait. */
+  /** The receiver's state once it has accepted all queued messages. */
   private Receipt sent;
 
-  /** Written by the outbox's thread. */
+  /** The state that the receiver has accepted. Written by the outbox's thread. */
   private volatile Receipt taken;
 
   private final AtomicBoolean hasDiscarded = new AtomicBoolean();
@@ -54,12 +54,12 @@ final class Knowledge {
   /** Firing alerts that this server sent first, as a stand-in: no other server knows of that. */
   private final Set<String> sentAsStandIn = new HashSet<>();
 
-  /** The evaluation that was told last in an earlier epoch; 0 when this server has passed it. */
+  /** The last evaluation that was sent in an earlier epoch; 0 once this server has passed it. */
   private long inheritedAt;
 
   /**
-   * @param inherited from earlier epochs
-   * @param keeping has a receipt kept
+   * @param inherited the receipt from earlier epochs
+   * @param keeping persists a receipt
    */
   Knowledge(Receipt inherited, Consumer<Receipt> keeping) {
     this.sent = inherited;
@@ -71,7 +71,7 @@ final class Knowledge {
         .forEach(fingerprint -> localStarts.put(fingerprint, 0L));
   }
 
-  /** Compares a subject with what the receiver knows. */
+  /** Compares a subject with the state that was sent to the receiver. */
   List<Standing> compare(Subject subject, Policy policy, long now) {
     if (hasDiscarded.getAndSet(false)) {
       sent = taken;
@@ -99,7 +99,10 @@ final class Knowledge {
     return subject.pending().contains(fingerprint) && !ends.containsKey(fingerprint);
   }
 
-  /** The server that told it has seen as much as this one, or more; but no incident opens again. */
+  /**
+   * Whether the previous leader had seen this evaluation or a later one. A closed incident is never
+   * behind, because incidents do not reopen.
+   */
   private boolean isBehind(Subject subject, long now) {
     boolean isFinal = subject.isIncident() && subject.isOver();
     if (isFinal || subject.unixMillis() > inheritedAt || inheritedAt - now > AHEAD_MAX.toMillis()) {
@@ -108,7 +111,7 @@ final class Knowledge {
     return inheritedAt != 0;
   }
 
-  /** It stays in its group, and its end is told, whatever has become of the routes. */
+  /** An alert already sent keeps its group, and its resolution is sent even if routes change. */
   private Standing ofKnown(
       Subject subject, String fingerprint, Receipt.Entry known, Policy policy, long now) {
     Subject.Seen alert =
@@ -134,7 +137,7 @@ final class Knowledge {
         : alert;
   }
 
-  /** An alert that this server knows nothing of has ended. */
+  /** Returns the alert's current state. An alert that this server does not have is resolved. */
   private Subject.Seen present(Subject subject, String fingerprint, Receipt.Entry known) {
     Subject.Seen seen = subject.alerts().get(fingerprint);
     if (seen != null && !seen.isResolved()) {
@@ -164,7 +167,7 @@ final class Knowledge {
                 policy.ofNews(alert, route, now)));
   }
 
-  /** Notes alerts that are in messages now. */
+  /** Records alerts that have been queued in messages. */
   void onSent(Map<String, Receipt.Entry> alerts, Receipts.Role role) {
     if (role != Receipts.Role.HOLDER) {
       alerts.keySet().stream()
@@ -194,7 +197,7 @@ final class Knowledge {
     return hasDiscarded.get();
   }
 
-  /** Notes alerts that the receiver has taken, and has that kept. */
+  /** Records alerts that the receiver has accepted, and persists the receipt. */
   void onTaken(Map<String, Receipt.Entry> alerts) {
     taken = taken.with(alerts);
     keeping.accept(taken);

@@ -10,11 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A message on its way to one receiver, with what the receiver knows when it has taken it.
+ * A pending message for one receiver, with the receipt entries to record once it is accepted.
  * Immutable.
  *
  * @param envelope the message without alerts
- * @param alerts by what they add to, and by fingerprint
+ * @param alerts by the notification log that they update, then by fingerprint
  */
 record Notification(
     Tenant tenant, long epoch, Message envelope, Map<Knowledge, Map<String, Receipt.Entry>> alerts)
@@ -28,7 +28,7 @@ record Notification(
     return epoch + " " + tenant.pages.tenant() + " " + envelope.groupId();
   }
 
-  /** Alerts whose labels had no room in a receipt are left out. */
+  /** Omits alerts whose labels did not fit into a receipt. */
   @Override
   public Message message() {
     return envelope.with(
@@ -50,7 +50,7 @@ record Notification(
     return new Notification(tenant, epoch, envelope, all);
   }
 
-  /** For as long as the epoch lasts: then it is the next holder's to tell. */
+  /** True until the epoch ends; the next leader then sends the notification. */
   @Override
   public boolean isWanted() {
     return tenant.receipts.epoch() == epoch;

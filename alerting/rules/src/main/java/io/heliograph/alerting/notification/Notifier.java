@@ -6,7 +6,7 @@ import io.heliograph.alerting.delivery.Outbox;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The receivers of the settings, which all tenants share. Thread-safe. */
+/** The receivers from the settings, which all tenants share. Thread-safe. */
 public final class Notifier implements AutoCloseable {
 
   private final NotifierConfig config;
@@ -30,7 +30,7 @@ public final class Notifier implements AutoCloseable {
     return outboxes;
   }
 
-  /** The addresses that Alertmanagers are told at, without what may be secret. */
+  /** The URLs of the Alertmanagers, without parts that may be secret. */
   public List<String> alertmanagers() {
     return config.destinations().stream()
         .flatMap(each ->
@@ -38,12 +38,12 @@ public final class Notifier implements AutoCloseable {
         .toList();
   }
 
-  /** How telling goes, by receiver. */
+  /** Delivery statistics for each receiver. */
   public List<DeliveryStatistics> statistics() {
     return outboxes.stream().map(Outbox::statistics).toList();
   }
 
-  /** Tells what waits, then ends the threads. Idempotent. */
+  /** Sends the queued messages, then stops the threads. Idempotent. */
   @Override
   public void close() {
     outboxes.forEach(Outbox::close);

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import javax.net.ssl.SSLContext;
 
 /**
- * Who is told of the alerts of all tenants, and what all messages have in common.
+ * The receivers for all tenants' alerts, and the settings that all messages share.
  *
- * @param destinations of the settings
- * @param externalLabels added to alerts that have none of the name
- * @param externalUrl where people reach this server
- * @param tls of the connections; empty for what Java trusts by itself
+ * @param destinations the receivers from the settings
+ * @param externalLabels added to alerts that have no label of the same name
+ * @param externalUrl the URL at which users reach this server
+ * @param tls the TLS context; empty for the JVM's default trust store
  */
 public record NotifierConfig(
     List<Destination> destinations,
@@ -30,7 +30,7 @@ public record NotifierConfig(
     externalLabels = new TreeMap<>(externalLabels);
   }
 
-  /** Starts a thread that tells a receiver. */
+  /** Starts the outbox, and its thread, for a receiver. */
   Outbox<Notification> outbox(Destination destination) {
     return Outbox.start(destination, delivery, tls);
   }

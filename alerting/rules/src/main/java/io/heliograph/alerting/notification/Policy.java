@@ -8,11 +8,11 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Says whether it is time to tell one receiver of an alert. Immutable.
+ * Decides when to notify one receiver of an alert. Immutable.
  *
- * @param routes gives the route of an alert; empty if the receiver is not told of it
- * @param silences says whether labels are silenced at a time
- * @param endsBefore how many alerts had ended when the receiver came
+ * @param routes returns an alert's route; empty if the receiver does not get the alert
+ * @param silences tests whether labels are silenced at a given time
+ * @param endsBefore the number of alerts that had resolved when the receiver was added
  */
 record Policy(
     Destination destination,
@@ -20,32 +20,32 @@ record Policy(
     BiPredicate<Labels, Long> silences,
     long endsBefore) {
 
-  /** How often an Alertmanager is told of an alert that fires. */
+  /** How often a firing alert is resent to an Alertmanager. */
   static final Duration ALERTMANAGER_REPETITION = Duration.ofMinutes(1);
 
-  /** How often others are, unless their route says: Alertmanager's default. */
+  /** The repeat interval for other receivers, unless the route sets one. Alertmanager's default. */
   private static final Duration REPETITION = Duration.ofHours(4);
 
   /** An alert's effect on the next message of its group. */
   enum Urgency {
-    /** The message goes now. */
+    /** The message is sent now. */
     DUE,
-    /** It is news that waits for more, and is in a message that goes before. */
+    /** The change waits for the group wait, but joins any message that is sent earlier. */
     EARLY,
-    /** The receiver knows of it. It is in the message, which has all that fires. */
+    /** Already sent. The alert is included because a message lists all firing alerts. */
     KNOWN,
-    /** It is in no message for now. */
+    /** The alert is omitted from messages for now. */
     HELD
   }
 
-  /** Of an alert that fires, or has ended, and that the receiver does not know so. */
+  /** The urgency of a firing or resolved alert whose state the receiver does not have yet. */
   Urgency ofNews(Subject.Seen alert, Route route, long now) {
-    // To resolve wakes nobody, and ends an escalation.
+    // Resolving a PagerDuty alert pages nobody, and stops its escalation.
     boolean isWelcome = alert.isResolved() && destination instanceof Destination.PagerDuty;
     if (!isWelcome && isHeld(alert, route, now)) {
       return Urgency.HELD;
     }
-    // An alert may have started by a clock that was ahead.
+    // The start time may come from a clock that was ahead.
     long age = Math.abs(now - Math.max(alert.startsAt(), alert.resolvedAt()));
     return route.groupWait().isZero() || age >= route.groupWait().toMillis()
         ? Urgency.DUE
@@ -53,9 +53,9 @@ record Policy(
   }
 
   /**
-   * Of an alert that fires, as the receiver knows.
+   * The urgency of a firing alert that the receiver was already notified of.
    *
-   * @param toldAt the evaluation that it was told of last
+   * @param toldAt the time of the last evaluation that was sent
    */
   Urgency ofKnown(Subject subject, Subject.Seen alert, Route route, long toldAt, long now) {
     if (isHeld(alert, route, now)) {
@@ -80,7 +80,7 @@ record Policy(
         : ageMillis >= route.repeat().toMillis();
   }
 
-  /** Whether the receiver should have heard of an alert that has ended without that. */
+  /** Whether a resolved alert should have been sent to the receiver while it was firing. */
   boolean hasMissed(Subject.Seen end, Route route) {
     return end.endNumber() > endsBefore
         && !route.isQuiet(end.resolvedAt())

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A time of the week in which a route tells nobody, by the clocks of a time zone. Immutable.
+ * A weekly period, in a given time zone, in which a route sends no notifications. Immutable.
  *
  * @param days on which it begins
  * @param end on the next day unless it is after the start
@@ -25,12 +25,12 @@ public record QuietHours(ZoneId zone, Set<DayOfWeek> days, LocalTime start, Loca
   }
 
   /**
-   * Reads what people wrote.
+   * Parses the user's input.
    *
    * @param zone such as {@code Europe/Berlin}
    * @param days such as {@code monday}; none for all
-   * @param start such as {@code 22:00}; empty for midnight, as the end
-   * @throws IllegalArgumentException that names the field which makes no sense
+   * @param start such as {@code 22:00}; empty for midnight, which also applies to the end
+   * @throws IllegalArgumentException that names the invalid field
    */
   public static QuietHours of(String zone, List<String> days, String start, String end) {
     return new QuietHours(

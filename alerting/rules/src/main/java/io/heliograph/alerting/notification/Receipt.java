@@ -8,29 +8,29 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The alerts that one receiver was told of, for one {@link Subject}. Immutable.
+ * The alerts of one {@link Subject} that one receiver was notified of. Immutable.
  *
- * @param unixMillis of the last evaluation that it was told of; 0 if there was none
- * @param alerts by fingerprint: firing and recently resolved ones. Of very many not all have their
- *     labels
+ * @param unixMillis the time of the last evaluation that was sent; 0 if there was none
+ * @param alerts firing and recently resolved alerts, by fingerprint. In a very large receipt, some
+ *     lack their labels
  */
 record Receipt(long unixMillis, Map<String, Entry> alerts) {
 
-  /** Of a receiver that has heard nothing. */
+  /** The receipt of a receiver that has had no notification. */
   static final Receipt NONE = new Receipt(0, Map.of());
 
-  /** How long a receipt tells of an end: longer than any server remembers it. */
+  /** How long a receipt keeps a resolved alert: longer than any server remembers it. */
   private static final Duration END_RETENTION = Duration.ofHours(1);
 
   /**
-   * An alert as it was told, without external labels.
+   * An alert as it was sent, without external labels.
    *
-   * @param group the labels of the group that it was told in; none if that is its subject
-   * @param toldAt the evaluation that it was told of last
+   * @param group the labels of the group that it was sent in; empty if it is grouped by subject
+   * @param toldAt the time of the last evaluation that was sent
    */
   record Entry(ToldAlert alert, SortedMap<String, String> group, long toldAt) {
 
-    /** As {@code toldAt}: it is told again at once. */
+    /** A value for {@code toldAt} that makes the alert due again immediately. */
     static final long LONG_AGO = -1;
   }
 
@@ -38,7 +38,7 @@ record Receipt(long unixMillis, Map<String, Entry> alerts) {
     alerts = Map.copyOf(alerts);
   }
 
-  /** The receipt after the receiver was told of more alerts. */
+  /** Returns a copy that includes newly sent alerts. */
   Receipt with(Map<String, Entry> told) {
     long latest = told.values().stream().mapToLong(Entry::toldAt).max().orElse(unixMillis);
     Map<String, Entry> after = new HashMap<>(alerts);
@@ -50,19 +50,19 @@ record Receipt(long unixMillis, Map<String, Entry> alerts) {
     return new Receipt(Math.max(unixMillis, latest), after);
   }
 
-  /** An alert that the receiver takes for firing. */
+  /** Returns the alert if the receiver considers it firing. */
   Optional<Entry> firing(String fingerprint) {
     return Optional.ofNullable(alerts.get(fingerprint)).filter(each -> !each.alert.isResolved());
   }
 
-  /** Whether the receiver takes any for firing. */
+  /** Whether the receiver considers any alert firing. */
   boolean hasFiring() {
     return alerts.values().stream().anyMatch(each -> !each.alert.isResolved());
   }
 
   /**
-   * Whether the end of an alert is no news. Servers differ in its times: it is the same if they
-   * overlap.
+   * Whether an alert's resolution was already sent. Servers record slightly different times, so
+   * overlapping periods count as the same alert.
    */
   boolean knowsEnd(String fingerprint, long startsAt, long resolvedAt) {
     Entry known = alerts.get(fingerprint);

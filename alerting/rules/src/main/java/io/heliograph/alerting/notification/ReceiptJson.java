@@ -16,17 +16,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A {@link Receipt} as a document, which docs/format/alert-receipts.md describes. */
+/** Converts a {@link Receipt} to and from JSON. See docs/format/alert-receipts.md. */
 final class ReceiptJson {
 
   private static final JsonFactory JSON = new JsonFactory();
 
   private static final int VERSION = 1;
 
-  /** Alerts behind it are written without texts. */
+  /** Alerts beyond this size are written without labels, annotations and links. */
   private static final int TEXT_BYTES_MAX = 256 << 10;
 
-  /** Alerts behind it are left out: a document has at most 1 MiB. */
+  /** Alerts beyond this size are omitted, because a document is limited to 1 MiB. */
   private static final int BYTES_MAX = 1000 << 10;
 
   /** The most bytes that JSON takes for one character. */
@@ -98,7 +98,7 @@ final class ReceiptJson {
     out.writeEndObject();
   }
 
-  /** Unreadable JSON is {@link Receipt#NONE}: better to tell again than not at all. */
+  /** Returns {@link Receipt#NONE} for invalid JSON: a duplicate is better than no notification. */
   static Receipt read(String json) {
     try (JsonParser in = JSON.createParser(json)) {
       long version = 0;
@@ -119,14 +119,14 @@ final class ReceiptJson {
     }
   }
 
-  /** An alert without a time of its own was told with the last message. */
+  /** An alert without its own time was sent with the last message. */
   private static Receipt receipt(long unixMillis, Map<String, Receipt.Entry> alerts) {
     alerts.replaceAll((_, told) ->
         told.toldAt() == 0 ? new Receipt.Entry(told.alert(), told.group(), unixMillis) : told);
     return new Receipt(unixMillis, alerts);
   }
 
-  /** Goes to the value of an object's next field, if there is one. */
+  /** Advances to the value of an object's next field, if there is one. */
   private static boolean nextField(JsonParser in) throws IOException {
     return in.nextToken() == JsonToken.FIELD_NAME && in.nextToken() != null;
   }

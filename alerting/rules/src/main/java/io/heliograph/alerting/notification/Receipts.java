@@ -3,14 +3,14 @@ package io.heliograph.alerting.notification;
 import java.util.Optional;
 
 /**
- * The port to the state of a tenant's messages that the servers on a log share: which server may
- * send, and the receipts, as JSON by name. Thread-safe; waits for nothing.
+ * A tenant's notification state that all servers of a cluster share: which server may send, and the
+ * receipts, as JSON by name. Thread-safe and non-blocking.
  */
 public interface Receipts {
 
   /**
-   * The epoch in which this server is the one that tells; 0 while it is not. When one begins, all
-   * that was put in earlier ones can be found.
+   * The epoch in which this server sends notifications; 0 while it does not. When an epoch begins,
+   * all receipts from earlier epochs are visible.
    */
   long epoch();
 
@@ -33,9 +33,9 @@ public interface Receipts {
     return false;
   }
 
-  /** Empty if there is none of that name. */
+  /** Returns the receipt with the given name, if any. */
   Optional<String> find(String name);
 
-  /** Has a receipt kept soon, unless its epoch is over by then. */
+  /** Stores a receipt asynchronously, unless its epoch has ended by then. */
   void put(String name, String json, long epoch);
 }

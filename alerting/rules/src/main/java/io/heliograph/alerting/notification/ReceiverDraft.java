@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A receiver that people made. Immutable.
+ * A user-created receiver. Immutable.
  *
- * @param routes of which the first that matches an alert counts; none for all alerts
- * @param isFallback whether it is only told of alerts that no other receiver asks for by labels
+ * @param routes the first route that matches an alert applies; empty to receive all alerts
+ * @param isFallback whether it only gets alerts that no other receiver selects by labels
  */
 public record ReceiverDraft(Destination destination, List<Route> routes, boolean isFallback) {
 
   private static final int ROUTES_MAX = 50;
 
   /**
-   * @throws IllegalArgumentException if the routes make no sense for the destination
+   * @throws IllegalArgumentException if the routes are invalid for the destination
    */
   public ReceiverDraft {
     routes = List.copyOf(routes);
@@ -32,7 +32,7 @@ public record ReceiverDraft(Destination destination, List<Route> routes, boolean
     }
   }
 
-  /** One that is told of everything. */
+  /** Creates a receiver for all alerts. */
   public ReceiverDraft(Destination destination) {
     this(destination, List.of(), false);
   }
@@ -41,7 +41,7 @@ public record ReceiverDraft(Destination destination, List<Route> routes, boolean
     return !route.groupBy().isEmpty() || !route.groupWait().isZero() || !route.repeat().isZero();
   }
 
-  /** The route of an alert; empty if the receiver is not told of it. */
+  /** Returns an alert's route; empty if the receiver does not get the alert. */
   Optional<Route> route(Labels labels, Collection<ReceiverDraft> all) {
     if (isFallback && all.stream().anyMatch(other -> other.asksFor(labels))) {
       return Optional.empty();

@@ -9,13 +9,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which alerts a receiver is told of, in which messages, and when. Immutable.
+ * Defines which alerts a receiver gets, how they are grouped, and when they are sent. Immutable.
  *
- * @param matcher of labels without the external ones
+ * @param matcher matches labels, excluding external labels
  * @param isSelective whether the matcher has a condition
- * @param groupBy labels whose values the alerts of a message share; none for a message a rule
- * @param groupWait how long news waits for more of its group
- * @param repeat after which firing alerts are told again; zero for the default
+ * @param groupBy labels whose values the alerts of a message share; empty for one message per rule
+ * @param groupWait how long a change waits for other changes in its group
+ * @param repeat the interval at which firing alerts are resent; zero for the default
  */
 public record Route(
     SeriesMatcher matcher,
@@ -25,24 +25,24 @@ public record Route(
     Duration repeat,
     List<QuietHours> quietHours) {
 
-  /** Stands in {@code groupBy} for all labels, as in Alertmanager: each alert is a group. */
+  /** In {@code groupBy}, means all labels, as in Alertmanager: each alert is its own group. */
   static final String ALL_LABELS = "...";
 
-  /** Less than the time for which the end of an alert is remembered. */
+  /** Must be less than the retention of resolved alerts. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
 
   private static final Duration REPEAT_MIN = Duration.ofMinutes(1);
 
-  /** Less than the time for which a receipt is kept. */
+  /** Must be less than the retention of receipts. */
   private static final Duration REPEAT_MAX = Duration.ofDays(5);
 
-  /** Of a receiver that has no routes. */
+  /** The route of a receiver that defines none. */
   static final Route EVERYTHING = of(List.of(), List.of(), Duration.ZERO, Duration.ZERO, List.of());
 
   /**
-   * A route of conditions that all have to be met.
+   * Creates a route for alerts that satisfy all matchers.
    *
-   * @throws IllegalArgumentException that names the field which makes no sense
+   * @throws IllegalArgumentException that names the invalid field
    */
   public static Route of(
       List<LabelMatcher> matchers,
@@ -81,7 +81,7 @@ public record Route(
     return quietHours.stream().anyMatch(hours -> hours.covers(unixMillis));
   }
 
-  /** The labels of an alert's group; none if that is its rule. */
+  /** The labels of an alert's group; empty if alerts are grouped by rule. */
   SortedMap<String, String> group(Labels labels) {
     if (groupBy.contains(ALL_LABELS)) {
       return new TreeMap<>(labels.toMap());

@@ -6,7 +6,7 @@ import io.heliograph.promql.syntax.LabelMatcher;
 import java.util.List;
 
 /**
- * A time in which alerts with certain labels are not told. Immutable.
+ * A period in which notifications for matching alerts are suppressed. Immutable.
  *
  * @param name of its document
  * @param startUnixMillis when it begins
@@ -16,9 +16,9 @@ public record Silence(
     String name, SeriesMatcher matcher, long startUnixMillis, long endUnixMillis) {
 
   /**
-   * A silence of conditions that all have to be met.
+   * Creates a silence for alerts that satisfy all matchers.
    *
-   * @throws IllegalArgumentException that tells what is wrong with them or the times
+   * @throws IllegalArgumentException if the matchers or the times are invalid
    */
   public static Silence of(
       String name, List<LabelMatcher> matchers, long startUnixMillis, long endUnixMillis) {

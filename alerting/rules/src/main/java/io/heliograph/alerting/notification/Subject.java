@@ -17,15 +17,15 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The source of alerts, a rule or an incident of the detection, as this server saw it last.
+ * A source of alerts (a rule or an anomaly detection incident) in its latest state on this server.
  * Immutable.
  *
- * @param key tells it from all others of the tenant, and is the same on all servers
- * @param groupKey of the messages about it alone
- * @param name of its alerts
+ * @param key identifies the subject within the tenant; the same on all servers
+ * @param groupKey the group key of messages about this subject alone
+ * @param name the alert name
  * @param unixMillis when it was evaluated
- * @param interval from one evaluation to the next; zero for an incident
- * @param alerts by fingerprint: firing and recently resolved ones
+ * @param interval between evaluations; zero for an incident
+ * @param alerts firing and recently resolved alerts, by fingerprint
  * @param pending fingerprints of the pending alerts
  */
 record Subject(
@@ -41,9 +41,9 @@ record Subject(
    * An alert, without external labels.
    *
    * @param resolvedAt 0 while it fires
-   * @param endNumber counts the ends that were not silenced, from 1; 0 if it fires, or if only
-   *     those are to hear of its end who take it for firing
-   * @param told makes it as it is told. Its link may change until then
+   * @param endNumber a sequence number, from 1, of resolutions that were not silenced; 0 if the
+   *     alert fires, or if its resolution goes only to receivers that consider it firing
+   * @param told builds the alert at send time, because its link may change until then
    */
   record Seen(
       Labels labels, long startsAt, long resolvedAt, long endNumber, Supplier<ToldAlert> told) {
@@ -67,9 +67,9 @@ record Subject(
   }
 
   /**
-   * An evaluation of a rule.
+   * Creates the subject for a rule evaluation.
    *
-   * @param told makes one of its alerts as it is told
+   * @param told converts an alert to its notification form
    */
   static Subject of(RuleAlerts alerts, Function<Alert, ToldAlert> told) {
     Map<String, Seen> seen = new HashMap<>();
@@ -92,7 +92,7 @@ record Subject(
         alerts.pending().stream().map(Subject::fingerprint).collect(Collectors.toSet()));
   }
 
-  /** An incident as it is now. It stays the same alert when its severity changes. */
+  /** Creates the subject for an incident. It stays the same alert when its severity changes. */
   static Subject of(IncidentNotice incident, Pages pages, long unixMillis) {
     return new Subject(
         "incident " + incident.id(),
@@ -104,7 +104,7 @@ record Subject(
         Set.of());
   }
 
-  /** This server's log outage as it is now. It is repeated like the alert of a rule. */
+  /** Creates the subject for this server's log outage. It is repeated like a rule's alert. */
   static Subject of(OutageNotice outage, Pages pages, long unixMillis) {
     ToldAlert alert = outage.told(pages);
     return new Subject(

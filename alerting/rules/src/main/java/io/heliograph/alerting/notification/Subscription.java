@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * One receiver of a tenant, with what it knows in the present epoch. Confined to one thread at a
- * time.
+ * One receiver of a tenant, with its notification state in the current epoch. Confined to one
+ * thread at a time.
  */
 final class Subscription {
 
@@ -31,17 +31,17 @@ final class Subscription {
   /** By subject. */
   private final Map<String, Knowledge> known = new HashMap<>();
 
-  /** Subjects with alerts whose time may come between evaluations. */
+  /** Subjects with alerts that may become due between evaluations. */
   private final Set<String> waiting = new HashSet<>();
 
   private Policy policy;
   private long epoch;
 
-  /** In which all subjects were looked at with the present routes. */
+  /** The epoch in which all subjects were checked against the current routes. */
   private long sweptEpoch;
 
   /**
-   * @param name the same on all servers, and of no other receiver of the tenant
+   * @param name identifies the receiver within the tenant; the same on all servers
    */
   Subscription(
       String name, Outbox<Notification> outbox, Policy policy, Notification.Tenant tenant) {
@@ -55,13 +55,13 @@ final class Subscription {
     return outbox;
   }
 
-  /** Goes over to other routes. */
+  /** Replaces the routes. */
   void use(Function<Labels, Optional<Route>> routes) {
     policy = new Policy(policy.destination(), routes, policy.silences(), policy.endsBefore());
     sweptEpoch = 0;
   }
 
-  /** Tells what has become due since the last evaluations; in a new epoch, all that is. */
+  /** Sends notifications that became due between evaluations. A new epoch checks all subjects. */
   void sweep(Collection<Subject> all, long presentEpoch, long now) {
     boolean isNew = sweptEpoch != presentEpoch;
     sweptEpoch = presentEpoch;
@@ -154,17 +154,17 @@ final class Subscription {
     return Hashing.sha256().hashString(name + '\n' + key, UTF_8).toString().substring(0, 32);
   }
 
-  /** Whether something of a subject is held back for later. */
+  /** Whether a subject has notifications that are deferred. */
   boolean holds(Subject subject) {
     return epoch == tenant.receipts().epoch() && waiting.contains(subject.key());
   }
 
-  /** Whether the receiver has not taken the end of all alerts of a subject, from any server. */
+  /** Whether the stored receipt, from any server, still lists a firing alert of the subject. */
   boolean awaitsEnd(Subject subject) {
     return kept(subject.key()).hasFiring();
   }
 
-  /** Forgets a subject that is there no more. */
+  /** Drops the state of a removed subject. */
   void forget(Subject subject) {
     known.remove(subject.key());
     waiting.remove(subject.key());

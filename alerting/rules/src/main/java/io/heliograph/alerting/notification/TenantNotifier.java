@@ -22,9 +22,9 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells of the alerts and incidents of one tenant, unless a silence covers them: the receivers of
- * the settings, and the receivers that people made. Of several servers the holder of the lease
- * tells what no other has delivered. Thread-safe.
+ * Sends one tenant's alerts and incidents, unless they are silenced, to the receivers from the
+ * settings and to user-created receivers. In a cluster, the leader sends the notifications that no
+ * other server has delivered. Thread-safe.
  */
 public final class TenantNotifier implements AlertListener, AutoCloseable {
 
@@ -36,7 +36,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   /** For this server's own alert, which needs no lease. */
   private final Dispatcher local;
 
-  /** By ID: the incidents that nobody will {@linkplain #tell tell} of again until they change. */
+  /** By ID: open incidents that no caller passes to {@linkplain #tell tell} until they change. */
   private final Map<String, IncidentNotice> followed = new ConcurrentHashMap<>();
 
   private volatile List<Silence> silences = List.of();
@@ -45,8 +45,8 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   private volatile Map<String, Outbox<Notification>> outboxes = Map.of();
 
   /**
-   * @param common has the receivers of the settings; not closed with this
-   * @param links gives an alert the links to its incident, when it is told
+   * @param common the receivers from the settings; not closed with this notifier
+   * @param links adds the links to its incident to an alert, at send time
    */
   public TenantNotifier(
       Notifier common, Pages pages, Receipts receipts, BiFunction<RuleAlerts, Alert, Alert> links) {
@@ -86,13 +86,13 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
         .toList();
   }
 
-  /** Goes over to other silences. */
+  /** Replaces the silences. */
   public void silence(List<Silence> all) {
     silences = List.copyOf(all);
   }
 
   /**
-   * Goes over to other receivers that people made. New receivers are told of all firing alerts.
+   * Replaces the user-created receivers. New receivers are notified of all firing alerts.
    *
    * @param drafts by the name of the document
    */
@@ -113,7 +113,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
     });
     outboxes = Map.copyOf(next);
     subscribe(receivers);
-    // A receiver that answers slowly must not hold up the others.
+    // A slow receiver must not delay the others.
     earlier.values().forEach(gone -> Thread.ofVirtual().start(gone::close));
   }
 
@@ -129,7 +129,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
         Subject.of(alerts, alert -> ToldAlert.of(links.apply(alerts, alert), expression, pages)));
   }
 
-  /** Tells of an incident as it is now. An open one has to be given every few seconds. */
+  /** Notifies of an incident's current state. Must be called every few seconds while it is open. */
   public void tell(IncidentNotice incident, long unixMillis) {
     dispatcher.put(Subject.of(incident, pages, unixMillis));
   }
@@ -139,7 +139,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
     local.put(Subject.of(outage, pages, unixMillis));
   }
 
-  /** As {@link #tell}, for a caller who comes back only when the incident changes or closes. */
+  /** Like {@link #tell}, for callers that call again only when the incident changes or closes. */
   public void follow(IncidentNotice incident, long unixMillis) {
     followed.compute(incident.id(), (_, _) -> stillOpen(incident, unixMillis));
   }
@@ -149,7 +149,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
     return incident.isClosed() ? null : incident;
   }
 
-  /** Tells what has become due between evaluations. To be called every second. */
+  /** Sends the notifications that became due between evaluations. Must be called every second. */
   public void repeat(long unixMillis) {
     for (String id : followed.keySet()) {
       followed.computeIfPresent(id, (_, incident) -> stillOpen(incident, unixMillis));
@@ -158,7 +158,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
     local.repeat(unixMillis);
   }
 
-  /** The name of a silence that covers labels; empty if what has them is told. */
+  /** Returns the name of a silence that matches the labels; empty if they are not silenced. */
   public Optional<String> silence(Map<String, String> labels, long unixMillis) {
     return covering(Labels.of(labels), unixMillis);
   }
@@ -170,12 +170,12 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
         .findFirst();
   }
 
-  /** How telling the receivers goes that people made. */
+  /** Delivery statistics for the user-created receivers. */
   public List<DeliveryStatistics> statistics() {
     return outboxes.values().stream().map(Outbox::statistics).toList();
   }
 
-  /** Tells what waits for the receivers that people made. Idempotent. */
+  /** Sends the queued messages of the user-created receivers and closes them. Idempotent. */
   @Override
   public void close() {
     outboxes.values().forEach(Outbox::close);

@@ -1,9 +1,9 @@
 /**
- * Decides who is told of which alerts, and when: routes, groups, repetition, quiet hours and
- * silences, and the receipts that say what a receiver knows.
+ * Decides which receivers are notified of which alerts, and when: routes, grouping, repeat
+ * intervals, quiet hours, silences, and the receipts that record deliveries.
  *
  * <p>Starting point: {@link io.heliograph.alerting.notification.TenantNotifier}. Decisions are made
- * on the threads that evaluate rules, under one lock a tenant; sending waits for none of them.
+ * on the rule evaluation threads, under one lock per tenant. Sending is asynchronous.
  */
 @NullMarked
 package io.heliograph.alerting.notification;

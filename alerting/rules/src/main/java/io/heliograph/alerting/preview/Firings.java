@@ -4,9 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * When the alerts of a series would have fired: evaluations at equal steps, one after the other.
- */
+/** Computes when a series' alerts would have fired, given evaluations at a fixed step. */
 public final class Firings {
 
   private final long stepMillis;
@@ -22,17 +20,17 @@ public final class Firings {
   }
 
   /**
-   * A time in which an alert fires.
+   * A period in which an alert fires.
    *
-   * @param startUnixMillis the evaluation in which it comes to fire
-   * @param endUnixMillis the first one without a result
+   * @param startUnixMillis the evaluation in which it starts firing
+   * @param endUnixMillis the first evaluation without a result
    */
   public record Firing(long startUnixMillis, long endUnixMillis) {}
 
   /**
-   * The alerts of one series.
+   * Returns the firing periods of one series.
    *
-   * @param resultUnixMillis evaluations that gave a result, in order
+   * @param resultUnixMillis the times of the evaluations that had a result, in order
    */
   public List<Firing> of(long[] resultUnixMillis) {
     List<Firing> firings = new ArrayList<>();

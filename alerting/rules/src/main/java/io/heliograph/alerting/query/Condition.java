@@ -1,6 +1,6 @@
 package io.heliograph.alerting.query;
 
 /**
- * The condition under which a value is an alert. Its {@code toString} stands behind the expression.
+ * The condition that makes a value an alert. Its {@code toString} is appended to the expression.
  */
 public sealed interface Condition permits Threshold, Unusual {}

@@ -1,17 +1,17 @@
 package io.heliograph.alerting.query;
 
-/** The expression that a rule evaluates. Its {@code toString} is the form that people are shown. */
+/** The expression that a rule evaluates. Its {@code toString} is the form shown to users. */
 public sealed interface Expression permits PromqlExpression, StoreExpression {
 
-  /** As it was written; positions in messages refer to it. */
+  /** The source text. Positions in error messages refer to it. */
   String text();
 
   Language language();
 
   /**
-   * Reads an expression in PromQL.
+   * Parses a PromQL expression.
    *
-   * @throws io.heliograph.syntax.SyntaxException if it makes no sense
+   * @throws io.heliograph.syntax.SyntaxException if it is invalid
    */
   static PromqlExpression parse(String text) {
     return PromqlExpression.parse(text);

@@ -3,12 +3,12 @@ package io.heliograph.alerting.query;
 import io.heliograph.templates.Escapes;
 import java.util.Optional;
 
-/** Paths at which people see what an expression gives. */
+/** Builds the UI paths that show the results of an expression. */
 public final class ExpressionLink {
 
   private ExpressionLink() {}
 
-  /** The page of the UI for its language, with the expression in it. */
+  /** The UI page for the expression's language, with the expression filled in. */
   public static String page(Expression expression) {
     return switch (expression) {
       case PromqlExpression promql -> metrics(promql.toString());
@@ -22,22 +22,22 @@ public final class ExpressionLink {
     };
   }
 
-  /** The page of the UI for PromQL. */
+  /** The UI page for PromQL. */
   public static String metrics(String expression) {
     return "/metrics/explore?expr=" + escaped(expression);
   }
 
-  /** Its present values, at the path that Prometheus has for them. */
+  /** The Prometheus-compatible path of the table view. */
   public static String table(String expression) {
     return "/graph?g0.expr=" + escaped(expression) + "&g0.tab=1";
   }
 
-  /** Its values over time, the same. */
+  /** The Prometheus-compatible path of the graph view. */
   public static String graph(String expression) {
     return "/graph?g0.expr=" + escaped(expression) + "&g0.tab=0";
   }
 
-  /** A text as the value of a parameter, escaped as Go does. */
+  /** Escapes a string as a URL query value, as Go does. */
   public static String escaped(String text) {
     return Escapes.url(text);
   }

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Evaluates expressions, each at one time. As thread-safe as its access. */
+/** Evaluates instant queries. Thread-safe if its series access is. */
 public final class InstantQueries {
 
   private final SeriesAccess access;
@@ -31,17 +31,17 @@ public final class InstantQueries {
   }
 
   /**
-   * The series that an expression gives; a scalar is one without labels.
+   * Evaluates an expression. A scalar result becomes one series without labels.
    *
-   * @param unixMillis when it is evaluated
-   * @throws RuntimeException if it has no answer, takes too much, or the series can't be read
+   * @param unixMillis the evaluation time
+   * @throws RuntimeException if evaluation fails, exceeds a limit, or cannot read the series
    */
   public List<VectorSample> evaluate(PromqlExpression expression, long unixMillis) {
     return query(expression, unixMillis, Set.of()).samples();
   }
 
   /**
-   * The same, with the warnings about incomplete data.
+   * Evaluates an expression, and also returns the warnings about incomplete data.
    *
    * @param labels that all series get from their resource or scope, as if a {@code by} clause named
    *     them
@@ -86,7 +86,7 @@ public final class InstantQueries {
   }
 
   /**
-   * The series of an instant query's answer.
+   * The series of an instant query's result.
    *
    * @throws IllegalArgumentException if it has another type
    */

@@ -10,14 +10,14 @@ public enum Language {
   LOGQL,
   TRACEQL;
 
-  /** The language of a name such as {@code logql}; of none it is PromQL. */
+  /** Looks up a language by a name such as {@code logql}. The empty name means PromQL. */
   public static Optional<Language> named(String name) {
     return name.isEmpty()
         ? Optional.of(PROMQL)
         : Arrays.stream(values()).filter(language -> language.text().equals(name)).findFirst();
   }
 
-  /** Its name. */
+  /** The name in lower case. */
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -9,9 +9,9 @@ import io.heliograph.promql.syntax.ValueType;
 public record PromqlExpression(String text, Expr tree) implements Expression {
 
   /**
-   * Reads an expression.
+   * Parses an expression.
    *
-   * @throws io.heliograph.syntax.SyntaxException if it makes no sense
+   * @throws io.heliograph.syntax.SyntaxException if it is invalid
    */
   public static PromqlExpression parse(String text) {
     return new PromqlExpression(text, Parser.parse(text));
@@ -29,7 +29,7 @@ public record PromqlExpression(String text, Expr tree) implements Expression {
     return Language.PROMQL;
   }
 
-  /** The expression in the one form that all equal ones have. */
+  /** The expression in canonical form. */
   @Override
   public String toString() {
     return Printer.print(tree);

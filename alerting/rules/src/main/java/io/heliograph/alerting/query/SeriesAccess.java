@@ -5,11 +5,11 @@ import io.heliograph.promql.series.SeriesSource;
 import java.time.Duration;
 import java.util.Set;
 
-/** The port to the series that rules are evaluated on. Thread-safe. */
+/** Provides the series that rules are evaluated on. Thread-safe. */
 @FunctionalInterface
 public interface SeriesAccess {
 
-  /** Begins one evaluation, whose caller closes what it gets. May wait for its turn. */
+  /** Begins one evaluation. The caller must close the result. May wait for a query slot. */
   Reading begin();
 
   /**

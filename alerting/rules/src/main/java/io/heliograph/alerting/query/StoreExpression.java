@@ -3,10 +3,10 @@ package io.heliograph.alerting.query;
 import java.util.Optional;
 
 /**
- * An expression that the owner of its language's store evaluates: it is neither read nor checked
- * here.
+ * An expression that is evaluated against its language's store. This module neither parses nor
+ * validates it.
  *
- * @param condition of a value that is an alert; each is one if there is none
+ * @param condition selects the values that are alerts; if empty, every value is an alert
  */
 public record StoreExpression(Language language, String text, Optional<Condition> condition)
     implements Expression {

@@ -2,10 +2,10 @@ package io.heliograph.alerting.query;
 
 import io.heliograph.syntax.GoNumbers;
 
-/** A bound that values are compared with: those beyond it are alerts. */
+/** A threshold condition: values beyond the threshold are alerts. */
 public record Threshold(Side side, double value) implements Condition {
 
-  /** Where the alerts are. */
+  /** The side of the threshold on which values are alerts. */
   public enum Side {
     ABOVE(">"),
     BELOW("<");
@@ -25,7 +25,7 @@ public record Threshold(Side side, double value) implements Condition {
     };
   }
 
-  /** As all languages write it behind an expression. */
+  /** The comparison as it follows an expression, in all languages. */
   @Override
   public String toString() {
     return side.operator + " " + GoNumbers.plain(value);

@@ -2,17 +2,17 @@ package io.heliograph.alerting.query;
 
 import java.util.Locale;
 
-/** Values that are outside of what is usual for their series are alerts. */
+/** An anomaly condition: values outside their series' baseline range are alerts. */
 public record Unusual(Side side) implements Condition {
 
-  /** Where the alerts are. */
+  /** The side of the baseline range on which values are alerts. */
   public enum Side {
     ABOVE,
     BELOW,
     OUTSIDE
   }
 
-  /** A comment, so that the expression can still be evaluated where people are shown it. */
+  /** Formatted as a comment, so that the displayed expression remains a valid query. */
   @Override
   public String toString() {
     String where = side == Side.OUTSIDE ? "outside of" : side.name().toLowerCase(Locale.ROOT);

@@ -3,7 +3,7 @@ package io.heliograph.alerting.query;
 import io.heliograph.promql.histogram.FloatHistogram;
 import io.heliograph.promql.series.Labels;
 
-/** A series of a query's answer with its value. */
+/** One series of an instant query's result, with its value. */
 public record VectorSample(Labels labels, Value value) {
 
   /** A number or a histogram. */

@@ -8,18 +8,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names of files, in which {@code *}, {@code ?} and {@code [a-z]} stand for other letters. */
+/** File name glob patterns, with the wildcards {@code *}, {@code ?} and {@code [a-z]}. */
 public final class FilePattern {
 
   private FilePattern() {}
 
-  /** Whether a text stands for any number of files; otherwise it is the path of one. */
+  /** Whether a string is a glob pattern rather than a plain path. */
   public static boolean isPattern(String text) {
     return text.matches(".*[*?\\[{].*");
   }
 
   /**
-   * The files that are there, in the order of their names.
+   * Returns the matching files, sorted by name.
    *
    * @throws UncheckedIOException if a directory can't be read
    */

@@ -20,7 +20,7 @@ final class Problems {
   }
 
   /**
-   * @param where in the file, such as the rule
+   * @param where the location in the file, such as the rule
    */
   void report(String where, FileSyntaxException problem) {
     report(problem.place(), where + problem.problem());
@@ -31,7 +31,7 @@ final class Problems {
   }
 
   /**
-   * @throws RuleFileException if there are any
+   * @throws RuleFileException if any problem was reported
    */
   void requireNone() {
     if (!lines.isEmpty()) {

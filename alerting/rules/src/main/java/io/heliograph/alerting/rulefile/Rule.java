@@ -7,10 +7,10 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A rule with the labels of its group. */
+/** A rule, including the labels that it inherits from its group. */
 public sealed interface Rule {
 
-  /** Of the metric that is recorded, or of the alert. */
+  /** The name of the recorded metric or of the alert. */
   String name();
 
   Expression expression();
@@ -18,7 +18,7 @@ public sealed interface Rule {
   /** Labels that every result gets, as they are written. */
   SortedMap<String, String> writtenLabels();
 
-  /** The result of an expression becomes series of another name. */
+  /** A rule that stores the result of an expression under a new metric name. */
   record Recording(String name, Expression expression, SortedMap<String, String> writtenLabels)
       implements Rule {
     public Recording {
@@ -27,11 +27,11 @@ public sealed interface Rule {
   }
 
   /**
-   * Each series that an expression gives is an alert.
+   * A rule that creates an alert for each series that its expression returns.
    *
    * @param holdDuration how long there must be a result before the alert fires
-   * @param keepFiringFor how long it goes on firing when there is none any more
-   * @param annotations what is told with it
+   * @param keepFiringFor how long the alert keeps firing after its last result
+   * @param annotations the information sent with the alert
    */
   record Alerting(
       String name,

@@ -16,24 +16,24 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Reads a rule file: documents in the format of Prometheus, or Kubernetes manifests with {@code
- * PrometheusRule} objects. Everything that is wrong in its rules is found at once, in the words of
- * Prometheus: people search for them. Confined to one thread.
+ * Reads a rule file: documents in the format of Prometheus, or Kubernetes manifests with
+ * {@code PrometheusRule} objects. All errors in the rules are reported together, in Prometheus's
+ * wording, because users search for those messages. Confined to one thread.
  */
 public final class RuleFile {
 
   private static final List<String> FIELDS =
       List.of("name", "interval", "query_offset", "limit", "labels", "rules");
 
-  /** The one more is for Thanos; the operator keeps it from Prometheus. */
+  /** The extra field is for Thanos; the operator does not pass it to Prometheus. */
   private static final List<String> OPERATOR_FIELDS =
       Stream.concat(FIELDS.stream(), Stream.of("partial_response_strategy")).toList();
 
   /**
-   * How files are read.
+   * Parsing options.
    *
-   * @param interval of groups that name none
-   * @param ignoresUnknownFields whether fields that other programs know are passed over
+   * @param interval the default evaluation interval of groups
+   * @param ignoresUnknownFields whether to ignore unknown fields, such as those of other programs
    */
   public record Options(Duration interval, boolean ignoresUnknownFields) {}
 
@@ -53,8 +53,8 @@ public final class RuleFile {
   /**
    * Reads a file.
    *
-   * @param leftOut is told a line for each object of a manifest that is no {@code PrometheusRule}
-   * @throws RuleFileException if it can't be read, or something in it is wrong
+   * @param leftOut receives a message for each manifest object that is not a {@code PrometheusRule}
+   * @throws RuleFileException if the file is unreadable or invalid
    */
   public static List<RuleGroup> read(Path file, Options options, Consumer<String> leftOut) {
     String text;
@@ -77,9 +77,9 @@ public final class RuleFile {
   }
 
   /**
-   * Reads the text of a file.
+   * Parses the content of a file.
    *
-   * @throws RuleFileException if something in it is wrong
+   * @throws RuleFileException if the content is invalid
    */
   public static List<RuleGroup> parse(String file, String text, Options options) {
     return new RuleFile(file, options).groups(text);
@@ -108,7 +108,7 @@ public final class RuleFile {
     }
     for (KubernetesObject object : KubernetesObject.in(document)) {
       if (object.hasRules()) {
-        // The operator makes a file of each object, so two of them may have groups of one name.
+        // The operator writes one file per object, so two objects may use the same group name.
         addGroups(file + "#" + object.name(), object.fields().mapping("spec"), OPERATOR_FIELDS);
       } else {
         others.add(object);

@@ -2,7 +2,7 @@ package io.heliograph.alerting.rulefile;
 
 import java.util.List;
 
-/** A rule file that can't be used, with everything that is wrong with it. */
+/** Thrown for an invalid rule file. Lists all of its problems. */
 public final class RuleFileException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -10,7 +10,7 @@ public final class RuleFileException extends RuntimeException {
   private final transient List<String> problems;
 
   /**
-   * @param problems a line each, with file, place, group and rule; at least one
+   * @param problems one line each, with file, place, group and rule; at least one
    */
   public RuleFileException(List<String> problems) {
     super(String.join("\n", problems));

@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Rules that are evaluated one after the other, all at the same time.
+ * Rules that are evaluated in order, all with the same evaluation time.
  *
  * @param file that the group is in
  * @param name unique in the file
- * @param interval from one evaluation to the next, positive
- * @param queryOffset how long before the time of evaluation the series are looked at
- * @param limit most series or alerts that one rule may give; 0 for any number
+ * @param interval between evaluations, positive
+ * @param queryOffset subtracted from the evaluation time to get the query time
+ * @param limit the maximum number of series or alerts per rule; 0 for no limit
  */
 public record RuleGroup(
     String file,
@@ -25,7 +25,7 @@ public record RuleGroup(
     rules = List.copyOf(rules);
   }
 
-  /** The language of its rules; only rules that stand alone have another than PromQL. */
+  /** The language of the rules. Only single-rule groups can use a language other than PromQL. */
   public Language language() {
     return rules.isEmpty() ? Language.PROMQL : rules.getFirst().expression().language();
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Makes a rule of its fields. Confined to one thread. */
+/** Parses a rule from its YAML fields. Confined to one thread. */
 final class RuleParser {
 
   static final List<String> FIELDS =
@@ -24,7 +24,7 @@ final class RuleParser {
   private final int earlierProblems;
 
   /**
-   * @param where the rule is, for messages
+   * @param where the rule's location, for error messages
    */
   RuleParser(Problems problems, String where, YamlMapping fields) {
     this.problems = problems;
@@ -46,9 +46,9 @@ final class RuleParser {
   }
 
   /**
-   * The rule; empty if something is wrong with it, which is reported.
+   * Returns the rule, or reports its problems and returns empty.
    *
-   * @param groupLabels that the rule's own win over
+   * @param groupLabels the group's labels, which the rule's own labels override
    */
   Optional<Rule> parse(SortedMap<String, String> groupLabels) {
     String record = fields.text("record");

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 /** The functions that Prometheus adds to Go's. */
 final class AlertFunctions {
 
-  /** A template must not keep a server busy with queries: it has a thousand at most. */
+  /** The step cost of a query. It limits a template to 1,000 queries, to protect the server. */
   private static final int STEPS_PER_QUERY = 1_000;
 
   static final List<Function> ALL =
@@ -64,12 +64,12 @@ final class AlertFunctions {
     return (TemplateContext) arguments.context();
   }
 
-  /** A function of one text. */
+  /** A function of one string. */
   private static Function text(String name, UnaryOperator<String> function) {
     return Function.of(name, 1, a -> function.apply(a.string(0)));
   }
 
-  /** A function of one number, or of the text that is one. */
+  /** A function of one number or numeric string. */
   private static Function number(String name, DoubleFunction<Object> function) {
     return Function.of(name, 1, a -> function.apply(Humanized.number(a.value(0))));
   }

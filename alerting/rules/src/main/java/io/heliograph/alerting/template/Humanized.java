@@ -5,7 +5,7 @@ import io.heliograph.templates.TemplateException;
 import io.heliograph.templates.Values;
 import java.time.Duration;
 
-/** Numbers as people read them, with four digits. */
+/** Formats numbers for humans, with four significant digits. */
 final class Humanized {
 
   private static final String[] GREATER = {"k", "M", "G", "T", "P", "E", "Z", "Y"};
@@ -16,7 +16,7 @@ final class Humanized {
 
   private Humanized() {}
 
-  /** A number, or the one that a text is. */
+  /** Converts a number, duration or numeric string to a double. */
   static double number(Object value) {
     return switch (value) {
       case Double number -> number;
@@ -34,7 +34,7 @@ final class Humanized {
     return GoNumbers.shortest(number, 4);
   }
 
-  /** With the prefixes of units, such as 1.235M. */
+  /** Formats with SI prefixes, such as 1.235M. */
   static String metric(double number) {
     if (number == 0 || !Double.isFinite(number)) {
       return digits(number);
@@ -42,7 +42,7 @@ final class Humanized {
     return Math.abs(number) >= 1 ? scaled(number, 1_000, GREATER) : small(number);
   }
 
-  /** With the prefixes of sizes, such as 1.177Mi. */
+  /** Formats with binary prefixes, such as 1.177Mi. */
   static String binary(double number) {
     return Math.abs(number) <= 1 || !Double.isFinite(number)
         ? digits(number)

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The series of a query's answer, as templates see them: with the fields Labels and Value. */
+/** The series of a query's result, as templates see them: with the fields Labels and Value. */
 final class Series {
 
   private Series() {}
@@ -30,7 +30,7 @@ final class Series {
     return new Struct(new TreeMap<>(fields), histogram.toString());
   }
 
-  /** Labels, of which each that isn't there is empty. */
+  /** Returns a label map in which missing labels read as the empty string. */
   static Map<String, String> labels(Map<String, String> labels) {
     return new TreeMap<>(labels) {
       @Override

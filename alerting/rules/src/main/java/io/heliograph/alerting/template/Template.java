@@ -14,7 +14,7 @@ import java.util.TreeMap;
  */
 public final class Template {
 
-  /** The variables that Prometheus defines for people who don't know Go's templates. */
+  /** The convenience variables that Prometheus defines. */
   private static final Map<String, String> VARIABLES =
       Map.of(
           "$labels", "Labels",
@@ -31,9 +31,9 @@ public final class Template {
   }
 
   /**
-   * Reads a template.
+   * Parses a template.
    *
-   * @throws TemplateException if it makes no sense; the message begins with line and column
+   * @throws TemplateException if it is invalid; the message begins with line and column
    */
   public static Template parse(String text) {
     return new Template(GoTemplate.parse(text, DIALECT));
@@ -45,10 +45,10 @@ public final class Template {
   }
 
   /**
-   * The text for one alert.
+   * Expands the template for one alert.
    *
    * @param sample the series that the alert is about
-   * @throws TemplateException if a function fails, or the text takes too much work
+   * @throws TemplateException if a function fails, or expansion exceeds a limit
    */
   public String expand(VectorSample sample, TemplateContext context) {
     Map<String, Object> data = new TreeMap<>(Series.of(sample).fields());

@@ -9,8 +9,8 @@ import java.util.Map;
  * The values that all alerts of an evaluation share.
  *
  * @param unixMillis when the rule is evaluated
- * @param externalLabels what tells this server's alerts from others'
- * @param externalUrl where people reach this server
+ * @param externalLabels labels that distinguish this server's alerts from those of other servers
+ * @param externalUrl the URL at which users reach this server
  */
 public record TemplateContext(
     long unixMillis, Map<String, String> externalLabels, URI externalUrl, Queries queries) {
@@ -19,14 +19,14 @@ public record TemplateContext(
     externalLabels = Map.copyOf(externalLabels);
   }
 
-  /** Answers the queries in templates. */
+  /** Evaluates the queries in templates. */
   @FunctionalInterface
   public interface Queries {
 
     /**
-     * The series that an expression gives at the time of the evaluation.
+     * Evaluates an expression at the rule's evaluation time.
      *
-     * @throws RuntimeException if it has no answer
+     * @throws RuntimeException if the query fails
      */
     List<VectorSample> ask(String expression);
   }

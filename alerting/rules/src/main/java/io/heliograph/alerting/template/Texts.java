@@ -3,7 +3,7 @@ package io.heliograph.alerting.template;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The text functions of templates. */
+/** The string functions of templates. */
 final class Texts {
 
   private static final Pattern HOST_AND_PORT =
@@ -12,7 +12,9 @@ final class Texts {
   private static final Pattern IP =
       Pattern.compile("\\d{1,3}(?:\\.\\d{1,3}){3}|[0-9a-fA-F.]*+:[0-9a-fA-F.]*+:[0-9a-fA-F:.]*+");
 
-  /** Up to the first letter of a word; an apostrophe or a point in a word doesn't end it. */
+  /**
+   * Matches a word, with its first letter in group 2. An inner apostrophe or dot does not end it.
+   */
   private static final Pattern WORD =
       Pattern.compile(
           "(?<![\\p{N}_])([\\p{N}_]*+)(\\p{L})"
@@ -20,7 +22,7 @@ final class Texts {
 
   private Texts() {}
 
-  /** Every word with a capital first letter. */
+  /** Capitalizes the first letter of every word. */
   static String title(String text) {
     return WORD.matcher(text)
         .replaceAll(word -> {
@@ -29,7 +31,7 @@ final class Texts {
         });
   }
 
-  /** The host of {@code host:port}; anything else stays. */
+  /** Returns the host of {@code host:port}, and any other string unchanged. */
   static String withoutPort(String address) {
     Matcher parts = HOST_AND_PORT.matcher(address);
     return parts.matches() ? host(parts) : address;
@@ -39,7 +41,7 @@ final class Texts {
     return parts.group(1) == null ? parts.group(2) : parts.group(1);
   }
 
-  /** The first part of a host's name, with the port if there is one; IP addresses stay. */
+  /** Returns a host name's first label, with the port if any. IP addresses are unchanged. */
   static String withoutDomain(String address) {
     Matcher parts = HOST_AND_PORT.matcher(address);
     boolean hasPort = parts.matches();

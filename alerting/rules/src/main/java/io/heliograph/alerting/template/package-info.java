@@ -1,9 +1,10 @@
 /**
- * The templates in labels and annotations of alerts: Go's, with the functions and the data that
+ * Templates in the labels and annotations of alerts: Go templates with the functions and data that
  * Prometheus adds.
  *
- * <p>Starting points: {@link io.heliograph.alerting.template.Template} is one, {@link
- * io.heliograph.alerting.template.TemplateContext} what it can ask for. Both are immutable.
+ * <p>Starting points: {@link io.heliograph.alerting.template.Template} is a parsed template, and
+ * {@link io.heliograph.alerting.template.TemplateContext} supplies its shared values and queries.
+ * Both are immutable.
  */
 @NullMarked
 package io.heliograph.alerting.template;

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 
-/** Finds rules that are well formed, and still not what their author meant. */
+/** Finds likely mistakes in syntactically valid rules. */
 public final class RuleCheck {
 
   private RuleCheck() {}
 
-  /** A rule's name and labels, which no other one should have. */
+  /** A rule's name and labels, which should be unique. */
   private record Identity(String name, SortedMap<String, String> labels) {}
 
   /**
-   * A warning about the rules of a file that give the same series or alerts.
+   * Warns about rules in a file that produce the same series or alerts.
    *
-   * @return a text of some lines; empty if there is nothing
+   * @return a multi-line message; empty if there are no duplicates
    */
   public static String duplicates(List<RuleGroup> groups) {
     Set<Identity> known = new HashSet<>();

@@ -14,22 +14,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Runs the unit tests of rules that are in a file. */
+/** Runs the rule unit tests in a file. */
 public final class RuleTests {
 
   /**
    * Which tests are run, and how.
    *
-   * @param isWanted tells by the name of a test group whether it is run
-   * @param ignoresUnknownFields whether fields that other programs know are passed over
+   * @param isWanted selects test groups by name
+   * @param ignoresUnknownFields whether to ignore unknown fields, such as those of other programs
    */
   public record Options(Predicate<String> isWanted, boolean ignoresUnknownFields) {}
 
   /**
    * The result of a test file.
    *
-   * @param warnings of what was left out
-   * @param errors texts of some lines each; none if all tests passed
+   * @param warnings about skipped input
+   * @param errors multi-line messages; empty if all tests passed
    */
   public record Result(List<String> warnings, List<String> errors) {
 
@@ -48,7 +48,7 @@ public final class RuleTests {
     this.options = options;
   }
 
-  /** Runs a file's tests. A file that makes no sense is an error, too. */
+  /** Runs a file's tests. An invalid file is reported as an error in the result. */
   public static Result run(Path file, Options options) {
     RuleTests tests = new RuleTests(file, options);
     try {
@@ -69,7 +69,7 @@ public final class RuleTests {
         .forEach(group -> run(tests, group, ruleFiles));
   }
 
-  /** The files that patterns match, which are relative to the test's own file. */
+  /** Finds the files that match the patterns, which are relative to the test file. */
   private List<Path> ruleFiles(List<String> patterns) {
     List<Path> files = new ArrayList<>();
     for (String pattern : patterns) {

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  */
 record SampleText(Labels labels, double value, String histogram) {
 
-  /** YAML's infinity and NaN begin with a point. */
+  /** YAML writes infinity and NaN with a leading dot. */
   private static final Pattern POINT = Pattern.compile("^([+-]?)\\.(?=[a-zA-Z])");
 
   static SampleText of(ExpectedSample expected) {

@@ -23,7 +23,7 @@ import java.util.OptionalDouble;
  *
  * @param ruleFiles patterns, relative to the file
  * @param interval from one evaluation of the rules to the next
- * @param order names of rule groups in which they are evaluated; all others count as its first
+ * @param order names of rule groups in evaluation order; unlisted groups rank with the first
  * @param isFuzzy whether numbers may differ in their last bit
  */
 record TestFile(
@@ -36,10 +36,10 @@ record TestFile(
   private static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(1);
 
   /**
-   * Reads a file.
+   * Parses a test file.
    *
-   * @param ignoresUnknownFields whether fields that other programs know are passed over
-   * @throws IllegalArgumentException if it makes no sense
+   * @param ignoresUnknownFields whether to ignore unknown fields, such as those of other programs
+   * @throws IllegalArgumentException if the file is invalid
    */
   static TestFile parse(String text, boolean ignoresUnknownFields) {
     Reader reader = new Reader(!ignoresUnknownFields);

@@ -6,12 +6,12 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * Series, and what the rules give for them.
+ * Input series and the results that the rules are expected to produce.
  *
- * @param name for people
+ * @param name shown in messages
  * @param start of the series, in unix milliseconds
- * @param interval from one sample to the next
- * @param external what templates see of the server
+ * @param interval between samples
+ * @param external the external labels and URL for templates
  */
 record TestGroup(
     String name,
@@ -37,12 +37,12 @@ record TestGroup(
     }
   }
 
-  /** The alerts that fire under a name. */
+  /** The alerts with a given name that are expected to fire. */
   record AlertTest(Duration time, String name, List<ExpectedAlert> alerts) {}
 
   record ExpectedAlert(SortedMap<String, String> labels, SortedMap<String, String> annotations) {}
 
-  /** The samples that an expression gives. */
+  /** The samples that an expression is expected to return. */
   record ExpressionTest(Duration time, String expression, List<ExpectedSample> samples) {}
 
   /**

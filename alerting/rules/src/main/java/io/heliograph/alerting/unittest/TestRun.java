@@ -61,9 +61,9 @@ final class TestRun {
   }
 
   /**
-   * The failed expectations.
+   * Runs the tests and returns the failures.
    *
-   * @throws IllegalArgumentException if a series makes no sense
+   * @throws IllegalArgumentException if an input series is invalid
    */
   List<String> errors() {
     group.series().forEach(input -> series.add(group, input));
@@ -102,7 +102,7 @@ final class TestRun {
                     .formatted(rule.rule().name(), elapsed(now), rule.error())));
   }
 
-  /** A time since 1970 as promtool has it here, such as {@code 1h0m5s}. */
+  /** Formats the time since the Unix epoch as promtool does, such as {@code 1h0m5s}. */
   private static String elapsed(long unixMillis) {
     long minutes = unixMillis / 60_000;
     String hours = minutes >= 60 ? minutes / 60 + "h" : "";
@@ -110,7 +110,7 @@ final class TestRun {
     return hours + (minutes > 0 ? minutes % 60 + "m" : "") + seconds;
   }
 
-  /** Checks the alerts of the times up to the next evaluation. */
+  /** Runs the alert tests whose time is between this evaluation and the next. */
   private void checkAlerts(long time) {
     for (AlertTest test : group.expectations().alerts()) {
       long tested = test.time().toMillis();
@@ -186,7 +186,7 @@ final class TestRun {
                 + SampleText.listed(actual));
       }
     } catch (RuntimeException e) {
-      // Whatever an expression fails with is a test's result.
+      // Any exception from an expression is a test failure.
       errors.add(described + " err: " + e.getMessage());
     }
   }

@@ -13,15 +13,15 @@ import io.heliograph.promql.series.Staleness;
 import java.util.List;
 import java.util.Optional;
 
-/** The series of a test, and what rules add to them. Confined to one thread. */
+/** A test's input series and the series that rules record. Confined to one thread. */
 final class TestSeries implements ResultWriter {
 
   private final MemorySeries series = new MemorySeries();
 
-  /** Later samples are not there yet. */
+  /** The simulated time. Later samples are not visible yet. */
   private long present;
 
-  /** Adds a series that the test brings. */
+  /** Adds an input series. */
   void add(TestGroup group, TestGroup.Input input) {
     Labels labels = SeriesText.labels(input.series());
     List<Optional<SeriesText.Value>> values = SeriesText.values(input.values());
@@ -31,12 +31,12 @@ final class TestSeries implements ResultWriter {
     }
   }
 
-  /** Goes to a time, in unix milliseconds. */
+  /** Sets the simulated time, in unix milliseconds. */
   void moveTo(long unixMillis) {
     present = unixMillis;
   }
 
-  /** The series up to the present. */
+  /** The series up to the simulated time. */
   SeriesAccess access() {
     return SeriesAccess.of(
         (matchers, from, to, sink) -> series.select(matchers, from, Math.min(to, present), sink));
