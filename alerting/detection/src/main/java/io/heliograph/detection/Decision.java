@@ -1,20 +1,20 @@
 package io.heliograph.detection;
 
 /**
- * An outside instruction to a detector. It counts from its time on, so that a replay of steps and
- * decisions gives the same again.
+ * An external instruction to a detector. It takes effect at a given time, so replaying the same
+ * steps and decisions gives the same result.
  */
 public sealed interface Decision {
 
-  /** From the first step that doesn't begin earlier. */
+  /** The decision applies from the first step that begins at or after this time. */
   long unixSeconds();
 
   String service();
 
   /**
-   * The evidence needed for an alert, as learned from the service's past.
+   * Sets a service's threshold multiplier, as learned from its history.
    *
-   * @param limit 1 is usual
+   * @param limit the multiplier; 1 is the default
    */
   record Limit(long unixSeconds, String service, double limit) implements Decision {
     public Limit {
@@ -23,9 +23,9 @@ public sealed interface Decision {
   }
 
   /**
-   * A lower bound of the limit for some time: alerts with less evidence were noise.
+   * Sets a temporary minimum for the threshold multiplier, after alerts were labelled as noise.
    *
-   * @param untilUnixSeconds a time that has passed takes an earlier bound back
+   * @param untilUnixSeconds when it expires; a past time revokes an earlier minimum
    */
   record Noise(long unixSeconds, String service, double limit, long untilUnixSeconds)
       implements Decision {
@@ -34,7 +34,7 @@ public sealed interface Decision {
     }
   }
 
-  /** The service's present behaviour is intended, and usual from now on. */
+  /** Accepts the service's current behaviour as its new baseline. */
   record Expected(long unixSeconds, String service) implements Decision {}
 
   private static void requireLimit(double limit) {

@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A detector's settings. Deviations are in standard deviations of the usual values.
+ * A detector's settings. Deviations are measured in standard deviations from the baseline.
  *
- * @param aloneDeviations of one signal that are worth an alert
- * @param togetherDeviations that two signals must both have to be worth one
- * @param deployPatience by how much more there must be in the first five minutes of a version
- * @param stepDeviations the most that a single step can add, so that a blip alerts nobody
- * @param alertSteps that evidence must last for
- * @param learningSeconds that an operation is only learned about before it can alert
- * @param maxOperations that are learned about, the busiest first
+ * @param aloneDeviations the deviation at which one signal causes an alert
+ * @param togetherDeviations the deviation at which two signals together cause an alert
+ * @param deployPatience the threshold multiplier in the first five minutes of a new version
+ * @param stepDeviations the most that a single step can add, so that a brief spike causes no alert
+ * @param alertSteps the number of steps that the evidence must last
+ * @param learningSeconds the training time before an operation can alert
+ * @param maxOperations the maximum number of modelled operations; the busiest have priority
  */
 public record DetectorSettings(
     double aloneDeviations,
@@ -40,10 +40,10 @@ public record DetectorSettings(
   }
 
   /**
-   * The standard ones with some changed.
+   * Parses overrides of the standard settings.
    *
    * @param text such as {@code alone=5,together=3.8,steps=1}, or {@code standard}
-   * @throws IllegalArgumentException with the wrong value and the expected one
+   * @throws IllegalArgumentException with the invalid value and the expected format
    */
   public static DetectorSettings parse(String text) {
     DetectorSettings settings = STANDARD;
@@ -69,7 +69,7 @@ public record DetectorSettings(
     };
   }
 
-  /** The text that {@link #parse} reads as these settings. */
+  /** Formats these settings in the syntax of {@link #parse}. */
   public String text() {
     List<String> parts = new ArrayList<>();
     if (aloneDeviations != STANDARD.aloneDeviations) {

@@ -1,16 +1,16 @@
 package io.heliograph.detection;
 
 /**
- * Something that is unusual in an operation. Values are in the units of the signal.
+ * An anomaly in one signal of an operation. Values are in the units of the signal.
  *
- * @param deviations how unusual it is, in standard deviations
- * @param seen since it began
- * @param usualLow of the usual range in as many calls; with {@code usualHigh} 95 of 100 values
- * @param calls that it was seen in
- * @param startUnixSeconds when it began, as far as the data tell
- * @param smallestFound the smallest change that would have been found here, as a value
- * @param version that the service has had since shortly before; empty if it didn't change
- * @param versionUnixSeconds since when, or 0
+ * @param deviations the size of the anomaly, in standard deviations
+ * @param seen the observed value since the anomaly began
+ * @param usualLow with {@code usualHigh}, the 95% baseline range for this number of calls
+ * @param calls the number of calls observed
+ * @param startUnixSeconds the estimated start of the anomaly
+ * @param smallestFound the value at the minimum detectable change
+ * @param version the service version deployed shortly before; empty if it didn't change
+ * @param versionUnixSeconds when that version was first seen, or 0
  */
 public record Finding(
     Operation operation,

@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * The alerts of services that call each other.
  *
- * @param id the same whenever the same steps are replayed
- * @param openedUnixSeconds when it was noticed
- * @param closedUnixSeconds 0 while one of the alerts is open
- * @param alerts of the services, the one where it began first; at least one
+ * @param id stable when the same steps are replayed
+ * @param openedUnixSeconds when the incident was detected
+ * @param closedUnixSeconds 0 while any alert is open
+ * @param alerts the services' alerts, the root service's first; at least one
  */
 public record Incident(
     String id, long openedUnixSeconds, long closedUnixSeconds, List<ServiceAlert> alerts) {
@@ -17,7 +17,7 @@ public record Incident(
     alerts = List.copyOf(alerts);
   }
 
-  /** The service where it began. */
+  /** The service where the incident began. */
   public String root() {
     return alerts.getFirst().service();
   }
@@ -31,7 +31,7 @@ public record Incident(
     return alerts.stream().flatMap(alert -> alert.findings().stream()).toList();
   }
 
-  /** When it began, as far as the data tell. */
+  /** The estimated start of the incident. */
   public long startUnixSeconds() {
     return findings().stream().mapToLong(Finding::startUnixSeconds).min().orElse(openedUnixSeconds);
   }

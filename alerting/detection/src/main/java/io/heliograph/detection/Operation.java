@@ -3,13 +3,13 @@ package io.heliograph.detection;
 import java.util.Comparator;
 
 /**
- * The unit of learning: the spans of one service with the same name and kind.
+ * The unit that is modelled: the spans of one service with the same name and kind.
  *
- * @param kind as in the series of spans, such as {@code SPAN_KIND_SERVER}; empty if nobody says
+ * @param kind as in the span metrics, such as {@code SPAN_KIND_SERVER}; empty if unknown
  */
 public record Operation(String service, String name, String kind) implements Comparable<Operation> {
 
-  /** Of no service. */
+  /** A placeholder that belongs to no service. */
   public static final Operation NONE = new Operation("", "", "");
 
   private static final Comparator<Operation> ORDER =

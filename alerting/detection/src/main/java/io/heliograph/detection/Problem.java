@@ -1,6 +1,6 @@
 package io.heliograph.detection;
 
-/** A time in which something was really wrong with a service. */
+/** A period in which a service had a confirmed problem. */
 public record Problem(String service, long fromUnixSeconds, long toUnixSeconds) {
 
   public boolean covers(String other, long unixSeconds) {

@@ -5,11 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A service whose operations were unusual enough.
+ * An alert for a service with anomalous operations.
  *
- * @param closedUnixSeconds 0 while it goes on
- * @param evidence the most there was of it: 1 is worth an alert if the service has no other limit
- * @param findings each operation and signal once, the earliest first
+ * @param closedUnixSeconds 0 while the alert is open
+ * @param evidence the peak evidence; 1 is the default alert threshold
+ * @param findings one per operation and signal, the earliest first
  */
 public record ServiceAlert(
     String service,
@@ -27,7 +27,7 @@ public record ServiceAlert(
     return closedUnixSeconds == 0;
   }
 
-  /** Whether it is about fewer calls alone. */
+  /** Whether all findings are drops in traffic. */
   public boolean isLoss() {
     return findings.stream().allMatch(finding -> finding.signal() == Signal.TRAFFIC);
   }
@@ -36,9 +36,7 @@ public record ServiceAlert(
     return new ServiceAlert(service, openedUnixSeconds, unixSeconds, evidence, findings);
   }
 
-  /**
-   * The alert updated with new evidence; findings that are no longer unusual keep their last state.
-   */
+  /** Returns a copy with new evidence. Findings that are no longer anomalous keep their values. */
   public ServiceAlert with(double newEvidence, List<Finding> newFindings) {
     List<Finding> all = new ArrayList<>(newFindings);
     for (Finding old : findings) {

@@ -1,15 +1,15 @@
 package io.heliograph.detection;
 
 /**
- * How well the detection does for a service.
+ * The state of anomaly detection for one service.
  *
- * @param callsPerSecond that are usual now
- * @param limit what the evidence must be for an alert; 1 is usual
+ * @param callsPerSecond the current baseline traffic
+ * @param limit the threshold multiplier; 1 is the default
  * @param learnedSinceUnixSeconds when the first of its operations was seen
- * @param smallestErrorShare the smallest share of failures that its busiest operation is found by
- * @param smallestSlowdown by how many times the calls of that operation must take longer
- * @param loss how unlikely its steps were on average in the last day
- * @param earlierLoss the same two weeks ago; 0 if that isn't known
+ * @param smallestErrorShare the minimum detectable error ratio of its busiest operation
+ * @param smallestSlowdown the minimum detectable slowdown of that operation, as a factor
+ * @param loss the mean prediction loss on the latest day
+ * @param earlierLoss the mean loss two weeks earlier; 0 if unknown
  */
 public record ServiceHealth(
     String service,

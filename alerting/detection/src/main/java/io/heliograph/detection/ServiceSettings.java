@@ -4,11 +4,11 @@ import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Which settings each service goes by: half of them, chosen by a hash of their names, may go by a
- * candidate's. Learning doesn't depend on it.
+ * Assigns settings to services. In a canary rollout, half of the services, chosen by a hash of
+ * their names, use the candidate's settings. The assignment does not affect training.
  *
- * @param present of all services, or of the other half
- * @param candidate the same as the present ones if there is none
+ * @param present the active settings, used by all services outside the canary half
+ * @param candidate equal to the active settings if there is no canary
  */
 public record ServiceSettings(DetectorSettings present, DetectorSettings candidate) {
 
@@ -20,7 +20,7 @@ public record ServiceSettings(DetectorSettings present, DetectorSettings candida
     return !candidate.equals(present) && isCandidates(service) ? candidate : present;
   }
 
-  /** Whether a service is of the candidate's half. */
+  /** Whether a service is in the canary half. */
   public static boolean isCandidates(String service) {
     return (Hashing.murmur3_32_fixed().hashString(service, StandardCharsets.UTF_8).asInt() & 1)
         == 1;

@@ -1,11 +1,11 @@
 package io.heliograph.detection;
 
-/** A measure of an operation that can be unusual. */
+/** A measure of an operation that is checked for anomalies. */
 public enum Signal {
-  /** Fewer calls than usual, in calls a second. More are never a problem by themselves. */
+  /** A drop in traffic, in calls per second. An increase alone is never an anomaly. */
   TRAFFIC,
-  /** More calls that fail, as a share from 0 to 1. */
+  /** A rise in the error ratio, which ranges from 0 to 1. */
   ERRORS,
-  /** Longer calls, as their typical (geometric mean) duration in seconds. */
+  /** A rise in the geometric mean duration of calls, in seconds. */
   DURATION
 }

@@ -3,13 +3,13 @@ package io.heliograph.detection;
 import java.util.List;
 
 /**
- * The observations of a tenant's operations in ten seconds. A time in which nothing was received at
- * all has no step; an operation that is not in a step had no calls.
+ * The observations of a tenant's operations in ten seconds. A period in which nothing was received
+ * at all has no step; an operation that is not in a step had no calls.
  *
  * @param unixSeconds when it begins, a multiple of {@link #SECONDS}
- * @param counts each operation once
+ * @param counts one entry per operation
  * @param calls which service called which
- * @param deploys services of which a version was seen for the first time
+ * @param deploys service versions that were seen for the first time
  * @param isIncomplete whether the store may have lost data of this step, so that low counts prove
  *     nothing
  */

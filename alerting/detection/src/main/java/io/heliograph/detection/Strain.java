@@ -1,11 +1,11 @@
 package io.heliograph.detection;
 
 /**
- * How well what was learned of a service still fits.
+ * Model drift indicators: how well a service's models still fit.
  *
- * @param unusual part of the last three days in which it was worth an alert, from 0 to 1
- * @param loss how unlikely its steps were on average in the last three days
- * @param earlierLoss the same two weeks ago; 0 if that isn't known
+ * @param unusual the fraction of the last three days with enough evidence for an alert, from 0 to 1
+ * @param loss the mean prediction loss over the last three days
+ * @param earlierLoss the mean loss two weeks earlier; 0 if unknown
  * @param learnedSinceUnixSeconds when the first of its operations was seen
  */
 public record Strain(

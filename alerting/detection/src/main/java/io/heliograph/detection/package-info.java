@@ -1,9 +1,10 @@
 /**
- * The terms of anomaly detection: the steps and decisions that go in, the incidents that come out,
- * and the settings. All are immutable.
+ * The value types of anomaly detection: steps and decisions as input, incidents as output, and the
+ * settings. All are immutable.
  *
- * <p>Starting points: {@link io.heliograph.detection.Step}, {@link
- * io.heliograph.detection.Incident}. The package {@code detector} makes the one of the other.
+ * <p>Starting points: {@link io.heliograph.detection.Step},
+ * {@link io.heliograph.detection.Incident}. The package {@code detector} turns steps into
+ * incidents.
  */
 @NullMarked
 package io.heliograph.detection;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Detectors with different settings over the same steps, in which faults are made.
+ * Runs several detectors over the same steps, with injected faults.
  *
  * <p>Confined to one thread.
  */
@@ -26,32 +26,32 @@ public final class Backtest {
   }
 
   /**
-   * @param seed of the faults
-   * @param judgedUnixSeconds from when on there are faults and alerts count; the weeks before are
-   *     only learned
+   * @param seed the random seed for the faults
+   * @param judgedUnixSeconds when fault injection and alert counting start; earlier steps are only
+   *     used for training
    */
   public Backtest(long seed, long judgedUnixSeconds, List<DetectorSettings> settings) {
     this(seed, judgedUnixSeconds, settings.stream().map(one -> new Replay(one, judgedUnixSeconds)));
   }
 
   /**
-   * Detectors that have learned already.
+   * Creates a backtest of trained detectors.
    *
-   * @param judgedUnixSeconds of the first step, which has calls
+   * @param judgedUnixSeconds the time of the first step, which must have calls
    */
   public static Backtest of(long seed, long judgedUnixSeconds, List<Detector> detectors) {
     return new Backtest(
         seed, judgedUnixSeconds, detectors.stream().map(one -> new Replay(one, judgedUnixSeconds)));
   }
 
-  /** Takes the next step, later than the last one. */
+  /** Processes the next step, which must be later than the previous one. */
   public void step(Step step) {
     lastUnixSeconds = step.unixSeconds();
     Step spoilt = faults.apply(step);
     replays.forEach(replay -> replay.step(spoilt));
   }
 
-  /** How good each detector was, in the order of the settings. */
+  /** The results of each detector, in the order of the settings. */
   public List<Quality> qualities() {
     double weeks = (lastUnixSeconds + Step.SECONDS - judgedUnixSeconds) / (7.0 * 86_400);
     return replays.stream()

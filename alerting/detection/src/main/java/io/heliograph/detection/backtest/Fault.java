@@ -4,9 +4,9 @@ import io.heliograph.detection.Operation;
 import io.heliograph.detection.Signal;
 
 /**
- * A fault that is made in the data of one operation.
+ * A fault injected into the data of one operation.
  *
- * @param callsPerSecond of the whole service before it
+ * @param callsPerSecond the whole service's traffic before the fault
  */
 record Fault(
     Operation operation,
@@ -15,14 +15,14 @@ record Fault(
     long endUnixSeconds,
     double callsPerSecond) {
 
-  /** An alert that opens so soon after a fault is still about it. */
+  /** An alert that opens within this time after a fault is still attributed to it. */
   private static final int GRACE_SECONDS = 300;
 
   /**
    * The signal and size of a fault.
    *
-   * @param value the share of further calls that fail, how many times longer calls take, or the
-   *     part of the calls that still come
+   * @param value the additional fraction of calls that fail, the slowdown factor, or the fraction
+   *     of traffic that remains
    */
   record Size(Signal signal, double value) {
 

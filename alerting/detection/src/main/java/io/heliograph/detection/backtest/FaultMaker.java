@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Makes a fault of half an hour in one operation every three hours, each size in turn.
+ * Injects a 30-minute fault into one operation every three hours, cycling through the fault sizes.
  *
  * <p>Confined to one thread.
  */
@@ -19,7 +19,7 @@ final class FaultMaker {
   private static final int EVERY_SECONDS = 3 * 3_600;
   private static final int FAULT_SECONDS = 1_800;
 
-  /** Faults begin up to an hour and a half into their three. */
+  /** A fault begins within the first 90 minutes of its three-hour period. */
   private static final int LATEST_STEP = 540;
 
   static final List<Fault.Size> SIZES =
@@ -38,7 +38,7 @@ final class FaultMaker {
   private final long fromUnixSeconds;
   private final List<Fault> faults = new ArrayList<>();
 
-  /** Calls of the last hours, by service and operation; half is forgotten in two hours. */
+  /** Call rates by service and operation, with a half-life of two hours. */
   private final Map<String, Map<Operation, Double>> rates = new TreeMap<>();
 
   FaultMaker(long seed, long fromUnixSeconds) {
@@ -50,7 +50,7 @@ final class FaultMaker {
     return faults;
   }
 
-  /** Returns the step as it would be with the fault of its time. */
+  /** Returns the step with the current fault, if any, applied. */
   Step apply(Step step) {
     learn(step);
     long now = step.unixSeconds();
@@ -81,7 +81,7 @@ final class FaultMaker {
     }
   }
 
-  /** Each service is as likely as another, and so is each of its operations. */
+  /** Picks a service uniformly at random, then one of its operations. */
   private Fault next(long start) {
     List<Map<Operation, Double>> services = List.copyOf(rates.values());
     Map<Operation, Double> service = services.get(random.nextInt(services.size()));
@@ -114,7 +114,7 @@ final class FaultMaker {
     };
   }
 
-  /** How many of so many calls something happens to. */
+  /** Draws the number of affected calls from a binomial distribution. */
   private long draw(long calls, double chance) {
     if (calls > 1_000) {
       double mean = calls * chance;

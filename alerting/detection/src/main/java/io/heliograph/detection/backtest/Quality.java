@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How good a detector was. Faults and alerts are counted as events, not as points in time.
+ * A detector's backtest results. Faults and alerts are counted as events, not as points in time.
  *
- * @param bySize what happened, and how much of it was found
- * @param byTraffic the same by how busy the service was, with its false alerts
+ * @param bySize injected and detected faults, by fault size
+ * @param byTraffic injected and detected faults, and false alerts, by the service's traffic
  */
 public record Quality(Map<String, Found> bySize, Map<Traffic, ServiceGroup> byTraffic) {
 
@@ -40,7 +40,7 @@ public record Quality(Map<String, Found> bySize, Map<Traffic, ServiceGroup> byTr
   }
 
   /**
-   * Faults that were found.
+   * Injected faults and the detection delays of those that were found.
    *
    * @param delaysSeconds from each fault's start to the alert, in order
    */
@@ -71,11 +71,11 @@ public record Quality(Map<String, Found> bySize, Map<Traffic, ServiceGroup> byTr
    * The results for a group of equally busy services.
    *
    * @param falseAlerts that no fault explains; real problems of that time are among them
-   * @param serviceWeeks how many services there are, times the weeks that were judged
+   * @param serviceWeeks the number of services times the number of weeks evaluated
    */
   public record ServiceGroup(Found found, int falseAlerts, double serviceWeeks) {
 
-    /** A service and week. */
+    /** False alerts per service per week. */
     public double falseAlertRate() {
       return falseAlerts / serviceWeeks;
     }

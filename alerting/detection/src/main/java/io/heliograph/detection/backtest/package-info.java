@@ -1,8 +1,8 @@
 /**
- * How good a detector is on somebody's own data: faults are made in it, and it is counted which are
- * found. {@link io.heliograph.detection.backtest.Backtest} is where to start.
+ * Measures a detector on real data by injecting faults and counting how many it finds. Starting
+ * point: {@link io.heliograph.detection.backtest.Backtest}.
  *
- * <p>Faults are a function of a seed and of the steps, so a backtest can be repeated.
+ * <p>The faults depend only on a seed and the steps, so a backtest is repeatable.
  */
 @NullMarked
 package io.heliograph.detection.backtest;

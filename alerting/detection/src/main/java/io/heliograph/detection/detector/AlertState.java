@@ -3,14 +3,15 @@ package io.heliograph.detection.detector;
 import io.heliograph.detection.model.State;
 
 /**
- * Whether a service's evidence is worth an alert: it must last, and an alert ends when it is calm.
+ * A service's alert state. An alert opens when the evidence stays at or above the threshold, and
+ * closes when it stays well below.
  */
 final class AlertState {
 
-  /** Part of the limit below which it is calm. */
+  /** A step is calm if its evidence is below this fraction of the threshold. */
   static final double CALM = 0.75;
 
-  /** Five minutes of calm end an alert. */
+  /** Five minutes of calm steps close an alert. */
   private static final int CALM_STEPS = 30;
 
   /** The effect of a step. */

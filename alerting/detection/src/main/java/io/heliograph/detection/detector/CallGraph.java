@@ -15,10 +15,10 @@ final class CallGraph {
 
   private static final long WEEK_SECONDS = 7 * 86_400;
 
-  /** Calls between services that are kept at most; further ones are left out. */
+  /** The maximum number of edges; further edges are dropped. */
   private static final int MOST = 50_000;
 
-  /** By caller and callee, when they were last seen. */
+  /** When each edge was last seen, by caller and callee. */
   private final Map<String, Map<String, Long>> callees = new TreeMap<>();
 
   private int size;
@@ -47,12 +47,12 @@ final class CallGraph {
     size = callees.values().stream().mapToInt(Map::size).sum();
   }
 
-  /** Whether one calls the other, directly or through others. */
+  /** Whether either service calls the other, directly or indirectly. */
   boolean areRelated(String one, String other) {
     return reaches(one, other) || reaches(other, one);
   }
 
-  /** Whether a service's calls lead to another; to itself they do. */
+  /** Whether there is a call path from one service to another. A service reaches itself. */
   boolean reaches(String caller, String callee) {
     Set<String> seen = new HashSet<>();
     Deque<String> next = new ArrayDeque<>();

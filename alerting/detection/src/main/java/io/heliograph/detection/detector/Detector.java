@@ -29,7 +29,7 @@ import java.util.Map;
  */
 public final class Detector {
 
-  /** An operation without calls for so long is forgotten. */
+  /** An operation is removed after this long without calls. */
   private static final long FORGET_SECONDS = 28 * 86_400;
 
   private static final int DAY_SECONDS = 86_400;
@@ -51,10 +51,10 @@ public final class Detector {
 
   private final Map<String, ServiceWatch> services = new LinkedHashMap<>();
 
-  /** Not yet applied, in the order in which they came. */
+  /** Decisions that are not yet applied, in arrival order. */
   private final List<Decision> decisions = new ArrayList<>();
 
-  /** Of the last step; 0 before the first. */
+  /** The start of the last step; 0 before the first. */
   private long unixSeconds;
 
   private int operationsLeftOut;
@@ -67,21 +67,21 @@ public final class Detector {
     return new Detector(ServiceSettings.all(settings));
   }
 
-  /** Goes by other settings from the next step on. The learned state stays. */
+  /** Switches to new settings from the next step on, and keeps the trained state. */
   public void use(ServiceSettings newSettings) {
     settings = newSettings;
   }
 
-  /** Takes something into account from the first step that isn't before its time. */
+  /** Queues a decision for the first step that begins at or after its time. */
   public void decide(Decision decision) {
     decisions.add(decision);
   }
 
   /**
-   * Scores a step, then learns from it.
+   * Scores a step, then trains on it.
    *
-   * @param step later than the last one; a gap is a time in which nothing was received
-   * @return the incidents that opened, changed or closed with it
+   * @param step must be later than the previous step; a gap means that nothing was received
+   * @return the incidents that this step opened, changed or closed
    */
   public List<Incident> step(Step step) {
     long now = step.unixSeconds();
@@ -119,7 +119,7 @@ public final class Detector {
     return incidents.takeChanges(now);
   }
 
-  /** Missing spans are an incident without a service, and nothing is learned from them. */
+  /** Reports missing spans as an incident without a service. Training pauses meanwhile. */
   private void watchIngest() {
     List<IngestWatch.Load> loads =
         services.values().stream()
@@ -158,7 +158,7 @@ public final class Detector {
     }
   }
 
-  /** Whether learning has stopped because spans are missing, not calls. */
+  /** Whether training is paused because spans appear to be missing. */
   public boolean isStopped() {
     return ingest.isMissing();
   }
@@ -268,9 +268,9 @@ public final class Detector {
   }
 
   /**
-   * The limits for the services from the next step on, learned from their last week.
+   * Learns each service's threshold multiplier from its last week, to apply from the next step.
    *
-   * @param problems that people confirmed: alerts in them are no reason for a higher limit
+   * @param problems confirmed problems; alerts during these do not raise the threshold
    */
   public List<Decision.Limit> learnLimits(List<Problem> problems) {
     return services.values().stream()
@@ -279,12 +279,12 @@ public final class Detector {
         .toList();
   }
 
-  /** How well what was learned of each service still fits. */
+  /** The model drift indicators of each service. */
   public List<Strain> strains() {
     return services.values().stream().map(service -> service.strain(unixSeconds)).toList();
   }
 
-  /** Another detector that goes on where this one is, with one service alone. */
+  /** Creates a detector with a copy of this detector's state for one service only. */
   public Detector only(String service) {
     Detector other = create(settings.of(service));
     other.unixSeconds = unixSeconds;
@@ -296,8 +296,8 @@ public final class Detector {
   }
 
   /**
-   * Goes on with what another detector has learned of a service. Its limits and an open alert stay;
-   * a service that one of the two doesn't know stays as it is.
+   * Replaces a service's models with those of another detector. The service keeps its thresholds
+   * and any open alert. Does nothing unless both detectors know the service.
    */
   public void relearn(String service, Detector other) {
     ServiceWatch known = services.get(service);
@@ -310,7 +310,7 @@ public final class Detector {
     add(known);
   }
 
-  /** How well the detection does, the busiest service first. */
+  /** The detection health of each service, the busiest first. */
   public List<ServiceHealth> health() {
     return services.values().stream()
         .map(service -> service.health(unixSeconds, settings.of(service.name())))
@@ -318,7 +318,7 @@ public final class Detector {
         .toList();
   }
 
-  /** How many operations of the last step there was no room for. */
+  /** The number of operations in the last step that were dropped because of the operation limit. */
   public int operationsLeftOut() {
     return operationsLeftOut;
   }
@@ -333,16 +333,16 @@ public final class Detector {
     return unixSeconds;
   }
 
-  /** The state, for {@link #decode}. */
+  /** Serializes the state for {@link #decode}. */
   public byte[] encode() {
     return StateFormat.encode(this::transfer);
   }
 
   /**
-   * Goes on where another detector was encoded.
+   * Restores a detector from its serialized state.
    *
-   * @throws IllegalArgumentException if the state is damaged or of another version: then history
-   *     has to be replayed
+   * @throws IllegalArgumentException if the state is corrupt or has another version; the caller
+   *     must then replay the history
    */
   public static Detector decode(DetectorSettings settings, byte[] state) {
     Detector detector = create(settings);

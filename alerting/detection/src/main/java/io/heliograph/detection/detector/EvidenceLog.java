@@ -4,15 +4,15 @@ import io.heliograph.detection.Step;
 import io.heliograph.detection.model.State;
 import java.util.Arrays;
 
-/** A service's evidence of the last week, without the steps that no limit would take notice of. */
+/** A service's evidence over the last week, omitting steps too low to matter for any threshold. */
 final class EvidenceLog {
 
   private static final long WEEK_SECONDS = 7 * 86_400;
 
-  /** Evidence that is worth keeping: below it, the lowest limit is calm. */
+  /** The least evidence that is kept. Lower values are calm even at the lowest threshold. */
   private static final double LEAST = 0.6;
 
-  /** Steps that are kept at most; a service with more of them gets the highest limit anyway. */
+  /** The maximum number of steps kept. A service with more gets the highest threshold anyway. */
   private static final int MOST = 8_192;
 
   private long[] times = new long[16];
@@ -48,7 +48,7 @@ final class EvidenceLog {
     }
   }
 
-  /** Returns the part of a time in which there was enough evidence for an alert. */
+  /** Returns the fraction of a period in which there was enough evidence for an alert. */
   double share(long fromUnixSeconds, long toUnixSeconds) {
     int above = 0;
     for (int i = 0; i < size; i++) {

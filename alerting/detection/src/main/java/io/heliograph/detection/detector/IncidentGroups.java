@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Makes one incident of the alerts of services that call each other. */
+/** Groups the alerts of services that call each other into one incident. */
 final class IncidentGroups {
 
   /** Alerts that open within five minutes of each other can belong together. */
@@ -44,8 +44,8 @@ final class IncidentGroups {
   }
 
   /**
-   * A service fails or is slow because of one that it calls, but has fewer calls because of one
-   * that calls it. Fewer calls can come of failures, not the other way round.
+   * Errors and latency propagate from callee to caller; a traffic drop propagates from caller to
+   * callee. Errors can cause a traffic drop, but not the reverse.
    */
   private boolean isRoot(ServiceAlert alert, ServiceAlert root) {
     if (alert.isLoss() != root.isLoss()) {
@@ -59,7 +59,7 @@ final class IncidentGroups {
   /**
    * Replaces the open alert of a service.
    *
-   * @param isChange whether anybody is to be told
+   * @param isChange whether to report the incident as changed even without new findings
    */
   void update(String service, boolean isChange, UnaryOperator<ServiceAlert> change) {
     for (OpenIncident incident : open) {

@@ -4,26 +4,26 @@ import io.heliograph.detection.model.State;
 import java.util.List;
 
 /**
- * Whether spans are missing, not calls: all services have far fewer at once, and none of them calls
- * all the others. The counts meanwhile say nothing about them.
+ * Detects missing spans, as opposed to a real drop in calls: all busy services drop sharply at
+ * once, and none of them calls all the others. The counts are meaningless during that time.
  */
 final class IngestWatch {
 
-  /** Calls a step that a service must usually have to be looked at. */
+  /** The baseline calls per step that a service needs to be considered. */
   private static final double BUSY = 5;
 
-  /** Services that there must be. */
+  /** The minimum number of busy services. */
   private static final int FEWEST = 3;
 
-  /** Of the usual calls: below it a service has fallen, and above the other it is back. */
+  /** Fractions of the baseline: a service has dropped below this one, and recovers at the next. */
   private static final double FALLEN = 0.25;
 
   private static final double BACK = 0.5;
 
-  /** The conditions that begin and end it must last for so many steps. */
+  /** The number of steps for which the start or end condition must hold. */
   private static final int STEPS = 3;
 
-  /** After a day it is how things are. */
+  /** After a day, the lower traffic is accepted as real. */
   private static final int LONGEST_STEPS = 8_640;
 
   private final CallGraph calls;
@@ -42,7 +42,7 @@ final class IngestWatch {
   /** A service's calls in one step, of its trained operations only. */
   record Load(String service, double usualCalls, long countedCalls) {}
 
-  /** Takes a step that is counted, but not yet learned. */
+  /** Processes a step that has been counted, but not yet trained on. */
   AlertState.Change step(List<Load> services) {
     double part = isMissing ? BACK : FALLEN;
     List<Load> busy = services.stream().filter(service -> service.usualCalls() >= BUSY).toList();

@@ -7,17 +7,17 @@ import io.heliograph.detection.Step;
 import java.util.List;
 
 /**
- * Finds the lowest limit that would have given a service no more than one alert in its last week.
- * That keeps a service quiet whose traffic doesn't fit the model.
+ * Finds the lowest threshold multiplier that would have given a service at most one alert in its
+ * last week. This suppresses noise from services whose traffic doesn't fit the model.
  *
  * @param unixSeconds when the week ends
- * @param problems in which alerts were right
+ * @param problems periods in which alerts were true positives
  */
 record LimitLearner(DetectorSettings settings, long unixSeconds, List<Problem> problems) {
 
   private static final long WEEK_SECONDS = 7 * 86_400;
 
-  /** Alerts in a week that are no reason for a higher limit. */
+  /** The number of alerts per week that does not raise the threshold. */
   private static final int TOLERATED = 1;
 
   private static final double LOWEST = 1;

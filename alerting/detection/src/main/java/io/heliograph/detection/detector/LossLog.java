@@ -2,7 +2,7 @@ package io.heliograph.detection.detector;
 
 import io.heliograph.detection.model.State;
 
-/** The mean loss of a service by day: how unlikely its steps were, predicted before learned. */
+/** A service's mean prediction loss per day. Each step's loss is computed before training on it. */
 final class LossLog {
 
   /** Today, and the two weeks before. */
@@ -10,7 +10,7 @@ final class LossLog {
 
   private static final int DAY_SECONDS = 86_400;
 
-  /** By day since 1970, modulo their number. */
+  /** Indexed by the epoch day, modulo the array length. */
   private final double[] sums = new double[DAYS];
 
   private final int[] counts = new int[DAYS];
@@ -30,13 +30,13 @@ final class LossLog {
     counts[index]++;
   }
 
-  /** Returns the mean of a day; 0 if nothing is known of it. */
+  /** Returns the mean of one day; 0 if there is no data. */
   double daysAgo(int days) {
     int index = (int) (Math.max(0, lastDay - days) % DAYS);
     return counts[index] == 0 ? 0 : sums[index] / counts[index];
   }
 
-  /** Returns the mean of some days, the last of them so many days ago; 0 if nothing is known. */
+  /** Returns the mean of {@code days} days that end {@code daysAgo} days ago; 0 without data. */
   double mean(int daysAgo, int days) {
     double sum = 0;
     int count = 0;

@@ -11,13 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An incident that goes on. */
+/** The mutable state of an open incident. */
 final class OpenIncident {
 
   private String id = "";
   private long openedUnixSeconds;
 
-  /** The root's first. */
+  /** The root service's alert is first. */
   private final List<ServiceAlert> alerts = new ArrayList<>();
 
   OpenIncident(ServiceAlert first) {
@@ -26,10 +26,10 @@ final class OpenIncident {
     alerts.add(first);
   }
 
-  /** To be read from a state. */
+  /** Creates an empty instance for deserialization. */
   OpenIncident() {}
 
-  /** A service cannot open two at the same time. */
+  /** Unique, because a service cannot open two incidents at the same time. */
   private static String id(ServiceAlert first) {
     String content = first.openedUnixSeconds() + " " + first.service();
     return Hashing.sha256().hashString(content, StandardCharsets.UTF_8).toString().substring(0, 16);

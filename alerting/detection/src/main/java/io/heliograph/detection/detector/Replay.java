@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A detector over steps of the past, whose alerts are judged from some time on. The services'
- * limits are learned the night before, from the week until then.
+ * Runs a detector over historical steps, and collects its alerts from a given time on. The
+ * services' thresholds are learned at that time, from the preceding week.
  *
  * <p>Confined to one thread.
  */
 public final class Replay {
 
-  /** Which alert of which service. */
+  /** Identifies an alert. */
   private record Key(String service, long openedUnixSeconds) {}
 
   private final Detector detector;
@@ -27,14 +27,14 @@ public final class Replay {
   private boolean isJudged;
 
   /**
-   * @param judgedUnixSeconds from when on alerts count
+   * @param judgedUnixSeconds alerts are collected from this time on
    */
   public Replay(DetectorSettings settings, long judgedUnixSeconds) {
     this(Detector.create(settings), judgedUnixSeconds);
   }
 
   /**
-   * @param detector that may have learned already
+   * @param detector may already be trained
    */
   public Replay(Detector detector, long judgedUnixSeconds) {
     this.detector = detector;
@@ -58,12 +58,12 @@ public final class Replay {
     }
   }
 
-  /** How well the detection does for each service at the end. */
+  /** The detection health of each service after the last step. */
   public List<ServiceHealth> health() {
     return detector.health();
   }
 
-  /** The alerts that opened in the time that is judged, as they were last. */
+  /** The latest state of each alert that opened in the evaluated period. */
   public List<ServiceAlert> alerts() {
     return new ArrayList<>(alerts.values());
   }

@@ -17,18 +17,18 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/** The operations of one service, and whether what is unusual in them is worth an alert. */
+/** Combines the anomaly scores of one service's operations, and decides whether to alert. */
 final class ServiceWatch {
 
   /** Five minutes in which a new version may behave differently. */
   private static final int DEPLOY_SECONDS = 300;
 
-  /** How old a version may be when something begins and still be named with it. */
+  /** The maximum age of a version, at the start of an anomaly, for the finding to mention it. */
   private static final int SUSPECT_SECONDS = 3_600;
 
   private static final long DAY_SECONDS = 86_400;
 
-  /** Days that tell how well the models still fit, and how long ago they are compared with. */
+  /** The window for model drift, and how far back the comparison window ends, in days. */
   private static final int STRAIN_DAYS = 3;
 
   private static final int EARLIER_DAYS = 12;
@@ -69,7 +69,7 @@ final class ServiceWatch {
     return alert.isOpen();
   }
 
-  /** The evidence in the newest steps: 1 is an alert if the service has no other limit. */
+  /** The evidence in the latest steps; 1 is the default alert threshold. */
   double evidence() {
     return evidence;
   }
@@ -79,7 +79,7 @@ final class ServiceWatch {
     return isNoisy ? Math.max(learnedLimit, noiseLimit) : learnedLimit;
   }
 
-  /** Calls that are usual in a step. */
+  /** The baseline number of calls per step. */
   double usualCalls() {
     return operations.stream().mapToDouble(OperationModel::usualCalls).sum();
   }
@@ -102,7 +102,7 @@ final class ServiceWatch {
     return unixSeconds - operation.firstUnixSeconds() >= settings.learningSeconds();
   }
 
-  /** Forgets what was counted for the step at hand. */
+  /** Discards the counts of the current step. */
   void leaveOut() {
     operations.forEach(OperationModel::leaveOut);
   }
@@ -124,9 +124,9 @@ final class ServiceWatch {
   }
 
   /**
-   * Takes what another has learned of the same service. Limits and the alert stay.
+   * Adopts another instance's models of the same service. Keeps the thresholds and the alert.
    *
-   * @param most operations that there is room for
+   * @param most the maximum number of operations to adopt
    */
   void relearn(ServiceWatch other, int most) {
     operations.clear();
@@ -142,7 +142,7 @@ final class ServiceWatch {
         .transfer(State.reading(ByteStreams.newDataInput(out.toByteArray())));
   }
 
-  /** There is at least one operation. */
+  /** Requires at least one operation. */
   Strain strain(long unixSeconds) {
     return new Strain(
         name,
@@ -194,7 +194,7 @@ final class ServiceWatch {
     return alert.skip(steps);
   }
 
-  /** One strong signal, or two weaker ones of different operations or kinds. */
+  /** Computes the evidence from the strongest signal alone, or from the two strongest together. */
   private double weigh(long unixSeconds, DetectorSettings settings) {
     boolean isFresh = unixSeconds - versionUnixSeconds <= DEPLOY_SECONDS;
     double first = 0;
@@ -218,7 +218,7 @@ final class ServiceWatch {
     return Math.max(first / settings.aloneDeviations(), second / settings.togetherDeviations());
   }
 
-  /** The present findings. */
+  /** The current findings. */
   List<Finding> findings(long unixSeconds, DetectorSettings settings) {
     List<Finding> found = new ArrayList<>();
     double findable = settings.aloneDeviations() * limit(unixSeconds);
@@ -241,7 +241,7 @@ final class ServiceWatch {
     return isOfVersion ? found.since(version, versionUnixSeconds) : found;
   }
 
-  /** There is at least one operation. */
+  /** Requires at least one operation. */
   ServiceHealth health(long unixSeconds, DetectorSettings settings) {
     OperationModel busiest =
         Collections.max(operations, Comparator.comparingDouble(OperationModel::usualCalls));

@@ -9,15 +9,15 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
- * The bytes of a detector's state: magic, version, content and the CRC32C of all of that.
+ * The serialized form of a detector's state: magic, version, content, and a CRC32C of all three.
  *
- * <p>The content has no versions of its own. After another version, history is replayed.
+ * <p>The content is not versioned separately. After a version change, the history is replayed.
  */
 final class StateFormat {
 
   private static final int MAGIC = 0x48_44_45_54; // HDET
 
-  /** Raised whenever the content changes, and whenever the same steps teach something else. */
+  /** Increment when the content changes, or when the same steps would train a different model. */
   private static final int VERSION = 1;
 
   private static final int HEADER_BYTES = 2 * Integer.BYTES;
@@ -43,7 +43,7 @@ final class StateFormat {
   }
 
   /**
-   * @throws IllegalArgumentException if the state is damaged or of another version
+   * @throws IllegalArgumentException if the state is corrupt or has another version
    */
   static void decode(byte[] state, Consumer<State> content) {
     int end = state.length - CHECKSUM_BYTES;
@@ -71,7 +71,7 @@ final class StateFormat {
     return Hashing.crc32c().hashBytes(state, 0, end).asInt();
   }
 
-  /** A decision whose time hasn't come. */
+  /** Writes or reads a pending decision. */
   static Decision transfer(Decision decision, State state) {
     record Fields(byte kind, double limit, long until) {}
     long at = state.of(decision.unixSeconds());

@@ -18,15 +18,17 @@ final class WaitingOperations {
 
   private static final int HOUR_SECONDS = 3_600;
 
-  /** Operations that are counted at most. */
+  /** The maximum number of waiting operations that are counted. */
   private static final int MOST = 1_000;
 
-  /** By how many times one must be busier, so that they don't take turns. */
+  /** How many times busier a replacement must be, to prevent flapping. */
   private static final double BUSIER = 2;
 
   private final Map<Operation, Long> calls = new HashMap<>();
 
-  /** Displaced this hour: they don't come back before others have come. */
+  /**
+   * Operations evicted this hour. They may not return yet, so that waiting ones get their slots.
+   */
   private final Set<Operation> displaced = new TreeSet<>();
 
   private long hour;
@@ -42,8 +44,7 @@ final class WaitingOperations {
   }
 
   /**
-   * Returns the operations that are to give way, at most as many as wait; each hour there may be
-   * some.
+   * Returns the operations to evict, at most one per waiting operation. Evicts only once per hour.
    */
   List<Operation> displaced(long unixSeconds, Collection<OperationModel> learned) {
     if (unixSeconds / HOUR_SECONDS == hour) {

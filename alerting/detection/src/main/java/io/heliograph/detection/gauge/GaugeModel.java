@@ -4,11 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The usual range of a series of values, such as a queue's length: the median of the last hours,
- * shifted by the pattern of the day and the week, and as wide to both sides as values deviated in
- * the last week. All of these are quantiles, so that a few odd values change nothing. A fault of
- * some hours does not hide the next one, and a change that lasts longer is taken as usual. Learning
- * is deterministic.
+ * Learns the baseline range of a series, such as a queue length. The centre is the median of the
+ * last hours, adjusted by the daily and weekly pattern. The width comes from the deviations of the
+ * last week. Both use quantiles, so a few outliers have no effect. A fault of several hours does
+ * not hide the next one, and a longer change becomes the new baseline. Training is deterministic.
  *
  * <p>Confined to one thread.
  */
@@ -18,18 +17,18 @@ public final class GaugeModel {
   private static final Duration DAY = Duration.ofDays(1);
   private static final Duration ERRORS = Duration.ofDays(7);
 
-  /** Fewer values than these say nothing. */
+  /** The minimum number of values for a baseline. */
   private static final int FEWEST = 12;
 
-  /** The width covers the deviations of 99 of 100 values, and some room. */
+  /** The width covers 99% of the deviations, plus a margin. */
   private static final double QUANTILE = 0.99;
 
   private static final double ROOM = 1.5;
 
-  /** A value that hardly ever changes may still change by this part of itself. */
+  /** The minimum width as a fraction of the value, for nearly constant series. */
   private static final double LEAST_PART = 0.02;
 
-  /** A deviation for a longer part of the day is no fault. */
+  /** A deviation that lasts longer than this fraction of a day is not treated as a fault. */
   private static final double FAULT_PART = 0.1;
 
   private final LatestValues level;
@@ -41,7 +40,7 @@ public final class GaugeModel {
   private boolean isEverNegative;
 
   /**
-   * @param stepSeconds from one value that is learned to the next
+   * @param stepSeconds the interval between training values
    */
   public GaugeModel(int stepSeconds) {
     if (stepSeconds <= 0) {
@@ -57,7 +56,7 @@ public final class GaugeModel {
     return (int) Math.max(least, time.toSeconds() / stepSeconds);
   }
 
-  /** The usual range at a time; empty until enough has been learned. */
+  /** The baseline range at a time; empty until there are enough values. */
   public Optional<UsualRange> usual(long unixSeconds) {
     if (count < FEWEST) {
       return Optional.empty();
@@ -78,8 +77,8 @@ public final class GaugeModel {
   }
 
   /**
-   * How far off a value can count as at most. While few are known each of them decides, so that
-   * those outside of the range must not make it wider.
+   * The cap on a value's deviation in training. With few values, each has a large effect, so
+   * outliers must not widen the range.
    */
   private double mostBelieved(double expected) {
     if (count < FEWEST) {
@@ -89,10 +88,7 @@ public final class GaugeModel {
     return Math.max(known, day.spread(FAULT_PART));
   }
 
-  /**
-   * Takes the next value. One that is no number, or that a {@code float} has no room for, teaches
-   * nothing.
-   */
+  /** Trains on the next value. Ignores NaN and values outside the finite {@code float} range. */
   public void learn(long unixSeconds, double value) {
     if (!Float.isFinite((float) value)) {
       return;

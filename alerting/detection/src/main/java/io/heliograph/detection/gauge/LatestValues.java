@@ -2,7 +2,7 @@ package io.heliograph.detection.gauge;
 
 import java.util.Arrays;
 
-/** The latest values that were added, in order, so that each quantile of them is at hand. */
+/** A sliding window of values, kept sorted for fast quantile lookups. */
 final class LatestValues {
 
   private final float[] latest;
@@ -11,7 +11,7 @@ final class LatestValues {
   private int oldest;
 
   /**
-   * @param most how many are kept
+   * @param most the window size
    */
   LatestValues(int most) {
     latest = new float[most];
@@ -34,15 +34,15 @@ final class LatestValues {
     oldest = (oldest + 1) % latest.length;
   }
 
-  /** Whether there are half as many as are kept at most. */
+  /** Whether the window is at least half full. */
   boolean isHalfFull() {
     return count >= latest.length / 2;
   }
 
   /**
-   * How far the values lie apart without the greatest and the least ones; 0 if none are left.
+   * The range of the values after trimming both ends; 0 if none are left.
    *
-   * @param part of the most that are kept, left out at each end
+   * @param part the fraction of the window size to trim at each end
    */
   double spread(double part) {
     int leftOut = (int) (part * latest.length);
@@ -50,7 +50,7 @@ final class LatestValues {
   }
 
   /**
-   * The value that a part of all are below; 0 if there is none.
+   * Returns a quantile; 0 if the window is empty.
    *
    * @param part from 0 to 1
    */

@@ -1,14 +1,14 @@
 package io.heliograph.detection.gauge;
 
 /**
- * The range of usual values at a time.
+ * The baseline range of a series at one time.
  *
- * @param low as far as values can be that low
+ * @param low the lower bound; at least 0 if the series has never been negative
  * @param expected the most likely value
  */
 public record UsualRange(double low, double expected, double high) {
 
-  /** How far off a value is: more than 1 is unusual. NaN if it is no number. */
+  /** The anomaly score of a value: above 1 is anomalous. Returns NaN for NaN. */
   public double score(double value) {
     return value == expected ? 0 : Math.abs(value - expected) / (high - expected);
   }

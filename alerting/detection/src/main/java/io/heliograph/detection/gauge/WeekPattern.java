@@ -1,27 +1,27 @@
 package io.heliograph.detection.gauge;
 
 /**
- * How much higher or lower than on the whole day the values of each half hour usually are, on
- * weekdays and at weekends. Days are in UTC.
+ * The typical offset of each half hour from the daily median, for weekdays and for weekends. Days
+ * are in UTC.
  */
 final class WeekPattern {
 
   private static final int DAY_SECONDS = 86_400;
 
-  /** Slots of a day. */
+  /** Slots per day. */
   private static final int SLOTS = 48;
 
   private static final int SLOT_SECONDS = DAY_SECONDS / SLOTS;
 
-  /** Part of the way to a new day's values. */
+  /** The learning rate per day. */
   private static final double GAIN = 0.15;
 
-  /** Of weekdays, then of weekends. */
+  /** Weekday slots, then weekend slots. */
   private final float[] offsets = new float[2 * SLOTS];
 
   private final int[] counts = new int[2 * SLOTS];
 
-  /** Values that a slot has a day. */
+  /** Values per slot per day. */
   private final double slotValues;
 
   WeekPattern(int stepSeconds) {
@@ -33,7 +33,7 @@ final class WeekPattern {
     return (Math.floorDiv(unixSeconds, DAY_SECONDS) + 3) % 7 >= 5 ? SLOTS : 0;
   }
 
-  /** Between the middles of two slots it changes evenly. */
+  /** Interpolates linearly between the midpoints of two slots. */
   double offset(long unixSeconds) {
     int first = firstSlot(unixSeconds);
     int shifted = Math.floorMod(unixSeconds - SLOT_SECONDS / 2, DAY_SECONDS);
@@ -48,8 +48,8 @@ final class WeekPattern {
   }
 
   /**
-   * @param offset of a value from the middle of its day
-   * @param most that this may change the slot's own by
+   * @param offset of a value from the daily median
+   * @param most the cap on the difference from the slot's current offset
    */
   void learn(long unixSeconds, double offset, double most) {
     int slot = firstSlot(unixSeconds) + Math.floorMod(unixSeconds, DAY_SECONDS) / SLOT_SECONDS;

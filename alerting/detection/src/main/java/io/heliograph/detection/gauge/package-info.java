@@ -1,5 +1,5 @@
 /**
- * Learns what is usual for one series of values, whatever they measure.
+ * Learns the baseline of an arbitrary series of values.
  *
  * <p>Starting point: {@link io.heliograph.detection.gauge.GaugeModel}. It has no threads.
  */

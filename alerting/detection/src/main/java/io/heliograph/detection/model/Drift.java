@@ -3,8 +3,8 @@ package io.heliograph.detection.model;
 import java.util.stream.Stream;
 
 /**
- * How much more a sum usually deviates than chance explains, as a variance relative to the square
- * of the expected value. Traffic that rises would make everything significant without it.
+ * The overdispersion of a sum: its variance beyond sampling noise, relative to the square of the
+ * expected value. Without it, every deviation would be significant at high traffic.
  */
 final class Drift {
 
@@ -16,7 +16,7 @@ final class Drift {
     this.initial = initial;
   }
 
-  /** One for each of some sums. */
+  /** Creates one instance per sum. */
   static Drift[] of(int sums, double initial) {
     return Stream.generate(() -> new Drift(initial)).limit(sums).toArray(Drift[]::new);
   }
@@ -26,8 +26,8 @@ final class Drift {
   }
 
   /**
-   * @param excess square of a deviation without the part that chance explains
-   * @param weight square of the expected value
+   * @param excess the squared deviation minus the sampling variance
+   * @param weight the square of the expected value
    */
   void learn(double excess, double weight) {
     this.excess = Decay.DAY * this.excess + excess;

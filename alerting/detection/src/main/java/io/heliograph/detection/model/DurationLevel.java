@@ -3,30 +3,30 @@ package io.heliograph.detection.model;
 import java.util.Arrays;
 
 /**
- * A level that follows the mean logarithm of an operation's durations, and how far the newest means
- * are above it, given how many calls they are of and how much they usually drift.
+ * Tracks the level of an operation's mean log duration, and scores how far the latest means are
+ * above it, given their number of calls and their normal drift.
  */
 final class DurationLevel {
 
-  /** Calls that a sum must count for. */
+  /** The minimum effective number of calls in a sum. */
   private static final double FEWEST = 8;
 
-  /** Of the logarithm: a smaller rise, 10 %, tells nobody. */
+  /** In log units. A rise of less than about 10% is not reported. */
   private static final double SMALLEST_RISE = 0.10;
 
-  /** A rise that is also less than this tells nobody unless the calls take twice as long. */
+  /** A rise of fewer milliseconds is not reported unless the duration doubles. */
   private static final double SMALLEST_MILLIS = 0.5;
 
   private static final double TWICE = StrictMath.log(2);
 
-  /** Of a mean: calls that always take the same time are allowed one percent. */
+  /** The minimum variance of a mean: calls with a constant duration may vary by one percent. */
   private static final double LEAST_VARIANCE = 1e-4;
 
   private final double gain;
 
   /**
-   * By scale: sum of the offsets, no more than a step may add, weighted by calls; all of the
-   * offsets; the weights, and their squares.
+   * By time scale, in order: the call-weighted sum of the offsets, capped per step; the same sum
+   * uncapped; the sum of the weights; the sum of their squares.
    */
   private final double[] offsets;
 
@@ -39,8 +39,8 @@ final class DurationLevel {
   private double level;
 
   /**
-   * @param keep how slowly it follows
-   * @param scales of the sums that are looked at, the shortest first
+   * @param keep the level's decay factor per step
+   * @param scales the number of time scales to use, starting with the shortest
    */
   DurationLevel(double keep, int scales) {
     gain = 1 - keep;
@@ -55,12 +55,12 @@ final class DurationLevel {
     return level;
   }
 
-  /** Standard deviation of a mean, beyond chance. */
+  /** The standard deviation of a mean beyond sampling noise. */
   double drift() {
     return Math.sqrt(drift[0].variance());
   }
 
-  /** The smallest rise that would now be as unusual as this. */
+  /** The smallest rise that would currently score {@code unusual} standard deviations. */
   double smallestRise(double unusual, double variance) {
     double smallest = Double.POSITIVE_INFINITY;
     for (int i = 0; i < offsets.length; i++) {
@@ -75,7 +75,7 @@ final class DurationLevel {
     calm();
   }
 
-  /** Forgets what is over: the longer sums would tell of it for hours. */
+  /** Resets the sums after an anomaly, which would otherwise affect the longer ones for hours. */
   void calm() {
     Arrays.fill(offsets, 0);
     Arrays.fill(all, 0);
@@ -93,11 +93,11 @@ final class DurationLevel {
   }
 
   /**
-   * Returns how unusual the newest means are, in standard deviations; 0 if they aren't higher.
+   * Returns how far the latest means are above the level, in standard deviations; 0 if they aren't.
    *
-   * @param calls that were seen: a sampled call counts once
-   * @param value mean logarithm of the step's durations less the usual value at this time
-   * @param tolerated rise that is ignored
+   * @param calls the observed calls; a sampled call counts once
+   * @param value the step's mean log duration minus the seasonal offset
+   * @param tolerated the rise that is ignored
    * @param variance of the logarithm of a single duration
    */
   double step(

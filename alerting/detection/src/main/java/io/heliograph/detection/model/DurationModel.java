@@ -6,51 +6,51 @@ final class DurationModel {
   private final DurationLevel hours = new DurationLevel(Decay.HOURS, Decay.SCALES);
   private final DurationLevel minutes = new DurationLevel(Decay.SHORT, 1);
 
-  /** Of the logarithm of a single duration, learned from how much the means of steps differ. */
+  /** The variance of a single log duration, estimated from the differences between step means. */
   private double variance = 0.5;
 
-  /** Of the last step with calls; 0 calls if there was none. */
+  /** The mean and the calls of the last step with calls; 0 calls if there was none. */
   private double lastMean;
 
   private double lastCalls;
 
   private double deviations;
 
-  /** How unusual the durations are, in standard deviations; 0 if they aren't longer. */
+  /** The anomaly score in standard deviations; 0 unless durations are above the baseline. */
   double deviations() {
     return deviations;
   }
 
-  /** Mean logarithm of the duration, without what is usual at this time of the day. */
+  /** The mean log duration, without the seasonal offset. */
   double level() {
     return hours.level();
   }
 
-  /** Standard deviation of the mean logarithm of so many calls. */
+  /** The standard deviation of the mean log duration of the given number of calls. */
   double spread(double calls) {
     double drift = hours.drift();
     return Math.sqrt(variance / Math.max(1, calls) + drift * drift);
   }
 
-  /** Logarithm of the smallest slowdown that would now be as unusual as this. */
+  /** The log of the smallest slowdown that would score {@code unusual} standard deviations now. */
   double smallestRise(double unusual) {
     return hours.smallestRise(unusual, variance);
   }
 
-  /** Takes another level as usual. */
+  /** Resets the baseline to the given level. */
   void restart(double logMillis) {
     hours.restart(logMillis);
     minutes.restart(logMillis);
   }
 
-  /** Forgets what is over. */
+  /** Resets the sums after an anomaly has ended. */
   void calm() {
     hours.calm();
     minutes.calm();
   }
 
   /**
-   * @param calls that were seen: a sampled call counts once
+   * @param calls the observed calls; a sampled call counts once
    * @param mean of the logarithms of their durations in milliseconds
    */
   void step(Season season, double calls, double mean, double stepDeviations) {

@@ -3,21 +3,21 @@ package io.heliograph.detection.model;
 import io.heliograph.detection.Step;
 
 /**
- * The time since a signal began to be off, and what was counted in it. It begins where a cumulative
- * sum of deviations was last zero, which is the likeliest time of a change.
+ * The period since a signal began to deviate, with its counts. It begins where the cumulative sum
+ * (CUSUM) of deviations was last zero, which is the most likely change point.
  */
 final class Episode {
 
-  /** Taken off a step's deviations, so that usual ones don't add up. */
+  /** Subtracted from each step's deviation, so that normal variation doesn't accumulate. */
   private static final double SLACK = 0.75;
 
-  /** Most that a step counts for, either way. */
+  /** The cap on one step's deviation, in both directions. */
   private static final double STEP = 3;
 
-  /** Most of the sum, so that an episode ends soon after it is over. */
+  /** The cap on the sum, so that an episode ends soon after the signal recovers. */
   private static final double MOST = 12;
 
-  /** The sum that must have been reached for an end to mean something. */
+  /** The sum at which an episode is significant, so that its end is reported. */
   private static final double SURE = 8;
 
   private double sum;
@@ -29,11 +29,11 @@ final class Episode {
   private double usual;
 
   /**
-   * Returns whether something that was off for sure is over.
+   * Adds a step, and returns whether a significant episode has just ended.
    *
-   * @param deviations of this step alone, positive if it is off
-   * @param stepSeen the observed calls, failures or logarithms of durations
-   * @param stepUsual their usual value
+   * @param deviations of this step alone, positive in the anomalous direction
+   * @param stepSeen the observed calls, errors or sum of log durations
+   * @param stepUsual the baseline of that value
    */
   boolean step(
       long unixSeconds, double deviations, long stepCalls, double stepSeen, double stepUsual) {

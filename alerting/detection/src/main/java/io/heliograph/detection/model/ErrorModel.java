@@ -1,46 +1,46 @@
 package io.heliograph.detection.model;
 
-/** Whether more of an operation's calls fail than usual, given how many there are. */
+/** Scores an operation's errors against its baseline error ratio, given the number of calls. */
 final class ErrorModel {
 
-  /** Failed calls that there must be at least. */
+  /** The minimum number of failed calls for an anomaly. */
   private static final double FEWEST = 4;
 
-  /** The usual failures. It begins with one failure in 200 calls. */
+  /** The baseline counts. The prior is one error in 200 calls. */
   private double usualErrors;
 
   private double usualCalls;
 
-  /** By scale: failures, no more than a step may add; all failures; calls; expected failures. */
+  /** By time scale, in order: errors capped per step; all errors; calls; expected errors. */
   private final double[] sum = new double[Decay.SCALES];
 
   private final double[] all = new double[Decay.SCALES];
   private final double[] calls = new double[Decay.SCALES];
   private final double[] expected = new double[Decay.SCALES];
 
-  /** By scale: the variance that chance explains. */
+  /** By time scale: the sampling variance. */
   private final double[] chance = new double[Decay.SCALES];
 
   private final Drift[] drift = Drift.of(Decay.SCALES, 0.1);
 
   private double deviations;
 
-  /** How unusual the failures are, in standard deviations; 0 if there are no more than usual. */
+  /** The anomaly score in standard deviations; 0 unless errors are above the baseline. */
   double deviations() {
     return deviations;
   }
 
-  /** The share of calls that usually fail. */
+  /** The baseline error ratio. */
   double usualShare() {
     return (usualErrors + 1) / (usualCalls + 200);
   }
 
-  /** Standard deviation of the failures, beyond chance, as a share of the usual number. */
+  /** The standard deviation of the errors beyond sampling noise, relative to the baseline. */
   double drift() {
     return Math.sqrt(drift[0].variance());
   }
 
-  /** The smallest share of failures that would now be as unusual as this. */
+  /** The smallest error ratio that would currently score {@code unusual} standard deviations. */
   double smallestShare(double unusual) {
     double share = usualShare();
     double smallest = 1;
@@ -55,13 +55,13 @@ final class ErrorModel {
     return Math.min(1, Math.max(smallest, 1.5 * share + 0.002));
   }
 
-  /** Takes another share of failures as usual. */
+  /** Resets the baseline to the given error ratio. */
   void restart(double share) {
     usualErrors = share * (usualCalls + 200);
     calm();
   }
 
-  /** Forgets failures that are over: the longer sums would tell of them for hours. */
+  /** Resets the sums after an anomaly, which would otherwise affect the longer ones for hours. */
   void calm() {
     for (int i = 0; i < Decay.SCALES; i++) {
       sum[i] = expected[i];
@@ -70,7 +70,7 @@ final class ErrorModel {
   }
 
   /**
-   * @param weight calls that each span stands for
+   * @param weight the number of calls that each span represents
    */
   void step(double stepCalls, double errors, double weight, double stepDeviations) {
     double share = usualShare();
@@ -99,7 +99,7 @@ final class ErrorModel {
     usualCalls = Decay.DAY * usualCalls + stepCalls;
   }
 
-  /** The failures of a step that make the shortest sum so much more unusual than it was. */
+  /** The errors in a step that raise the shortest sum's score by {@code stepDeviations}. */
   private double mostOfStep(double expectedNow, double chanceNow, double stepDeviations) {
     double keep = Decay.ofScale(0);
     double usual = keep * expected[0] + expectedNow;
@@ -111,15 +111,15 @@ final class ErrorModel {
   }
 
   /**
-   * The inverse of {@link #likelihood}. It begins with an approximation that knows of the skew that
-   * few failures have, and a step of Newton's method does the rest.
+   * The inverse of {@link #likelihood}: an approximation that accounts for the skew of small
+   * counts, refined by one step of Newton's method.
    */
   private static double sumOf(double likelihood, double usual) {
     double seen = usual + Math.sqrt(2 * likelihood * usual) + likelihood / 3;
     return seen - (likelihood(seen, usual) - likelihood) / StrictMath.log(seen / usual);
   }
 
-  /** How unlikely so many more than usual are: the logarithm of a Poisson variable's ratio. */
+  /** The Poisson log-likelihood ratio of an observed count against the baseline. */
   private static double likelihood(double seen, double usual) {
     return seen * StrictMath.log(seen / usual) - seen + usual;
   }
@@ -131,8 +131,8 @@ final class ErrorModel {
   }
 
   /**
-   * How far a sum is above what is expected, in standard deviations: by the likelihood of a Poisson
-   * variable with as much variance as the sum has.
+   * How far a sum is above its expected value, in standard deviations. Uses the likelihood of a
+   * Poisson variable scaled to the sum's variance.
    */
   private double above(int i) {
     double scale = expected[i] / chance[i];

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The band of a chart: the usual values of an operation, or for a service as a whole. It is learned
- * again from the steps until then, so give it a week or more before the chart begins.
+ * Computes a chart's baseline band for an operation or a whole service. It trains a new model, so
+ * pass it at least a week of steps before the chart begins.
  *
  * <p>Confined to one thread.
  */
@@ -23,7 +23,7 @@ public final class Expectation {
   private final OperationModel model = new OperationModel(Operation.NONE, 0);
   private final List<ExpectedStep> steps = new ArrayList<>();
 
-  /** Of the chart's step at hand; 0 before the first. */
+  /** The start of the current chart step; 0 before the first. */
   private long start;
 
   private long seconds;
@@ -50,8 +50,8 @@ public final class Expectation {
   }
 
   /**
-   * Takes what was counted in ten seconds, of one operation or of all of a service. Steps come in
-   * the order of time; one in which others were called, but not this, has zeros.
+   * Adds the counts of one ten-second step, for one operation or a whole service. Steps must be in
+   * time order. Pass zeros for a step in which only other operations had calls.
    */
   public void step(long unixSeconds, long spans, long errors, double sumLogMillis) {
     model.count(new Step.Counts(model.operation(), spans, errors, sumLogMillis));
@@ -77,7 +77,7 @@ public final class Expectation {
     }
   }
 
-  /** The chart's steps until now; those in which nothing was received are left out. */
+  /** The chart's steps so far, omitting steps in which nothing was received. */
   public List<ExpectedStep> steps() {
     finish();
     return List.copyOf(steps);

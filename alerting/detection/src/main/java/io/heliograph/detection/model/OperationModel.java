@@ -5,22 +5,22 @@ import io.heliograph.detection.Operation;
 import io.heliograph.detection.Signal;
 import io.heliograph.detection.Step;
 
-/** The usual behaviour of one operation, and how unusual its newest steps are. */
+/** The baseline of one operation, and the anomaly scores of its latest steps. */
 public final class OperationModel {
 
-  /** Standard deviations that 95 of 100 values lie within. */
+  /** The half-width of the 95% range, in standard deviations. */
   private static final double BAND = 2;
 
-  /** Of a step, so that one doesn't decide about a day. */
+  /** The cap on one step's loss, so that one step cannot dominate a day's mean. */
   private static final double MOST_LOSS = 50;
 
-  /** Deviations from which on a step isn't what is usual at its time of the day. */
+  /** The score at which a step is treated as a fault when training the seasonal pattern. */
   private static final double FAULTY = 4;
 
-  /** Share of further failures that a start explains. */
+  /** The increase in the error ratio that a new version's startup can explain. */
   private static final double START_ERRORS = 0.03;
 
-  /** Logarithm of how many times longer calls take because of a start: twice. */
+  /** The log of the slowdown that a new version's startup can explain: a factor of two. */
   private static final double START_SLOWDOWN = StrictMath.log(2);
 
   private Operation operation;
@@ -37,7 +37,7 @@ public final class OperationModel {
   private long firstUnixSeconds;
   private long lastCallUnixSeconds;
 
-  /** Counted for the step at hand. */
+  /** The counts of the current step. */
   private long calls;
 
   private long failed;
@@ -94,19 +94,19 @@ public final class OperationModel {
     leaveOut();
   }
 
-  /** Calls that were counted for the step at hand. */
+  /** The calls counted for the current step. */
   public long countedCalls() {
     return calls;
   }
 
-  /** Forgets what was counted for the step at hand. */
+  /** Discards the counts of the current step. */
   public void leaveOut() {
     calls = 0;
     failed = 0;
     sumLogMillis = 0;
   }
 
-  /** Finds out since when something is off, by what was usual before this step. */
+  /** Updates the episodes and the loss, using the baseline from before this step. */
   private void follow(long unixSeconds) {
     double each = weight.weight();
     usualCalls = traffic.usualCalls();
@@ -130,22 +130,22 @@ public final class OperationModel {
     loss = Math.min(MOST_LOSS, (square(less) + square(more) + square(off)) / 2);
   }
 
-  /** How unlikely the last step was: the negative logarithm, but for a constant. */
+  /** The last step's negative log-likelihood, up to a constant. */
   public double loss() {
     return loss;
   }
 
-  /** The smallest share of failures that is found with so many deviations. */
+  /** The minimum detectable error ratio at a threshold of {@code findable} deviations. */
   public double smallestErrorShare(double findable) {
     return errors.smallestShare(findable);
   }
 
-  /** How many times longer calls must take to be found with so many deviations. */
+  /** The minimum detectable slowdown factor at a threshold of {@code findable} deviations. */
   public double smallestSlowdown(double findable) {
     return StrictMath.exp(duration.smallestRise(findable));
   }
 
-  /** Of the last step: calls, failures and sum of logarithms that were usual for it. */
+  /** The last step's baseline calls. The next two methods give its errors and log durations. */
   public double usualCalls() {
     return usualCalls;
   }
@@ -162,7 +162,7 @@ public final class OperationModel {
     return value * value;
   }
 
-  /** How unusual the newest steps are, in standard deviations. */
+  /** The anomaly score of the latest steps, in standard deviations. */
   public double deviations(Signal signal) {
     return switch (signal) {
       case TRAFFIC -> traffic.deviations();
@@ -172,8 +172,8 @@ public final class OperationModel {
   }
 
   /**
-   * Whether it is more than what a new version does while it starts: some failures, calls that take
-   * a little longer, and fewer of them.
+   * Whether an anomaly exceeds the normal effects of starting a new version: some errors, slightly
+   * slower calls, and less traffic.
    */
   public boolean isMoreThanAStart(Signal signal) {
     Episode episode = episode(signal);
@@ -185,7 +185,7 @@ public final class OperationModel {
     };
   }
 
-  /** Takes what has gone on for some time as usual from now on. */
+  /** Accepts the values of the ongoing episodes as the new baseline. */
   public void takeAsUsual() {
     if (fewer.steps() > 0) {
       traffic.restart(fewer.seen() / Math.max(1e-3, fewer.usual()));
@@ -201,7 +201,7 @@ public final class OperationModel {
   /**
    * The finding for a signal, without the service's version.
    *
-   * @param findable deviations that are found here
+   * @param findable the alert threshold, in standard deviations
    */
   public Finding finding(Signal signal, double findable) {
     Episode episode = episode(signal);
@@ -233,7 +233,7 @@ public final class OperationModel {
     };
   }
 
-  /** Seen, low and high of the usual range, and the smallest that is found; calls a second. */
+  /** The observed value, baseline low, baseline high and detection limit, in calls per second. */
   private double[] trafficValues(double findable) {
     double seconds = Math.max(1, fewer.steps()) * (double) Step.SECONDS;
     double usual = fewer.steps() > 0 ? fewer.usual() : traffic.usualCalls();
@@ -267,13 +267,13 @@ public final class OperationModel {
     };
   }
 
-  /** Around so many calls. */
+  /** The baseline range around an expected number of calls. */
   Band usualTraffic(double usual) {
     double half = BAND * Math.sqrt(weight.weight() * usual + square(traffic.drift() * usual));
     return new Band(Math.max(0, usual - half), usual + half);
   }
 
-  /** Around so many failures of so many calls, as shares. */
+  /** The baseline range of the error ratio, for {@code usual} errors in {@code count} calls. */
   Band usualErrors(double usual, double count) {
     double share = usual / count;
     double half =
@@ -281,13 +281,13 @@ public final class OperationModel {
     return new Band(Math.max(0, share - half), Math.min(1, share + half));
   }
 
-  /** Around such a sum of logarithms of so many calls, in seconds. */
+  /** The baseline range in seconds, for an expected sum of {@code count} log durations. */
   Band usualDuration(double usual, double count) {
     double half = BAND * duration.spread(count / weight.weight());
     return new Band(seconds(usual / count - half), seconds(usual / count + half));
   }
 
-  /** The range that 95 of 100 values lie within. */
+  /** The range that contains 95% of the values. */
   record Band(double low, double high) {}
 
   static double seconds(double logMillis) {

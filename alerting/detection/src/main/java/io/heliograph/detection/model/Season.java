@@ -5,32 +5,32 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Usual traffic and duration of an operation in each five minutes of a day, of weekdays and of
- * weekends. Days are in UTC.
+ * An operation's seasonal baseline: traffic and duration in each five-minute slot of the day, for
+ * weekdays and for weekends. Days are in UTC.
  */
 final class Season {
 
   private static final int DAY_SECONDS = 86_400;
 
-  /** Slots of a day. */
+  /** Slots per day. */
   private static final int SLOTS = 288;
 
   private static final int SLOT_SECONDS = DAY_SECONDS / SLOTS;
   private static final int SLOT_STEPS = SLOT_SECONDS / Step.SECONDS;
 
-  /** Of a slot's steps, from which on it looks like a fault. */
+  /** A slot counts as faulty if more than this fraction of its steps are. */
   private static final double FAULTY_PART = 0.25;
 
-  /** Of weekdays, then of weekends: calls a step. */
+  /** Calls per step. This and the next three fields hold weekday slots, then weekend slots. */
   private final float[] calls = new float[2 * SLOTS];
 
-  /** The same: how much the mean logarithm of the duration is above its level. */
+  /** The offset of the mean log duration from its level. */
   private final float[] duration = new float[2 * SLOTS];
 
-  /** The same: how often the slot was learned, at most 100 times. */
+  /** How often the slot was trained, capped at 100. */
   private final byte[] seen = new byte[2 * SLOTS];
 
-  /** The same: whether most of it looked like a fault when it was last there. */
+  /** Whether the slot was faulty at its last occurrence. */
   private final BitSet faulty = new BitSet(2 * SLOTS);
 
   private int slot = -1;
@@ -39,7 +39,7 @@ final class Season {
   private double slotCalls;
   private double slotLogs;
 
-  /** Of the present step, set by {@link #move}. */
+  /** Values for the current step, set by {@link #move}. */
   private boolean isKnown;
 
   private double usualCalls;
@@ -48,10 +48,10 @@ final class Season {
   private double highestDuration;
 
   /**
-   * Goes to a step, and learns the slot that ended before it.
+   * Advances to a step, and trains the slot that ended before it.
    *
-   * @param level of the mean logarithm of the duration
-   * @param weight how many calls each span stands for
+   * @param level the level of the mean log duration
+   * @param weight the number of calls that each span represents
    */
   void move(long unixSeconds, double level, double weight) {
     int ofDay = (int) (unixSeconds % DAY_SECONDS);
@@ -78,35 +78,37 @@ final class Season {
     return (unixSeconds / DAY_SECONDS + 3) % 7 >= 5;
   }
 
-  /** Whether this time of the day was there before. */
+  /** Whether this time of day has a baseline. */
   boolean isKnown() {
     return isKnown;
   }
 
-  /** Calls a step. */
+  /** The baseline calls per step. */
   double usualCalls() {
     return usualCalls;
   }
 
-  /** The same, of this slot and its neighbours: what happens daily may happen a little earlier. */
+  /** The lowest baseline of this slot and its neighbours, because daily events can shift. */
   double lowestCalls() {
     return lowestCalls;
   }
 
-  /** How much the mean logarithm of the duration is above its level. */
+  /** The offset of the mean log duration from its level. */
   double usualDuration() {
     return isKnown ? usualDuration : 0;
   }
 
-  /** How much higher than usual it may be: a nightly job may come a little earlier or later. */
+  /**
+   * The tolerated rise above the baseline, because a nightly job may run a little early or late.
+   */
   double toleratedDuration() {
     return isKnown ? Math.max(0, highestDuration - usualDuration - 0.05) : 0;
   }
 
   /**
-   * Counts the present step.
+   * Counts the current step.
    *
-   * @param isFaulty whether it looks like a fault, which is usual only if it comes again
+   * @param isFaulty whether it looks like a fault, which enters the baseline only if it recurs
    */
   void count(long stepCalls, double sumLogMillis, boolean isFaulty) {
     slotSteps++;
@@ -126,8 +128,8 @@ final class Season {
   }
 
   /**
-   * How much of the slot is believed. A nightly job looks like a fault, but comes again: then all
-   * of it is. A single occurrence is nothing to learn from.
+   * The slot's learning rate. A fault that recurs, such as a nightly job, is learned in full. A
+   * single occurrence is ignored.
    */
   private double gain() {
     boolean wasFaulty = faulty.get(slot);
@@ -145,7 +147,7 @@ final class Season {
     calls[slot] += (float) (gain * (believed - calls[slot]));
     if (slotCalls > 0) {
       double above = Math.clamp(slotLogs / slotCalls - level, -1, 1);
-      // A sample's mean is off by what would stand out once all calls are counted.
+      // Trust sampled data less: the error of its mean would look anomalous once sampling ends.
       double trust = slotCalls / (slotCalls + 30 * weight * weight);
       duration[slot] += (float) (gain * trust * (above - duration[slot]));
     }

@@ -3,23 +3,24 @@ package io.heliograph.detection.model;
 import com.google.common.math.LongMath;
 
 /**
- * How many calls each span stands for. Of a sample of one in twenty every count is a multiple of
- * twenty, and varies as much more. Taken for the variance of calls, that would hide faults in a
- * sample and raise false alerts once it ends.
+ * Estimates how many calls each span represents. With 1-in-20 sampling, every count is a multiple
+ * of 20 and has 20 times the variance. Mistaking that for the variance of the calls would hide
+ * faults during sampling and raise false alerts after it ends.
  */
 final class SpanWeight {
 
-  /** Steps with calls whose counts must have a common divisor. */
+  /** The number of non-empty steps whose counts must have a common divisor. */
   private static final int BLOCK_STEPS = 16;
 
   /**
-   * Part of a sample's variance that the counts must have; counts that never vary are not sampled.
+   * The fraction of the expected sampling variance that counts must show. Constant counts are not
+   * sampled.
    */
   private static final double VARIES = 0.25;
 
   private long weight = 1;
 
-  /** Of the block at hand. */
+  /** The state of the current block. */
   private long divisor;
 
   private int steps;
@@ -30,7 +31,7 @@ final class SpanWeight {
     return (double) weight;
   }
 
-  /** A count that doesn't fit ends the sample at once; a new sample is believed after a block. */
+  /** A count that is not a multiple lowers the weight immediately; raising it takes a block. */
   void step(long calls) {
     if (calls == 0) {
       return;

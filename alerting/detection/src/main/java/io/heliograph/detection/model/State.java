@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A detector's state while it is written or read. A class lists its fields once for both, each as
- * {@code field = state.of(field)}: that writes the value and returns it, or returns the one that is
- * read. Confined to one thread.
+ * Serializes or deserializes a detector's state. A class lists its fields once for both directions,
+ * each as {@code field = state.of(field)}. The call either writes the value and returns it, or
+ * returns the value that it reads. Confined to one thread.
  */
 public final class State {
 
@@ -73,7 +73,7 @@ public final class State {
     return of((byte) (value ? 1 : 0)) != 0;
   }
 
-  /** Names may be longer than {@code writeUTF} takes. */
+  /** Avoids {@code writeUTF}, because names may exceed its length limit. */
   public String of(String text) {
     byte[] own = text.getBytes(UTF_8);
     byte[] bytes = Arrays.copyOf(own, count(own.length, Integer.MAX_VALUE));
@@ -94,7 +94,7 @@ public final class State {
   }
 
   /**
-   * @throws IllegalArgumentException if more than {@code most} are read
+   * @throws IllegalArgumentException if the count is negative or exceeds {@code most}
    */
   public int count(int count, int most) {
     int found = of(count);
@@ -106,10 +106,10 @@ public final class State {
   }
 
   /**
-   * Writes items with their count and returns none, or returns the items that are read.
+   * Writes the items with their count and returns an empty list, or returns the items read.
    *
-   * @param blank makes an item whose fields are replaced by the values read
-   * @param item transfers the fields of one
+   * @param blank creates an item whose fields are replaced by the values read
+   * @param item transfers the fields of one item
    */
   public <T> List<T> all(Collection<T> items, int most, Supplier<T> blank, UnaryOperator<T> item) {
     int count = count(items.size(), most);

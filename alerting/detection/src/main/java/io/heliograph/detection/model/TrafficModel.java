@@ -1,18 +1,18 @@
 package io.heliograph.detection.model;
 
 /**
- * Whether an operation has fewer calls than usual: fewer than lately, and fewer than at this time
- * of the week. Calls are counted, so that the fewer there are, the less is made of them.
+ * Detects a drop in an operation's traffic below both its recent level and its seasonal baseline.
+ * Calls are modelled as counts, so a drop at low traffic is weaker evidence.
  */
 final class TrafficModel {
 
-  /** The remaining calls must be less than this share; a smaller loss is not reported. */
+  /** A drop is reported only if traffic falls below this fraction of the expected value. */
   private static final double LARGEST_REST = 0.6;
 
-  /** Deviations from which on a loss isn't learned as the new level. */
+  /** The score above which a drop is not accepted as the new level. */
   private static final double LOST = 4;
 
-  /** Calls of the last minutes and of the last day, and what was usual at those times. */
+  /** Observed and seasonal calls over the last minutes (fast) and the last day (slow). */
   private double fastCalls;
 
   private double fastUsual;
@@ -20,16 +20,16 @@ final class TrafficModel {
 
   private double slowUsual;
 
-  /** Calls of a step in the last minutes: the usual value until a day has passed. */
+  /** Calls per step over the last minutes. Serves as the baseline until a seasonal one exists. */
   private double recentCalls;
 
-  /** By scale: calls, no less than a step may take away; all calls; expected calls. */
+  /** By time scale, in order: calls with each step's drop capped; all calls; expected calls. */
   private final double[] sum = new double[Decay.SCALES];
 
   private final double[] all = new double[Decay.SCALES];
   private final double[] expected = new double[Decay.SCALES];
 
-  /** By scale: the variance that chance explains. */
+  /** By time scale: the sampling variance. */
   private final double[] chance = new double[Decay.SCALES];
 
   private final Drift[] drift = Drift.of(Decay.SCALES, 0.01);
@@ -37,25 +37,26 @@ final class TrafficModel {
   private double usualNow;
   private double deviations;
 
-  /** How unusual the loss is, in standard deviations; 0 if there is none. */
+  /** The anomaly score of the drop, in standard deviations; 0 if there is none. */
   double deviations() {
     return deviations;
   }
 
-  /** Calls that were usual in the newest step. */
+  /** The baseline calls of the latest step. */
   double usualCalls() {
     return usualNow;
   }
 
-  /** Standard deviation of a step's calls, beyond chance, as a share of the usual number. */
+  /** The standard deviation of a step's calls beyond sampling noise, relative to the baseline. */
   double drift() {
     return Math.sqrt(drift[0].variance());
   }
 
   /**
-   * The largest part of the usual calls that, if no more came, would now be as unusual as this.
+   * The largest fraction of baseline traffic that would currently score {@code unusual} standard
+   * deviations.
    *
-   * @return 0 if even their absence would not
+   * @return 0 if even a total loss of traffic would score less
    */
   double smallestLoss(double unusual) {
     double part = 0;
@@ -66,14 +67,14 @@ final class TrafficModel {
     return Math.min(part, LARGEST_REST);
   }
 
-  /** Takes another level as usual: this many times the present one. */
+  /** Scales the baseline by a factor. */
   void restart(double factor) {
     fastCalls *= factor;
     slowCalls *= factor;
     calm();
   }
 
-  /** Forgets a loss that is over: the longer sums would tell of it for hours. */
+  /** Resets the sums after a drop, which would otherwise affect the longer ones for hours. */
   void calm() {
     for (int i = 0; i < Decay.SCALES; i++) {
       sum[i] = expected[i];
@@ -82,7 +83,7 @@ final class TrafficModel {
   }
 
   /**
-   * @param weight calls that each span stands for
+   * @param weight the number of calls that each span represents
    */
   void step(Season season, double calls, double weight, double stepDeviations) {
     double usual = seasonCalls(season, calls);
@@ -133,7 +134,9 @@ final class TrafficModel {
     }
   }
 
-  /** Neither a loss nor a spike is a new level: the old one is kept, and replaced slowly. */
+  /**
+   * Updates the levels. Drops and spikes get a low weight, so they change the level only slowly.
+   */
   private void learn(double calls, double usual, double slowLevel, double spanWeight) {
     double known = usual * fastCalls / fastUsual;
     double weight = 1;
