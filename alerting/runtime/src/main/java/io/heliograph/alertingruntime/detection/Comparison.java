@@ -4,30 +4,31 @@ import io.heliograph.api.v1.ModelScore;
 import java.util.Locale;
 
 /**
- * Whether a candidate is worse than the present model. Labelled incidents are rare and independent,
- * so their number varies by its square root, whose own variance is a quarter.
+ * Tests whether a candidate is worse than the active model. Labelled incidents are rare and
+ * independent, so their counts are Poisson distributed, and the square root of a count has a
+ * variance of about one quarter.
  */
 record Comparison(ModelScore present, ModelScore candidate) {
 
-  /** Standard deviations that chance reaches in 5 of 100 comparisons of models that are alike. */
+  /** The z-score for a one-sided significance level of 5%. */
   private static final double CHANCE = 1.645;
 
-  /** The z-score for a power of 80 %: a worse model is noticed in 80 of 100 comparisons. */
+  /** The z-score for a power of 80%: a worse model is noticed in 80% of comparisons. */
   private static final double CERTAINTY = 0.842;
 
-  /** Twice as many false alerts, or half of the problems, are worth noticing. */
+  /** The effect size to detect: twice the false alerts, or half the true positives. */
   private static final double DIFFERENCE = 2;
 
-  /** Labelled incidents of each model that show such a difference: about 18. */
+  /** The labelled incidents per model that are needed to detect that effect: about 18. */
   private static final double LABELS_NEEDED =
       Math.pow((CHANCE + CERTAINTY) / (Math.sqrt(DIFFERENCE) - 1), 2) / 2;
 
-  /** Makes small numbers vary like larger ones. */
+  /** The constant of the Anscombe transform, which stabilizes the variance of small counts. */
   private static final double SMALL = 0.375;
 
   /**
-   * Weeks in which the present model has as many labelled incidents as are needed. It is taken to
-   * have one a service and week until it shows another rate.
+   * The service-weeks that the active model needs to collect enough labelled incidents. The prior
+   * is one incident per service per week.
    */
   double serviceWeeksNeeded() {
     double labels = (double) present.getConfirmedCount() + present.getNoiseCount();
@@ -38,7 +39,7 @@ record Comparison(ModelScore present, ModelScore candidate) {
     return Math.min(present.getServiceWeeks(), candidate.getServiceWeeks()) >= serviceWeeksNeeded();
   }
 
-  /** Whether it has more false alerts, or finds fewer problems, than chance explains. */
+  /** Whether the candidate has significantly more false alerts or fewer true positives. */
   boolean isWorse() {
     double weeks = candidate.getServiceWeeks() / present.getServiceWeeks();
     return weeks > 0
@@ -48,14 +49,14 @@ record Comparison(ModelScore present, ModelScore candidate) {
   }
 
   /**
-   * @param times how many times longer the first was counted
+   * @param times the ratio of the first count's observation time to the second's
    */
   private static boolean isMore(int first, int second, double times) {
     double difference = Math.sqrt(first + SMALL) - Math.sqrt((second + SMALL) * times);
     return difference > CHANCE * Math.sqrt((1 + times) / 4);
   }
 
-  /** Both models' numbers, for people. */
+  /** A human-readable summary of both models' results. */
   String figures() {
     return "on trial "
         + figures(candidate)

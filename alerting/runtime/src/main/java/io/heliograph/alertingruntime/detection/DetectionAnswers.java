@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The API's answers about incidents and usual values. Thread-safe. */
+/** Serves the API's requests about incidents and baselines. Thread-safe. */
 public final class DetectionAnswers implements Detection {
 
   private final Incidents incidents;
@@ -38,7 +38,7 @@ public final class DetectionAnswers implements Detection {
   private final Supplier<Optional<ServerDetection>> detection;
 
   /**
-   * @param detection empty if it is switched off, or not yet there
+   * @param detection supplies empty if anomaly detection is disabled or not yet started
    */
   public DetectionAnswers(
       Incidents incidents,

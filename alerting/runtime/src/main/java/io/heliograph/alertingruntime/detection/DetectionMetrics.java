@@ -7,7 +7,7 @@ import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.Meter;
 
-/** The metrics of the detection. Thread-safe. */
+/** The metrics of anomaly detection. Thread-safe. */
 final class DetectionMetrics {
 
   private static final AttributeKey<String> TENANT = AttributeKey.stringKey("tenant");

@@ -29,15 +29,12 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The usual values that a chart shows: learned again from the stored series, on request.
- * Thread-safe.
- */
+/** Computes the baselines for charts on request, by training on the stored series. Thread-safe. */
 final class Expectations {
 
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
 
-  /** From before the chart's begin: the days of the week differ. */
+  /** The training history before the chart's start. It covers every day of the week. */
   private static final long HISTORY_SECONDS = Duration.ofDays(8).toSeconds();
 
   private static final long SLICE_SECONDS = Duration.ofHours(12).toSeconds();
@@ -62,7 +59,7 @@ final class Expectations {
     return learned.answer().setStatistics(statistics).build();
   }
 
-  /** Which series tell of it, and which of all times at which anything was received. */
+  /** Selects the query's series, and version series that show when any spans were received. */
   private static Filter filter(ExpectationQuery query) {
     Filter one = is("service", query.service());
     if (!query.operation().isEmpty()) {

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
-/** How well the detection of a tenant does. Confined to one thread. */
+/** Builds the health report of a tenant's anomaly detection. Confined to one thread. */
 final class Health {
 
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;

@@ -13,10 +13,7 @@ import io.heliograph.detection.DetectorSettings;
 import io.heliograph.query.call.ApiErrors;
 import java.util.List;
 
-/**
- * Changes the model of a tenant's detection from the next step on, as people ask for it.
- * Thread-safe.
- */
+/** Applies users' changes to a tenant's detection model, from the next step on. Thread-safe. */
 final class ModelChanges {
 
   private final ModelDocuments documents;
@@ -28,9 +25,10 @@ final class ModelChanges {
   }
 
   /**
-   * Does what is asked for.
+   * Applies a change request.
    *
-   * @throws StatusRuntimeException FAILED_PRECONDITION if the tenant's trial isn't so far
+   * @throws StatusRuntimeException FAILED_PRECONDITION if the trial's state does not allow the
+   *     change
    */
   ChangeModelResponse change(
       String tenant, TenantDetection detection, ChangeModelRequest request, String principal)

@@ -36,8 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The detection of all tenants: one thread scores their steps as soon as they are complete, a slice
- * of each tenant in turn while there is much to catch up with. Thread-safe.
+ * Runs anomaly detection for all tenants. One thread scores steps as soon as they are complete.
+ * While catching up, it processes one slice per tenant, round-robin. Thread-safe.
  */
 public final class ServerDetection implements AutoCloseable {
 
@@ -60,15 +60,15 @@ public final class ServerDetection implements AutoCloseable {
   private final Thread thread;
   private final AtomicLong busyNanos = new AtomicLong();
 
-  /** Tenants whose last look failed. Confined to the thread. */
+  /** Tenants whose last scoring pass failed. Confined to the thread. */
   private final Set<String> failing = new HashSet<>();
 
   /**
-   * The stores that the detection reads and writes. They stay open until it is closed.
+   * The dependencies of anomaly detection. They must stay open until it is closed.
    *
-   * @param changes of documents that people make
-   * @param areDocumentsReady whether their store has all changes that were made before the start
-   * @param incidents changed as {@code sharing} has it
+   * @param changes writes the document changes that users make
+   * @param areDocumentsReady whether the document store has applied all changes from before startup
+   * @param incidents written as {@code sharing} specifies
    */
   public record Surroundings(
       MetricStore metrics,
@@ -96,9 +96,9 @@ public final class ServerDetection implements AutoCloseable {
   }
 
   /**
-   * Begins to score.
+   * Starts scoring.
    *
-   * @param directory of the states, made if missing
+   * @param directory for the state files; created if missing
    */
   public static ServerDetection start(Path directory, Surroundings surroundings) {
     ServerDetection started = open(directory, surroundings);
@@ -106,7 +106,7 @@ public final class ServerDetection implements AutoCloseable {
     return started;
   }
 
-  /** The same without its thread, for a caller that runs {@link #look} itself. */
+  /** Opens without starting the thread, for a caller that runs {@link #look} itself. */
   static ServerDetection open(Path directory, Surroundings surroundings) {
     try {
       DurableFiles.createDirectories(directory);
@@ -156,7 +156,7 @@ public final class ServerDetection implements AutoCloseable {
         }
         failing.remove(tenant);
       } catch (RuntimeException e) {
-        // The outermost loop of the thread: the next look may go well.
+        // Outermost loop of the thread: the next pass may succeed.
         if (failing.add(tenant)) {
           log.warn("steps of tenant {} are scored later", tenant, e);
         }
@@ -196,7 +196,7 @@ public final class ServerDetection implements AutoCloseable {
     return tenants;
   }
 
-  /** The source of the charts' usual values. */
+  /** The source of baselines for charts. */
   Expectations expectations() {
     return new Expectations(surroundings.metrics, models);
   }
@@ -205,7 +205,7 @@ public final class ServerDetection implements AutoCloseable {
     return decisions;
   }
 
-  /** Why services learn anew. */
+  /** The retraining state of services. */
   Relearning relearning() {
     return relearning;
   }
@@ -214,12 +214,12 @@ public final class ServerDetection implements AutoCloseable {
     return models;
   }
 
-  /** Time that scoring has taken, reading included. */
+  /** The total time spent scoring, including reads. */
   long busyNanos() {
     return busyNanos.get();
   }
 
-  /** Ends the thread, then writes the states. Idempotent. */
+  /** Stops the thread, then writes the state files. Idempotent. */
   @Override
   public void close() {
     closing.countDown();

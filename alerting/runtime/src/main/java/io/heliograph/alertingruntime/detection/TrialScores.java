@@ -18,16 +18,16 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Counts the findings of the present model and of a candidate since the trial entered its stage. A
- * shadow's finding has no label of its own: it takes the label of an incident of the same service
- * and time. Thread-safe.
+ * Counts the incidents of the active model and of a candidate since the trial entered its current
+ * stage. An incident found in shadow mode has no feedback label of its own: it takes the label of
+ * an overlapping incident of the same service. Thread-safe.
  */
 final class TrialScores {
 
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
   private static final double WEEK_SECONDS = Duration.ofDays(7).toSeconds();
 
-  /** The label by which rules say whose an alert is. */
+  /** The label that names the service of a rule's alert. */
   private static final String SERVICE_LABEL = "service";
 
   private final Incidents incidents;
@@ -36,7 +36,7 @@ final class TrialScores {
     this.incidents = incidents;
   }
 
-  /** A time in which something was wrong with services, or nothing was. */
+  /** An incident's services and period, with its feedback label. */
   private record Labelled(Shadow.Found what, Verdict verdict) {
 
     boolean coincidesWith(Shadow.Found other) {
@@ -102,14 +102,14 @@ final class TrialScores {
         services, incident.getStartUnixNano() / NANOS, incident.getClosedUnixNano() / NANOS);
   }
 
-  /** A rule that fires says that there is a problem, unless people say otherwise. */
+  /** A firing rule counts as a confirmed problem, unless a user has labelled it otherwise. */
   private static Labelled labelled(Incident incident) {
     Verdict verdict = incident.getLabel().getVerdict();
     boolean isRules = incident.hasRule() && verdict == Verdict.VERDICT_UNSPECIFIED;
     return new Labelled(found(incident), isRules ? Verdict.VERDICT_PROBLEM : verdict);
   }
 
-  /** The incidents in which one of the services takes part. */
+  /** The incidents that involve one of the services. */
   private static List<Shadow.Found> of(List<Shadow.Found> found, Predicate<String> services) {
     return found.stream().filter(one -> one.services().stream().anyMatch(services)).toList();
   }

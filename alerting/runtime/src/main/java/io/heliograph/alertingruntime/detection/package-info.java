@@ -1,11 +1,11 @@
 /**
- * Learned detection in the running server: the series counted from spans go, step by step, to a
- * detector for each tenant; its findings become incidents, and people are told.
+ * Anomaly detection in the running server. Span metrics are passed step by step to one detector per
+ * tenant. Its findings become incidents, which trigger notifications.
  *
- * <p>Starting point: {@link io.heliograph.alertingruntime.detection.ServerDetection}. The packages
- * below, in the order of the data: {@code step}, {@code scoring}, {@code incident}, {@code
- * learning}, {@code decision}. Trials of other models and the API's answers are here. One thread,
- * {@code detection}, scores.
+ * <p>Starting point: {@link io.heliograph.alertingruntime.detection.ServerDetection}. The
+ * subpackages, in data flow order, are {@code step}, {@code scoring}, {@code incident},
+ * {@code learning} and {@code decision}. This package contains model trials and the API
+ * implementation. One thread, {@code detection}, does all scoring.
  */
 @NullMarked
 package io.heliograph.alertingruntime.detection;

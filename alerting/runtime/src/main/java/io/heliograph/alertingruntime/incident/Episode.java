@@ -7,14 +7,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A time in which an alert fired, as this server saw it. Immutable.
+ * A period in which an alert fired, as this server saw it. Immutable.
  *
- * @param start when it came to fire
- * @param end when it was resolved, or was last seen to fire
+ * @param start when the alert started firing
+ * @param end when it was resolved, or was last seen firing
  */
 record Episode(FiredRule rule, Instant start, Instant end, boolean isOver) {
 
-  /** The same after another evaluation. Annotations follow once a minute: each is a new version. */
+  /** Extends the episode. Annotations update once per minute, as each update is a new version. */
   Episode until(Instant evaluatedAt, FiredRule latest) {
     boolean isDue =
         Duration.between(start, evaluatedAt).toMinutes() > Duration.between(start, end).toMinutes();
@@ -22,11 +22,11 @@ record Episode(FiredRule rule, Instant start, Instant end, boolean isOver) {
   }
 
   /**
-   * The incident that it is. Other servers saw the same alert at somewhat other times: an incident
-   * that one of them has written is this one if their times overlap.
+   * Returns this episode's incident. Other servers see the same alert at slightly different times,
+   * so an incident that one of them wrote is reused if the periods overlap.
    *
-   * @param written all incidents of the alert
-   * @param earlier what this server saw of the alert before, the oldest first
+   * @param written all stored incidents of the alert
+   * @param earlier this server's earlier episodes of the alert, oldest first
    */
   RuleIncident incident(AlertKey key, List<Incident> written, List<Episode> earlier) {
     Instant from = start;
@@ -40,7 +40,7 @@ record Episode(FiredRule rule, Instant start, Instant end, boolean isOver) {
       }
     }
     if (same != null && !isOver && end.isAfter(closed(same, earlier))) {
-      // Another server saw it end, and yet it fires.
+      // Another server closed the incident, but the alert is still firing.
       from = closed(same, earlier);
       same = null;
     }
@@ -56,7 +56,7 @@ record Episode(FiredRule rule, Instant start, Instant end, boolean isOver) {
     return Instant.EPOCH.plusNanos(incident.getStartUnixNano());
   }
 
-  /** When an incident was closed, or is about to be; never if neither. */
+  /** When an incident was closed or is about to be; the maximum instant if it stays open. */
   private static Instant closed(Incident incident, List<Episode> earlier) {
     return incident.getClosedUnixNano() != 0
         ? Instant.EPOCH.plusNanos(incident.getClosedUnixNano())

@@ -4,20 +4,20 @@ import io.heliograph.api.v1.FiredRule;
 import java.time.Instant;
 
 /**
- * Where rules that fire become incidents, in the same list as what the detection finds. There is
- * one open incident for each rule and set of labels. Thread-safe; waits for nothing.
+ * Records firing alerts as incidents, in the same list as those of anomaly detection. There is one
+ * open incident per rule and label set. Thread-safe and non-blocking.
  */
 public interface IncidentBook {
 
   /**
-   * A rule's alert fires, or still does: to be told again every few minutes, as an incident that
-   * nobody tells of any more is closed.
+   * Reports that a rule's alert is firing. Must be repeated every few minutes, or the incident is
+   * closed.
    *
-   * @param at since when
-   * @return the incident's ID, the same for as long as it is open
+   * @param at when the alert started firing
+   * @return the incident's ID, which is stable while it is open
    */
   String fired(String tenant, FiredRule rule, Instant at);
 
-  /** A rule's alert fires no more; nothing happens if no incident of it is open. */
+  /** Reports that a rule's alert has resolved. Does nothing if it has no open incident. */
   void resolved(String tenant, FiredRule rule, Instant at);
 }

@@ -33,12 +33,12 @@ public final class Incidents {
 
   private static final Duration KEPT = Duration.ofDays(90);
 
-  /** Half of the documents that a tenant may have. */
+  /** Half of a tenant's document limit. */
   private static final int INCIDENTS_MAX = 5_000;
 
   private static final int EVENTS_MAX = 200;
 
-  /** Deletions go through the log one by one: others wait for the next time. */
+  /** The maximum deletions per pass, because each is a separate write to the log. */
   private static final int DELETED_AT_ONCE = 100;
 
   private final MessageDocuments<GetIncidentResponse> documents;
@@ -57,7 +57,7 @@ public final class Incidents {
   }
 
   /**
-   * @param most incidents of a tenant
+   * @param most the maximum number of incidents per tenant
    */
   Incidents(DocumentStore store, DocumentChanges changes, RetentionGuard guard, int most) {
     this.guard = guard;
@@ -66,17 +66,17 @@ public final class Incidents {
     this.most = most;
   }
 
-  /** Names of the tenants that may have some. */
+  /** The tenants that may have incidents. */
   Iterable<String> tenants() {
     return documents.tenants();
   }
 
-  /** All that are kept, in no order. */
+  /** All stored incidents of a tenant, in no particular order. */
   public Collection<GetIncidentResponse> all(String tenant) {
     return documents.all(tenant).values();
   }
 
-  /** The same without their histories. */
+  /** All stored incidents of a tenant, without their histories. */
   public Stream<Incident> stream(String tenant) {
     return all(tenant).stream().map(GetIncidentResponse::getIncident);
   }
@@ -91,10 +91,10 @@ public final class Incidents {
   }
 
   /**
-   * Changes an incident, or makes it: then the change is given one that has no ID yet.
+   * Updates or creates an incident. To create one, the function receives an incident without an ID.
    *
-   * @param principal who changes it; empty for the server
-   * @throws io.grpc.StatusRuntimeException if it can't be changed now
+   * @param principal the author; empty for the server
+   * @throws io.grpc.StatusRuntimeException if the write fails
    */
   public GetIncidentResponse change(
       String tenant, String id, String principal, UnaryOperator<GetIncidentResponse> change)
@@ -102,7 +102,7 @@ public final class Incidents {
     return documents.change(tenant, id, principal, change);
   }
 
-  /** Another incident with one event more; the oldest are dropped when there are too many. */
+  /** Returns the incident with an event appended. Drops the oldest events beyond the limit. */
   public static GetIncidentResponse with(
       GetIncidentResponse known, Incident incident, Instant at, String text, String principal) {
     IncidentEvent event =

@@ -7,16 +7,16 @@ import io.heliograph.storage.UnixNanos;
 import java.time.Instant;
 
 /**
- * The wanted state of a rule's incident.
+ * The desired state of a rule's incident.
  *
  * @param closedAt {@link Instant#EPOCH} while it is open
  */
 record RuleIncident(String tenant, String id, FiredRule rule, Instant at, Instant closedAt) {
 
   /**
-   * Makes or changes its document, unless that says the same.
+   * Creates or updates the incident's document, unless it is up to date.
    *
-   * @throws io.grpc.StatusRuntimeException if it can't be changed now
+   * @throws io.grpc.StatusRuntimeException if the write fails
    */
   void write(Incidents incidents) throws InterruptedException {
     var _ = incidents.change(tenant, id, "", this::changed);

@@ -30,7 +30,7 @@ public final class RuleIncidents implements IncidentBook, AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /** Rules tell every minute while they fire: a silent rule is gone. */
+  /** Rules report every minute while they fire. After this timeout, a rule is considered gone. */
   static final Duration PATIENCE = Duration.ofMinutes(15);
 
   private final Incidents incidents;
@@ -42,7 +42,7 @@ public final class RuleIncidents implements IncidentBook, AutoCloseable {
 
   private final Object lock = new Object();
 
-  /** Guarded by the lock, as all below. */
+  /** This field and all below are guarded by the lock. */
   private final Map<AlertKey, Open> open = new HashMap<>();
 
   private final Set<String> knownTenants = new HashSet<>();
@@ -53,7 +53,7 @@ public final class RuleIncidents implements IncidentBook, AutoCloseable {
   /**
    * An open incident.
    *
-   * @param toldAt when the rule told of it last
+   * @param toldAt when the rule last reported it
    */
   private record Open(String id, FiredRule rule, Instant at, Instant toldAt) {}
 
@@ -67,7 +67,7 @@ public final class RuleIncidents implements IncidentBook, AutoCloseable {
   /**
    * Starts the thread.
    *
-   * @param isReady whether the documents have all changes that were made before the start
+   * @param isReady whether the document store has applied all changes from before startup
    */
   public static RuleIncidents start(
       Incidents incidents, BooleanSupplier isReady, InstantSource clock) {
@@ -103,7 +103,7 @@ public final class RuleIncidents implements IncidentBook, AutoCloseable {
     }
   }
 
-  /** Goes on with incidents that were open before the start. */
+  /** Loads the incidents that were open before startup. */
   private void learn(String tenant) {
     if (!knownTenants.add(tenant)) {
       return;
@@ -176,7 +176,7 @@ public final class RuleIncidents implements IncidentBook, AutoCloseable {
     }
   }
 
-  /** Writes what is still to be written. Idempotent. */
+  /** Writes pending changes and stops the thread. Idempotent. */
   @Override
   public void close() {
     closing.countDown();

@@ -10,15 +10,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Calls what the detection has found a problem where an alerting rule fires for the same service,
- * until people say something else. Thread-safe.
+ * Labels an anomaly detection incident as a problem if an alerting rule fires for the same service.
+ * Users can override the label. Thread-safe.
  */
 final class RuleLabels {
 
-  /** The label by which rules say whose an alert is. */
+  /** The label that names the service of a rule's alert. */
   private static final String SERVICE_LABEL = "service";
 
-  /** Who has labelled, in the history. */
+  /** The author shown in the incident's history. */
   private static final String RULES = "an alerting rule";
 
   private final Incidents incidents;

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The incidents of rules on one of several servers. Each keeps when its alerts fired lately; a
- * virtual thread of the lease's holder writes what the documents lack of that. Thread-safe.
+ * The incidents of rules in a cluster. Each server remembers when its alerts fired recently. A
+ * virtual thread on the leader writes any of this that the documents lack. Thread-safe.
  */
 public final class SharedRuleIncidents implements AutoCloseable {
 
@@ -32,7 +32,7 @@ public final class SharedRuleIncidents implements AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /** For so long what is over is kept for the time that this server takes the lease. */
+  /** How long ended episodes are kept in case this server becomes the leader. */
   private static final Duration RETENTION = Duration.ofMinutes(15);
 
   private final Incidents incidents;
@@ -42,24 +42,24 @@ public final class SharedRuleIncidents implements AutoCloseable {
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread writer = Thread.ofVirtual().name("incidents").unstarted(this::run);
 
-  /** Open incidents whose alerts this server doesn't have, since when. Confined to the thread. */
+  /** Open incidents without a local alert, and when that was first seen. Confined to the thread. */
   private Map<String, Instant> unheardSince = Map.of();
 
   private final Object lock = new Object();
 
-  /** The oldest first; all but the last are over. Guarded by the lock, as all below. */
+  /** Oldest first; only the last can be ongoing. Guarded by the lock, like all fields below. */
   private final Map<AlertKey, List<Episode>> episodes = new HashMap<>();
 
-  /** Until when alerts that fire count as firing without another evaluation. */
+  /** When each firing alert expires unless it is evaluated again. */
   private final Map<AlertKey, Instant> deadlines = new HashMap<>();
 
   private Map<AlertKey, List<Incident>> written = Map.of();
 
-  /** In which the documents were read last. */
+  /** The epoch in which the documents were last read. */
   private long readEpoch;
 
   /**
-   * @param incidents changed through the lease's log
+   * @param incidents written through the lease's fenced log
    */
   SharedRuleIncidents(Incidents incidents, Lease lease, InstantSource clock) {
     this.incidents = incidents;
@@ -76,9 +76,9 @@ public final class SharedRuleIncidents implements AutoCloseable {
   }
 
   /**
-   * An alert fires in an evaluation.
+   * Reports that an alert fired in an evaluation.
    *
-   * @param interval until the next one
+   * @param interval the time until the next evaluation
    */
   public void fires(
       String tenant, FiredRule rule, Instant since, Instant evaluatedAt, Duration interval) {
@@ -95,7 +95,7 @@ public final class SharedRuleIncidents implements AutoCloseable {
     }
   }
 
-  /** An alert fires no more. */
+  /** Reports that an alert has resolved. */
   public void resolved(String tenant, FiredRule rule, Instant at) {
     AlertKey key = AlertKey.of(tenant, rule);
     synchronized (lock) {
@@ -106,7 +106,7 @@ public final class SharedRuleIncidents implements AutoCloseable {
     }
   }
 
-  /** The ID of an alert's latest incident, for the lease's holder; empty if it is long over. */
+  /** The ID of an alert's latest incident, for the leader; empty if it ended long ago. */
   public Optional<String> id(String tenant, FiredRule rule) {
     AlertKey key = AlertKey.of(tenant, rule);
     synchronized (lock) {
@@ -151,7 +151,8 @@ public final class SharedRuleIncidents implements AutoCloseable {
   }
 
   /**
-   * Forgets old episodes; the holder writes, closes incidents of silent rules, deletes old ones.
+   * Drops old episodes. The leader also writes incidents, closes those of silent rules, and deletes
+   * old ones.
    */
   void look() throws InterruptedException {
     Instant now = clock.instant();
@@ -193,7 +194,7 @@ public final class SharedRuleIncidents implements AutoCloseable {
     }
   }
 
-  /** The wanted states of the documents. A document that is up to date is not written. */
+  /** The desired states of the documents. A document that is up to date is not written. */
   private List<RuleIncident> due(Instant now) {
     Map<String, RuleIncident> due = new LinkedHashMap<>();
     episodes.forEach((key, known) -> {
@@ -230,7 +231,7 @@ public final class SharedRuleIncidents implements AutoCloseable {
     }
   }
 
-  /** Writes what is still to be written. Idempotent. */
+  /** Writes pending changes and stops the thread. Idempotent. */
   @Override
   public void close() {
     closing.countDown();

@@ -7,7 +7,10 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Labels incidents by the rules that fire, and deletes old ones. Confined to one thread. */
+/**
+ * Periodic incident maintenance: labels incidents based on firing rules, and deletes old ones.
+ * Confined to one thread.
+ */
 final class Upkeep {
 
   private static final Logger log = LoggerFactory.getLogger(Upkeep.class);
@@ -27,7 +30,7 @@ final class Upkeep {
     this.pruned = now;
   }
 
-  /** Does what it is time for. */
+  /** Runs the tasks that are due. */
   void look(Instant now) throws InterruptedException {
     if (Intervals.isOver(labelled, LABELLING, now)) {
       labelled = now;

@@ -1,9 +1,10 @@
 /**
- * Incidents: what the detection or a rule has found wrong, kept as documents.
+ * Incidents from anomaly detection and from rules, stored as documents.
  *
  * <p>Starting points: {@link io.heliograph.alertingruntime.incident.Incidents} reads and changes
- * them; {@link io.heliograph.alertingruntime.incident.IncidentBook} is where rules tell of theirs,
- * and {@link io.heliograph.alertingruntime.incident.SharedRuleIncidents} among several servers.
+ * them. Rules report their alerts to {@link io.heliograph.alertingruntime.incident.IncidentBook} on
+ * a single server, and to {@link io.heliograph.alertingruntime.incident.SharedRuleIncidents} in a
+ * cluster.
  */
 @NullMarked
 package io.heliograph.alertingruntime.incident;

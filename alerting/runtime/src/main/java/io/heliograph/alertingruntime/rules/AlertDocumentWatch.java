@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that looks for rules, receivers and silences among the documents of all tenants, and
- * has those used that have changed. Documents of single persons don't count. Thread-safe.
+ * The thread that polls all tenants' documents for rules, receivers and silences, and applies
+ * changes. Personal documents are ignored. Thread-safe.
  */
 final class AlertDocumentWatch implements AutoCloseable {
 
@@ -45,7 +45,7 @@ final class AlertDocumentWatch implements AutoCloseable {
   /** The versions in use, by tenant and document. Confined to the thread. */
   private final Map<String, Map<DocumentKey, Long>> versions = new HashMap<>();
 
-  /** Whether documents that are found now may have been there before the start. */
+  /** Whether this is the first poll, whose documents may predate startup. */
   private boolean isFirst = true;
 
   private AlertDocumentWatch(
@@ -62,9 +62,9 @@ final class AlertDocumentWatch implements AutoCloseable {
   /**
    * Starts the thread.
    *
-   * @param isReady whether the store has all changes that were made before the start
+   * @param isReady whether the store has all changes from before startup
    * @param tenants opens the rules of a tenant, or returns them if they are open
-   * @param repeat tells what has become due; called after each look
+   * @param repeat sends the notifications that are due; called after each poll
    */
   static AlertDocumentWatch start(
       DocumentStore documents,
@@ -106,7 +106,7 @@ final class AlertDocumentWatch implements AutoCloseable {
         versions.put(tenant, found);
       }
     } catch (RuntimeException e) {
-      // The outermost loop of the thread: the next look may go well.
+      // Outermost loop of the thread: the next poll may succeed.
       log.warn("documents about alerts not used: {}", tenant, e);
     }
   }
@@ -131,7 +131,7 @@ final class AlertDocumentWatch implements AutoCloseable {
           default -> silences.add(AlertMessages.silence(key.name(), AlertDocuments.silence(json)));
         }
       } catch (RuntimeException e) {
-        // It was checked before it was put, perhaps by another version: it must not end the others.
+        // Another version may have validated this document. It must not block the others.
         String problem = String.valueOf(e.getMessage());
         if (key.kind().equals(AlertDocuments.RULE)) {
           made.add(AlertMessages.unreadable(key.toString(), problem));
@@ -145,7 +145,7 @@ final class AlertDocumentWatch implements AutoCloseable {
     rules.service().use(made, !isFirst);
   }
 
-  /** Ends after the tenant that it is at. Idempotent. */
+  /** Stops the thread after the current poll. Idempotent. */
   @Override
   public void close() {
     closing.countDown();

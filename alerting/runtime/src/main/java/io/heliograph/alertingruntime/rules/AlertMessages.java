@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Converts the API's rules and silences to the alerting's. An invalid value is an {@link
- * IllegalArgumentException} that names the field.
+ * Converts the API's rules and silences to the alerting module's types. An invalid value causes an
+ * {@link IllegalArgumentException} that names the field.
  */
 final class AlertMessages {
 
-  /** Somebody waits for a rule that he has made, so it is looked at often. */
+  /** The default interval is short, because a user who creates a rule waits for its result. */
   private static final Duration PRESET_INTERVAL = Duration.ofSeconds(10);
 
   private static final Duration INTERVAL_MIN = Duration.ofSeconds(1);
@@ -32,7 +32,7 @@ final class AlertMessages {
   private AlertMessages() {}
 
   /**
-   * A rule of a document; one that makes no sense has its problem.
+   * Converts a document's rule. An invalid rule is returned with its problem.
    *
    * @param document such as {@code alert-rule/errors}
    */
@@ -46,7 +46,7 @@ final class AlertMessages {
     }
   }
 
-  /** A rule that can't be read at all. */
+  /** A placeholder for a rule whose document cannot be parsed. */
   static MadeRule unreadable(String document, String problem) {
     AlertRule rule = AlertRule.newBuilder().setTitle(document).build();
     return broken(new MadeRule.Place(document, "", PRESET_INTERVAL), rule, problem);
@@ -112,7 +112,7 @@ final class AlertMessages {
         });
   }
 
-  /** How often a rule is looked at. */
+  /** A rule's evaluation interval. */
   static Duration interval(AlertRule rule) {
     Duration interval = duration("interval_nanos", rule.getIntervalNanos());
     if (interval.isZero()) {
@@ -133,7 +133,6 @@ final class AlertMessages {
     return Duration.ofNanos(nanos);
   }
 
-  /** A silence. */
   static Silence silence(String name, AlertSilence silence) {
     long start = silence.getStartUnixNano();
     long end = silence.getEndUnixNano();
@@ -141,7 +140,7 @@ final class AlertMessages {
         name,
         silence.getMatchersList().stream().map(AlertMessages::matcher).toList(),
         Math.max(0, start) / NANOS_PER_MILLI,
-        // The second half of the range of 64 bits is after the year 2262.
+        // A negative value is an unsigned time after the year 2262.
         end < 0 ? Long.MAX_VALUE : end / NANOS_PER_MILLI);
   }
 

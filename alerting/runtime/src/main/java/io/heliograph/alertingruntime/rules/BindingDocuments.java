@@ -68,7 +68,7 @@ final class BindingDocuments {
   /**
    * Stores the targets of an unbound value.
    *
-   * @throws io.grpc.StatusRuntimeException ABORTED if another request was faster
+   * @throws io.grpc.StatusRuntimeException ABORTED if a concurrent request stored other targets
    */
   void write(String tenant, Binding unbound, Set<String> targets) throws InterruptedException {
     String name = unbound.secret.key().name();

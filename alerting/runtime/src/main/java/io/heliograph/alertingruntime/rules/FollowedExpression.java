@@ -19,12 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The usual values of the series of a rule's expression: learned from stored data when the rule is
- * evaluated first, and followed from then on. Confined to one thread at a time.
+ * The baselines of the series of a rule's expression. They are trained on stored data at the first
+ * evaluation, and updated incrementally afterwards. Confined to one thread at a time.
  */
 final class FollowedExpression {
 
-  /** A series that had no value for so long has ended. */
+  /** A series is dropped after this long without a value. */
   private static final long ENDED_MILLIS = Duration.ofDays(1).toMillis();
 
   private final AlertQueries queries;
@@ -32,7 +32,7 @@ final class FollowedExpression {
   private final Unusual condition;
   private final Map<Labels, Followed> series = new HashMap<>();
 
-  /** Up to when values are learned; 0 before the first evaluation. */
+  /** The end of the trained data; 0 before the first evaluation. */
   private long learnedUnixMillis;
 
   private static final class Followed {
@@ -47,7 +47,7 @@ final class FollowedExpression {
   }
 
   /**
-   * The values at a time, no earlier than the previous call's, that are alerts.
+   * Returns the anomalous values at a time, which must not precede that of the previous call.
    *
    * @param warnings gets the reasons why the current values may be incomplete
    */

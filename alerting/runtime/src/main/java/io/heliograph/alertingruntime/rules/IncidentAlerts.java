@@ -17,12 +17,12 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Makes incidents of a tenant's alerts that fire, and gives the alerts links to them before anybody
- * is told. Thread-safe.
+ * Creates incidents for a tenant's firing alerts, and adds incident links to the alerts before
+ * notification. Thread-safe.
  */
 final class IncidentAlerts implements AlertListener {
 
-  /** The book closes what it doesn't hear of. */
+  /** How often a firing alert is reported again, so that its incident is not closed. */
   private static final Duration REPETITION = Duration.ofMinutes(1);
 
   private final String tenant;
@@ -81,7 +81,7 @@ final class IncidentAlerts implements AlertListener {
         : known;
   }
 
-  /** An alert as its incident has it. */
+  /** Converts an alert to the form stored in its incident. */
   static FiredRule rule(RuleAlerts alerts, Alert alert) {
     String file = alerts.group().file();
     String documents = AlertDocuments.RULE + "/";

@@ -14,15 +14,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The groups that a count has had lately. A query returns no value for a group without lines or
- * spans; a rule with a lower threshold needs a zero there. Confined to one thread.
+ * The groups that a count query has returned recently. A query returns no value for a group without
+ * log lines or spans, but a "fewer than" rule needs a zero there. Confined to one thread.
  */
 final class KnownGroups {
 
-  /** How long a group is expected after its last value. Pods and hosts do end for good. */
+  /**
+   * How long a group is expected after its last value. Pods and hosts can disappear permanently.
+   */
   static final Duration RETENTION = Duration.ofDays(1);
 
-  /** As many series as a LogQL query may have. */
+  /** Equals the series limit of a LogQL query. */
   private static final int GROUPS_MAX = 10_000;
 
   private static final long NEVER = Long.MIN_VALUE;
@@ -76,7 +78,7 @@ final class KnownGroups {
   }
 
   private static double[] empty(Steps steps, SearchBudget budget) {
-    // This array, and the times and values that are made of it.
+    // Covers this array, and the times and values derived from it.
     budget.reserve(3L * Double.BYTES * steps.count());
     double[] values = new double[steps.count()];
     Arrays.fill(values, Double.NaN);

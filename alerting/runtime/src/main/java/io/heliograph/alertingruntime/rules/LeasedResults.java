@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The results of a tenant's rules on one of several servers: the holder of the lease writes them.
- * The others keep theirs for a while, and on taking the lease write the missing ones. Thread-safe.
+ * Writes a tenant's rule results in a cluster. Only the leader writes. Other servers buffer their
+ * results for a while, and write the missing ones if they become the leader. Thread-safe.
  */
 final class LeasedResults implements ResultWriter {
 
-  /** Well above the time that the lease is without a holder. */
+  /** Well above the time that the cluster can be without a leader. */
   private static final Duration KEPT = Duration.ofMinutes(2);
 
   /** Some tens of megabytes. */
@@ -30,13 +30,13 @@ final class LeasedResults implements ResultWriter {
 
   private final Object lock = new Object();
 
-  /** The oldest first, none empty. Guarded by the lock, as the next one. */
+  /** Non-empty batches, oldest first. This field and the next are guarded by the lock. */
   private final Deque<List<RuleSample>> unwritten = new ArrayDeque<>();
 
   private int unwrittenSamples;
 
   /**
-   * @param log writes to the lease's log
+   * @param log writes to the lease's fenced log
    */
   LeasedResults(ResultWriter log, SeriesAccess series, Lease lease) {
     this.log = log;
@@ -78,8 +78,8 @@ final class LeasedResults implements ResultWriter {
   }
 
   /**
-   * Writes what no holder has, if this server is one now. Results that can't be written are
-   * dropped.
+   * If this server is the leader, writes the buffered results that no leader has written. Results
+   * that can't be written are dropped.
    */
   void writeMissed() {
     if (!lease.isHeld()) {
@@ -98,7 +98,7 @@ final class LeasedResults implements ResultWriter {
     }
   }
 
-  /** Whether its series has a sample of the same time: results of an evaluation go together. */
+  /** Whether the series has a sample at this time. One sample stands for its whole batch. */
   private boolean isStored(RuleSample sample) {
     List<LabelMatcher> matchers =
         sample.labels().toMap().entrySet().stream()

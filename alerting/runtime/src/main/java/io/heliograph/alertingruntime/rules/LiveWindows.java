@@ -13,7 +13,7 @@ import java.util.List;
  */
 final class LiveWindows {
 
-  /** How far back an evaluation makes up for those that were missed or have failed. */
+  /** How far back an evaluation catches up on missed or failed ones. */
   private static final Duration CATCH_UP_MAX = Duration.ofHours(1);
 
   /** How long incomplete data keeps a "fewer than" rule from raising alerts. */

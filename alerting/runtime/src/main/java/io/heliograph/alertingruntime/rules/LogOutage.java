@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides how one server of a cluster notifies while it cannot write to the shared log. The lease
- * lives in that log, so nobody can hold it then. Each server reports its own outage, and the last
- * holder stands in for the lease: a duplicate notification is better than a missed one.
+ * lives in that log, so no server can hold it then. Each server reports its own outage, and the
+ * last leader keeps sending as a stand-in: a duplicate notification is better than a missed one.
  * Thread-safe.
  */
 public final class LogOutage {
@@ -25,7 +25,7 @@ public final class LogOutage {
   /** A process that was paused in the middle of a heartbeat is not in an outage. */
   private static final int CONFIRMATIONS = 3;
 
-  /** From here on, missing data may be the reason why a rule has no result. */
+  /** After an outage of this length, missing data may be the reason that a rule has no result. */
   private static final Duration SUSPECT = Duration.ofSeconds(5);
 
   /** After an outage, exporters need time to retry. */
@@ -37,7 +37,7 @@ public final class LogOutage {
   private final Lease lease;
   private final LongSupplier nanoTime;
 
-  /** Guarded by this, as all below. */
+  /** This field and all below are guarded by this. */
   private int confirmations;
 
   private Optional<OutageNotice> ongoing = Optional.empty();
@@ -84,7 +84,7 @@ public final class LogOutage {
     return nanoTime.getAsLong() - endedNanos < duration.toNanos();
   }
 
-  /** The epoch in which this server sends, as the holder or as a stand-in; 0 if it does not. */
+  /** The epoch in which this server sends, as the leader or as a stand-in; 0 if it does not. */
   synchronized long epoch() {
     long held = lease.epoch();
     return held != 0 ? held : standInEpoch;

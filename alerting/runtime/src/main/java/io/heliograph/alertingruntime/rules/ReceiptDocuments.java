@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The receipts of all tenants' receivers: documents of the kind {@code alert-receipt}. A virtual
- * thread writes the newest of each, and deletes the long unchanged ones. Thread-safe.
+ * thread writes the latest version of each, and deletes those that have not changed for a long
+ * time. Thread-safe.
  */
 public final class ReceiptDocuments implements AutoCloseable {
 
@@ -42,10 +43,10 @@ public final class ReceiptDocuments implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration PRUNING = Duration.ofHours(1);
 
-  /** Longer than a day, so that the rarest rule has come back to it. */
+  /** Longer than the longest rule interval, which is one day. */
   private static final Duration KEPT = Duration.ofDays(7);
 
-  /** A fifth of the documents that a tenant may have. */
+  /** A fifth of a tenant's document limit. */
   private static final int RECEIPTS_MAX = 2_000;
 
   private final DocumentStore documents;
@@ -57,7 +58,7 @@ public final class ReceiptDocuments implements AutoCloseable {
   private final Thread writer = Thread.ofVirtual().name("alert-receipts").unstarted(this::run);
   private volatile boolean isClosing;
 
-  /** Confined to the thread, as the next one. */
+  /** This field and the next are confined to the thread. */
   private Instant pruned = Instant.EPOCH;
 
   private boolean isFailing;
@@ -77,7 +78,7 @@ public final class ReceiptDocuments implements AutoCloseable {
   /**
    * Starts the thread.
    *
-   * @param changes through the lease's log
+   * @param changes writes through the lease's fenced log
    */
   public static ReceiptDocuments start(
       DocumentStore documents, DocumentChanges changes, Lease lease, InstantSource clock) {
@@ -155,7 +156,7 @@ public final class ReceiptDocuments implements AutoCloseable {
         changes.change(
             name.tenant, new DocumentChange(name.key, base, "", json), UUID.randomUUID());
     if (verdict instanceof Verdict.Conflict) {
-      // An earlier attempt has got through late.
+      // An earlier attempt was applied late.
       throw Status.ABORTED.withDescription(name.key + ": " + verdict).asRuntimeException();
     }
     if (!(verdict instanceof Verdict.Done)) {
@@ -180,7 +181,7 @@ public final class ReceiptDocuments implements AutoCloseable {
     }
   }
 
-  /** Writes what is still to be written. Idempotent. */
+  /** Writes pending receipts and stops the thread. Idempotent. */
   @Override
   public void close() {
     isClosing = true;

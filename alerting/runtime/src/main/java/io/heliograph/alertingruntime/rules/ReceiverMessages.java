@@ -20,8 +20,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Receivers that people wrote, as the alerting knows them. An invalid value is an {@link
- * IllegalArgumentException} that names the field, and repeats nothing that may be secret.
+ * Converts the API's receivers to the alerting module's types. An invalid value causes an
+ * {@link IllegalArgumentException} that names the field and omits anything that may be secret.
  */
 final class ReceiverMessages {
 
@@ -36,9 +36,9 @@ final class ReceiverMessages {
   }
 
   /**
-   * A receiver.
+   * Converts a receiver.
    *
-   * @param secrets of its tenant
+   * @param secrets expands references to the tenant's secrets
    */
   static ReceiverDraft receiver(
       AlertReceiver receiver, UnaryOperator<String> secrets, DestinationPolicy policy) {
@@ -60,7 +60,7 @@ final class ReceiverMessages {
     return new ReceiverDraft(destination, routes, receiver.getFallback());
   }
 
-  /** Checks a receiver that is to be kept in a document, which all of the tenant may read. */
+  /** Checks a receiver before it is saved in a document, which the whole tenant can read. */
   static void checkSaved(AlertReceiver receiver) {
     switch (receiver(receiver, UnaryOperator.identity(), DestinationPolicy.ANY).destination()) {
       case Destination.Slack _, Destination.Teams _ ->

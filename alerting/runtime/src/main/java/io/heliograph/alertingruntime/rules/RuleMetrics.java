@@ -26,7 +26,7 @@ final class RuleMetrics {
 
   /**
    * @param services by tenant
-   * @param notifier how telling goes
+   * @param notifier supplies the delivery statistics
    */
   static void register(
       Meter meter, Map<String, TenantRules> services, Supplier<List<DeliveryStatistics>> notifier) {

@@ -53,7 +53,7 @@ final class RulePreviews {
       alerts += previewed.getFiringCount();
       series.add(previewed);
     }
-    // The order of labels stays among those with alerts, and among those without.
+    // The sort is stable: label order is kept among series with alerts, and among those without.
     series.sort(Comparator.comparing(one -> one.getFiringCount() == 0));
     return PreviewRuleResponse.newBuilder()
         .addAllSeries(series.subList(0, Math.min(SERIES_MAX, series.size())))

@@ -26,7 +26,7 @@ final class RuleResults implements ResultWriter {
     this.clock = clock;
   }
 
-  /** OTLP's histograms have whole counts, which histograms of rates and averages have not. */
+  /** Rejects histograms: OTLP needs integer counts, which histograms of rates and averages lack. */
   @Override
   public Optional<String> defect(RuleSample sample) {
     return sample.value() instanceof VectorSample.Value.HistogramValue

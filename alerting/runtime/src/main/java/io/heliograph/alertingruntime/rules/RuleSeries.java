@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 
 /**
- * A tenant's metrics as its rules see them. Rules of all groups take turns: they would otherwise
- * fail each other by the memory that they have together. Thread-safe.
+ * Gives a tenant's rules access to its data. Rules of all groups share a concurrency limit, so that
+ * they do not fail by exhausting their common memory budget. Thread-safe.
  */
 final class RuleSeries implements SeriesAccess {
 
@@ -36,8 +36,8 @@ final class RuleSeries implements SeriesAccess {
   private final Semaphore turns;
 
   /**
-   * @param others evaluates what isn't PromQL
-   * @param turns of the rules of all tenants
+   * @param others evaluates the queries that are not plain PromQL
+   * @param turns the query slots shared by the rules of all tenants
    */
   RuleSeries(
       MetricStore store, AlertQueries others, String tenant, Budgets budgets, Semaphore turns) {

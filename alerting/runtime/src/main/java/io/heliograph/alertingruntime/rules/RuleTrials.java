@@ -17,7 +17,7 @@ import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.time.InstantSource;
 
-/** Tries out rules and receivers before people rely on them. Thread-safe. */
+/** Previews rules, tests receivers, and validates their documents. Thread-safe. */
 public final class RuleTrials implements AlertTrials {
 
   private static final Duration PATIENCE = Duration.ofSeconds(9);
@@ -28,7 +28,7 @@ public final class RuleTrials implements AlertTrials {
   private final InstantSource clock;
 
   /**
-   * @param notifier has everything but the addresses
+   * @param notifier the notification settings; its destinations are not used
    */
   public RuleTrials(
       AlertQueries queries,
@@ -59,7 +59,7 @@ public final class RuleTrials implements AlertTrials {
         var _ = AlertMessages.silence("", AlertDocuments.silence(json));
       }
       default -> {
-        // Everybody may keep what he likes.
+        // Other kinds of documents are not validated.
       }
     }
   }

@@ -45,8 +45,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The rules of all tenants that have some, of files and of documents, and who is told of their
- * alerts. Thread-safe.
+ * Runs the rules of all tenants, from files and documents, and sends their notifications.
+ * Thread-safe.
  */
 public final class ServerRules implements RuleEngine, AutoCloseable {
 
@@ -74,11 +74,11 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   }
 
   /**
-   * The dependencies of rules. All stay open until they are closed.
+   * The dependencies of rules. They must stay open until the rules are closed.
    *
    * @param watermark of the stores
-   * @param areDocumentsReady whether their store has all changes that were made before the start
-   * @param servers keeps the alerts that fire
+   * @param areDocumentsReady whether the document store has applied all changes from before startup
+   * @param servers records the firing alerts
    */
   public record Surroundings(
       IngestLog log,
@@ -101,8 +101,8 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   }
 
   /**
-   * Reads the rule files that the settings name, and begins to evaluate them; documents follow as
-   * soon as they are known.
+   * Reads the configured rule files and starts evaluating them. Rules in documents start once the
+   * document store is ready.
    *
    * @throws RuleFileException if a rule file is invalid
    */
@@ -126,12 +126,12 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     }
   }
 
-  /** The pages that a tenant's messages lead to. */
+  /** The UI pages that a tenant's messages link to. */
   static Pages pages(NotifierConfig config, String tenant) {
     return new Pages(config.externalUrl(), tenant.equals(Tenants.DEFAULT) ? "" : tenant);
   }
 
-  /** The rules of a tenant; begins with none if there are no files. */
+  /** Returns a tenant's rules, and opens an empty set if it has none yet. */
   private synchronized TenantRules tenant(String name) {
     TenantRules known = tenants.get(name);
     return known == null ? open(name, List.of()) : known;
@@ -185,7 +185,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     return new Budgets(limits, memory, System::nanoTime, SearchBudget.THREAD_EACH);
   }
 
-  /** Tells people of an incident that the detection has opened, changed or closed. */
+  /** Notifies of an incident that anomaly detection has opened, changed or closed. */
   public void tell(String tenant, IncidentNotice incident, long unixMillis) {
     TenantNotifier told = tenant(tenant).notifier();
     switch (surroundings.servers) {
@@ -215,18 +215,18 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
       try {
         chore.run();
       } catch (RuntimeException e) {
-        // The outermost loop of the thread: the next time may go well.
+        // Outermost loop of the thread: the next run may succeed.
         log.warn("not all that the lease's holder does is done", e);
       }
     }
   }
 
-  /** Has something run every second, once receivers and silences are known. */
+  /** Registers a task that runs every second, once receivers and silences are loaded. */
   public void everySecond(Runnable chore) {
     chores.add(chore);
   }
 
-  /** The name of a silence that covers labels; empty if what has them is told. */
+  /** Returns the name of a silence that matches the labels; empty if they are not silenced. */
   public Optional<String> silence(String tenant, Map<String, String> labels, long unixMillis) {
     TenantRules rules = tenants.get(tenant);
     return rules == null ? Optional.empty() : rules.notifier().silence(labels, unixMillis);
@@ -243,7 +243,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     RuleMetrics.register(meter, tenants, this::statistics);
   }
 
-  /** How telling goes, by receiver: several tenants may have the same. */
+  /** Delivery statistics, summed by receiver, because tenants may share a receiver. */
   private List<DeliveryStatistics> statistics() {
     Map<String, DeliveryStatistics> receivers = new TreeMap<>();
     Stream.concat(
@@ -279,7 +279,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     }
   }
 
-  /** Stops the rules, then tells what is still to be told. Idempotent. */
+  /** Stops the rules, then sends pending notifications. Idempotent. */
   @Override
   public void close() {
     watches.forEach(AlertDocumentWatch::close);

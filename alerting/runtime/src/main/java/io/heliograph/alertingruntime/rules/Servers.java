@@ -4,13 +4,13 @@ import io.heliograph.alertingruntime.incident.IncidentBook;
 import io.heliograph.alertingruntime.incident.SharedRuleIncidents;
 import io.heliograph.cluster.Lease;
 
-/** How many servers evaluate the rules, with where their alerts are kept. */
+/** The deployment mode, single server or cluster, with the stores for incidents and receipts. */
 public sealed interface Servers {
 
-  /** This one has its log to itself. */
+  /** A single server with its own ingest log. */
   record One(IncidentBook incidents, ReceiptDocuments receipts) implements Servers {}
 
-  /** All evaluate; the holder of the lease writes and tells. */
+  /** A cluster: all servers evaluate rules, and the leader writes results and notifies. */
   record Several(
       Lease lease, SharedRuleIncidents incidents, ReceiptDocuments receipts, LogOutage outage)
       implements Servers {}

@@ -11,8 +11,8 @@ import io.heliograph.alertingruntime.incident.SharedRuleIncidents;
 import java.time.Instant;
 
 /**
- * Makes incidents of a tenant's alerts on one of several servers. Which incident an alert is may be
- * another server's to say, so links are made when it is told. Thread-safe.
+ * Creates incidents for a tenant's alerts in a cluster. Another server may determine an alert's
+ * incident ID, so links are added at send time. Thread-safe.
  */
 final class SharedAlerts implements AlertListener {
 
@@ -37,7 +37,7 @@ final class SharedAlerts implements AlertListener {
                     .orElse(alert));
   }
 
-  /** Tells of the alerts; the caller closes it. */
+  /** The notifier for these alerts. The caller must close it. */
   TenantNotifier notifier() {
     return notifier;
   }

@@ -7,7 +7,7 @@ import io.heliograph.alerting.notification.TenantNotifier;
 record TenantRules(RuleService service, TenantNotifier notifier, TenantReceivers receivers)
     implements AutoCloseable {
 
-  /** Stops the rules, then tells what is still to be told. Idempotent. */
+  /** Stops the rules, then sends pending notifications. Idempotent. */
   @Override
   public void close() {
     service.close();

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Which values of a rule's expression are outside of what is usual for their series. */
+/** Finds the values of a rule's expression that are outside their series' baseline range. */
 final class UnusualValues {
 
   /** The model of each series takes 20 kB. */
@@ -24,7 +24,7 @@ final class UnusualValues {
 
   private UnusualValues() {}
 
-  /** The unusual values at many times, learned for them alone. */
+  /** Finds the anomalous values at many steps, using baselines trained for this call only. */
   static List<ValueSeries> find(
       AlertQueries queries,
       Call call,
@@ -51,7 +51,7 @@ final class UnusualValues {
         .toList();
   }
 
-  /** Series that there are not too many of. */
+  /** Returns the series, or throws if there are too many. */
   static List<ValueSeries> checked(List<ValueSeries> series) {
     if (series.size() > SERIES_MAX) {
       throw ApiErrors.invalid(
@@ -62,7 +62,7 @@ final class UnusualValues {
     return series;
   }
 
-  /** As long as nothing is known, nothing is unusual. */
+  /** A value without a baseline is never anomalous. */
   static boolean isAlert(Unusual condition, Optional<UsualRange> usual, double value) {
     return usual
         .map(range ->

@@ -40,7 +40,7 @@ final class WindowedQuery {
   /** Enough for a preview of 31 days in windows of a minute. */
   private static final int WINDOWS_MAX = 50_000;
 
-  /** Of the budget, for finding the groups that existed before the first evaluation. */
+  /** The fraction of the budget for finding the groups that existed before the first evaluation. */
   private static final double HISTORY_SHARE = 0.6;
 
   private final AlertQueries queries;
@@ -51,7 +51,7 @@ final class WindowedQuery {
   private final KnownGroups groups;
   private boolean hasReadHistory;
 
-  /** Up to where the last call saw the ingest log; spans behind it are new. */
+  /** The ingest log offset that the last call saw; later spans are new. */
   private OptionalLong seenLogOffset = OptionalLong.empty();
 
   /**
@@ -83,7 +83,7 @@ final class WindowedQuery {
   /**
    * The values that are alerts, at the times of their evaluations.
    *
-   * @param evaluations each covers the {@link Steps#interval} before it, also if there is one
+   * @param evaluations each covers the {@link Steps#interval} before it, even if there is only one
    * @param warnings gets the reasons why data may be missing
    */
   List<ValueSeries> alerts(Call call, Steps evaluations, Collection<String> warnings) {
@@ -161,7 +161,7 @@ final class WindowedQuery {
     }
   }
 
-  /** Windows that leave out no time between the evaluations. */
+  /** Returns windows that cover all time between the evaluations. */
   private Steps covering(Steps evaluations) {
     if (evaluations.interval() <= shape.windowMillis()) {
       return evaluations;

@@ -1,6 +1,6 @@
 /**
  * Connects the rules of {@code alerting} with the rest of the server: they read the metric store,
- * their results go into the ingest log like received data, and the query port tells of them.
+ * their results go into the ingest log like received data, and the query port reports their state.
  *
  * <p>Starting point: {@link io.heliograph.alertingruntime.rules.ServerRules}.
  */

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decisions about services: documents of the kind {@code detection-limit}, one for each service. As
- * they go through the log, a replay decides the same at the same steps. Thread-safe.
+ * Decisions about services: documents of the kind {@code detection-limit}, one per service. They
+ * are written through the ingest log, so a replay applies them at the same steps. Thread-safe.
  */
 public final class Decisions {
 
@@ -30,7 +30,7 @@ public final class Decisions {
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
   private static final long STEP_NANOS = Step.SECONDS * NANOS;
 
-  /** Some months of nightly limits: longer ago than any history that is replayed. */
+  /** Enough for several months of daily thresholds, which is more than any replay covers. */
   private static final int KEPT = 200;
 
   private final MessageDocuments<ServiceDecisions> documents;
@@ -40,7 +40,7 @@ public final class Decisions {
         new MessageDocuments<>(KIND, ServiceDecisions.getDefaultInstance(), store, changes);
   }
 
-  /** All decisions about a tenant's services, in the order of their times. */
+  /** All decisions about a tenant's services, in time order. */
   public List<Decision> all(String tenant) {
     return documents.all(tenant).values().stream()
         .flatMap(service ->
@@ -50,7 +50,7 @@ public final class Decisions {
         .toList();
   }
 
-  /** Empty for one that this version doesn't know, or that makes no sense. */
+  /** Returns empty for a decision that is invalid, unknown to this version, or a retraining. */
   private static Optional<Decision> decision(String service, DetectionDecision decision) {
     long at = decision.getTimeUnixNano() / NANOS;
     double learned = decision.getLearnedLimit();
@@ -75,7 +75,7 @@ public final class Decisions {
     return limit > 0 && limit < Double.POSITIVE_INFINITY;
   }
 
-  /** Services that learn anew from some time in a range on, in the order of these times. */
+  /** The retrainings that take effect within a time range, in time order. */
   public List<Relearned> relearned(String tenant, long startUnixSeconds, long endUnixSeconds) {
     return documents.all(tenant).values().stream()
         .flatMap(Decisions::relearned)
@@ -96,7 +96,7 @@ public final class Decisions {
                 decision.getRelearnedFromUnixNano() / NANOS));
   }
 
-  /** When a service has learned anew last; 0 if it never has. */
+  /** When a service was last retrained; 0 if never. */
   public long relearnedUnixSeconds(String tenant, String service) {
     return relearned(of(tenant, service)).mapToLong(Relearned::unixSeconds).max().orElse(0);
   }
@@ -111,8 +111,8 @@ public final class Decisions {
   /**
    * Adds a decision, which must not be earlier than the others.
    *
-   * @param principal who decides; empty for the server
-   * @throws io.grpc.StatusRuntimeException if it can't be kept now
+   * @param principal the author; empty for the server
+   * @throws io.grpc.StatusRuntimeException if the write fails
    */
   public void add(String tenant, String service, DetectionDecision decision, String principal)
       throws InterruptedException {
@@ -132,7 +132,7 @@ public final class Decisions {
             });
   }
 
-  /** The service's name where a document can have it. */
+  /** The document name: the service's name if that is a valid one, otherwise a hash of it. */
   private static String name(String service) {
     return DocumentKey.isName(service)
         ? service

@@ -5,11 +5,11 @@ import io.heliograph.api.v1.DetectionDecision;
 import io.heliograph.api.v1.ServiceDecisions;
 
 /**
- * The threshold that the evidence must reach for a service's alert at some time.
+ * A service's threshold multipliers at one time.
  *
- * @param learned from the service's past; 1 if it has taught nothing else
- * @param noise the least that it is because incidents were noise; 0 if none was
- * @param noiseEndUnixNanos until when
+ * @param learned the multiplier learned from the service's history; 1 by default
+ * @param noise the minimum imposed by incidents labelled as noise; 0 if there is none
+ * @param noiseEndUnixNanos when that minimum expires
  */
 public record Limits(double learned, double noise, long noiseEndUnixNanos) {
 
@@ -35,7 +35,7 @@ public record Limits(double learned, double noise, long noiseEndUnixNanos) {
     return Math.max(learned, noise);
   }
 
-  /** Why it is another than 1, for people; empty if it isn't. */
+  /** Explains to users why the multiplier is not 1; empty if it is. */
   public String reason() {
     if (noise > learned) {
       return "incidents were called noise; until " + Sentences.day(noiseEndUnixNanos);

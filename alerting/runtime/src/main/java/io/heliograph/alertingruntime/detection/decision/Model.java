@@ -6,9 +6,9 @@ import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.ServiceSettings;
 
 /**
- * The settings that a tenant's detection uses from some time on.
+ * The settings that a tenant's anomaly detection uses from a given time on.
  *
- * @param candidate the same as the present settings if no other model is on trial
+ * @param candidate equal to the active settings if there is no trial
  */
 public record Model(ModelChoice choice, DetectorSettings present, DetectorSettings candidate) {
 
@@ -16,9 +16,9 @@ public record Model(ModelChoice choice, DetectorSettings present, DetectorSettin
   public static final Model STANDARD = of(ModelChoice.getDefaultInstance());
 
   /**
-   * Reads a choice.
+   * Parses a choice.
    *
-   * @throws IllegalArgumentException if it has settings that there aren't
+   * @throws IllegalArgumentException if its settings are invalid
    */
   public static Model of(ModelChoice choice) {
     DetectorSettings present = settings(choice.getSettings());
@@ -40,12 +40,12 @@ public record Model(ModelChoice choice, DetectorSettings present, DetectorSettin
     return !choice.getCandidate().isEmpty();
   }
 
-  /** Whether the candidate scores and tells nobody. */
+  /** Whether the candidate runs in shadow mode: it scores steps, but sends no notifications. */
   public boolean hasShadow() {
     return isTrial() && !choice.getSplit();
   }
 
-  /** The settings of the detector whose incidents people are told of. */
+  /** The settings of the detector whose incidents trigger notifications. */
   public ServiceSettings settings() {
     return new ServiceSettings(present, choice.getSplit() ? candidate : present);
   }

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which models tenants have chosen: a document of the kind {@code detection-model} for each. As it
- * goes through the log, a replay changes models at the same steps. Thread-safe.
+ * The models that tenants have chosen: one document of the kind {@code detection-model} per tenant.
+ * It is written through the ingest log, so a replay switches models at the same steps. Thread-safe.
  */
 public final class ModelDocuments {
 
@@ -22,7 +22,7 @@ public final class ModelDocuments {
   static final String KIND = "detection-model";
   static final String NAME = "chosen";
 
-  /** More than anybody goes back. */
+  /** More choices than any rollback needs. */
   private static final int KEPT = 100;
 
   private final MessageDocuments<ModelChoices> documents;
@@ -32,9 +32,7 @@ public final class ModelDocuments {
         new MessageDocuments<>(KIND, ModelChoices.getDefaultInstance(), store, changes);
   }
 
-  /**
-   * The models that a tenant has had, in the order of time; the first counts from the beginning.
-   */
+  /** A tenant's models in time order. The first applies from the beginning. */
   public List<Model> of(String tenant) {
     List<Model> models = new ArrayList<>(List.of(Model.STANDARD));
     documents
@@ -52,7 +50,7 @@ public final class ModelDocuments {
     }
   }
 
-  /** The one of these that counts for a step. */
+  /** Returns the model that applies to a step. */
   public static Model at(List<Model> models, long unixSeconds) {
     Model last = Model.STANDARD;
     for (Model model : models) {
@@ -66,7 +64,7 @@ public final class ModelDocuments {
   /**
    * Adds a choice, which must not be earlier than the others.
    *
-   * @throws io.grpc.StatusRuntimeException if it can't be kept now
+   * @throws io.grpc.StatusRuntimeException if the write fails
    */
   public void add(String tenant, ModelChoice choice, String principal) throws InterruptedException {
     var _ =

@@ -1,10 +1,10 @@
 package io.heliograph.alertingruntime.detection.decision;
 
 /**
- * From some time on a service's models come from a fresh detector that was given its steps until
- * then.
+ * A retraining: from a given time, a service uses the models of a new detector that was trained on
+ * its steps up to that time.
  *
- * @param unixSeconds from the first step that doesn't begin earlier
- * @param fromUnixSeconds of the first step that it was given
+ * @param unixSeconds the retraining applies from the first step that begins at or after this time
+ * @param fromUnixSeconds the start of the training data
  */
 public record Relearned(long unixSeconds, String service, long fromUnixSeconds) {}

@@ -8,14 +8,12 @@ import io.heliograph.api.v1.IncidentFinding;
 import java.time.InstantSource;
 import java.util.Map;
 
-/**
- * Tells of incidents as of alerts: the same receivers, unless a silence covers them. Thread-safe.
- */
+/** Sends incidents to the same receivers as alerts, unless they are silenced. Thread-safe. */
 public final class AlertTelling implements Telling {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** From here on somebody should get up at night. */
+  /** The error ratio at which an incident is critical. */
   private static final double CRITICAL_ERRORS = 0.1;
 
   private final ServerRules rules;
@@ -33,7 +31,7 @@ public final class AlertTelling implements Telling {
 
   @Override
   public void resume(String tenant, Incident incident) {
-    // The receipts say who knows of it.
+    // The receipts record which receivers were already notified.
     tell(tenant, incident);
   }
 
@@ -53,7 +51,7 @@ public final class AlertTelling implements Telling {
         incident.getClosedUnixNano() / NANOS_PER_MILLI);
   }
 
-  /** Many calls fail, or none come any more. */
+  /** Whether many calls fail or traffic has stopped. */
   private static boolean isCritical(IncidentFinding finding) {
     return finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_ERRORS
         ? finding.getSeen() >= CRITICAL_ERRORS

@@ -18,18 +18,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps what a detector finds in a tenant, and has people told. What is found again, as after a
- * restart, changes nothing that is known already. Among several servers the holder of the lease
- * writes; on the others it waits until the documents say the same. Confined to one thread.
+ * Stores the incidents that a tenant's detector finds, and triggers notifications. Finding an
+ * incident again, as after a restart, does not change its stored state. In a cluster, the leader
+ * writes; other servers keep an incident pending until its document matches. Confined to one
+ * thread.
  */
 public final class FoundIncidents {
 
   private static final Logger log = LoggerFactory.getLogger(FoundIncidents.class);
 
-  /** How often numbers of an open incident are brought up to date: each time is a new version. */
+  /** How often an open incident's figures are updated. Each update is a new document version. */
   private static final int REFRESH_SECONDS = 300;
 
-  /** If no holder has written an incident while the log went on for so long, none has found it. */
+  /** If no leader has written an incident after this much log time, no leader has detected it. */
   private static final int UNKEPT_SECONDS = 3_600;
 
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
@@ -40,10 +41,10 @@ public final class FoundIncidents {
   private final Sharing sharing;
   private final IncidentNames names;
 
-  /** By ID: the newest that is not kept yet. */
+  /** By ID: the latest state that is not yet stored. */
   private final Map<String, Found> waiting = new LinkedHashMap<>();
 
-  /** By ID: the end of the stored steps when it began to wait for another server. */
+  /** By ID: the end of the stored steps when the incident began to wait for the leader. */
   private final Map<String, Long> waitingSince = new HashMap<>();
 
   /** An incident after a step. */
@@ -58,7 +59,7 @@ public final class FoundIncidents {
   }
 
   /**
-   * Takes what a step has changed.
+   * Queues the incidents that a step has changed.
    *
    * @param endUnixSeconds when the step ended
    */
@@ -68,7 +69,7 @@ public final class FoundIncidents {
     own(changed);
   }
 
-  /** Notes incidents as found by this server's detector. */
+  /** Records that this server's detector found these incidents. */
   public void own(List<Incident> known) {
     if (sharing.isShared()) {
       known.forEach(incident -> names.own(incident.id()));
@@ -76,9 +77,9 @@ public final class FoundIncidents {
   }
 
   /**
-   * Gives up what has waited too long for another server.
+   * Drops incidents that have waited too long for the leader.
    *
-   * @param endUnixSeconds of the stored steps
+   * @param endUnixSeconds the end of the stored steps
    */
   public void expire(long endUnixSeconds) {
     waitingSince.keySet().retainAll(waiting.keySet());
@@ -91,7 +92,7 @@ public final class FoundIncidents {
     }
   }
 
-  /** The ID of its document. */
+  /** The ID of the incident's document. */
   private String name(Incident incident) {
     return sharing.isShared() ? names.of(IncidentMessages.incident(incident)) : incident.id();
   }
@@ -107,7 +108,7 @@ public final class FoundIncidents {
   /**
    * Stores the pending incidents; any that can't be stored now stays pending.
    *
-   * @param isNow whether they are about the present, so that people want to know
+   * @param isNow whether the incidents are recent enough to notify of
    * @return whether all are stored
    */
   public boolean keep(boolean isNow) throws InterruptedException {
@@ -138,7 +139,7 @@ public final class FoundIncidents {
     return true;
   }
 
-  /** Has people reminded of the incidents that were open before a restart. */
+  /** Resumes notifications for the incidents that were open before a restart. */
   public void resume() {
     open().forEach(incident -> telling.resume(tenant, incident));
   }
@@ -150,7 +151,7 @@ public final class FoundIncidents {
   }
 
   /**
-   * Ends the incidents that a detector doesn't know of, as when another version has learned anew.
+   * Closes open incidents that the detector doesn't have, as after an upgrade that retrained it.
    *
    * @param known the detector's open incidents
    */
@@ -208,7 +209,7 @@ public final class FoundIncidents {
     return Incidents.with(known, incident, at, text, "");
   }
 
-  /** When the server has changed it last, by the time of its steps. */
+  /** When the server last changed the incident, in step time. */
   private static long lastUnixNanos(GetIncidentResponse known) {
     return known.getEventsList().stream()
         .filter(event -> event.getPrincipal().isEmpty())

@@ -15,12 +15,12 @@ final class IncidentMessages {
 
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
 
-  /** More are no help to anybody. */
+  /** More findings would not help a reader. */
   private static final int FINDINGS_MAX = 50;
 
   private IncidentMessages() {}
 
-  /** Without what others say of it, such as its label. */
+  /** Converts an incident. The result lacks data from other sources, such as the feedback label. */
   static io.heliograph.api.v1.Incident incident(Incident found) {
     List<IncidentFinding> findings =
         found.findings().stream().limit(FINDINGS_MAX).map(IncidentMessages::finding).toList();

@@ -8,9 +8,9 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
 /**
- * Under which ID what this server's detector finds is kept among several servers. Detectors that
- * began to learn at different times may notice the same a step apart, and so under another ID: it
- * is the same incident if it is of the same service at the same time. Confined to one thread.
+ * Maps this server's incidents to document IDs in a cluster. Detectors that started training at
+ * different times may detect the same incident a step apart, under different IDs. Incidents are the
+ * same if they share a service and overlap in time. Confined to one thread.
  */
 final class IncidentNames {
 
@@ -20,7 +20,7 @@ final class IncidentNames {
   private final String tenant;
   private final Incidents incidents;
 
-  /** IDs that this detector has given, the oldest first: it means other incidents by each. */
+  /** The IDs that this detector has assigned, oldest first. Each is a distinct incident. */
   private final SequencedSet<String> own = new LinkedHashSet<>();
 
   IncidentNames(String tenant, Incidents incidents) {
@@ -28,7 +28,7 @@ final class IncidentNames {
     this.incidents = incidents;
   }
 
-  /** Notes an ID of this detector. */
+  /** Records an ID that this detector has assigned. */
   void own(String id) {
     own.addLast(id);
     if (own.size() > OWN_MAX) {
@@ -36,7 +36,7 @@ final class IncidentNames {
     }
   }
 
-  /** The ID of its document, or the one that it would get. */
+  /** The ID of the incident's document, or the ID that a new document would get. */
   String of(Incident found) {
     if (incidents.find(tenant, found.getId()).isPresent()) {
       return found.getId();

@@ -11,15 +11,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tells of the detection's incidents on one of several servers: as their documents have them,
- * whichever server wrote those. Thread-safe; {@link #look} is confined to one thread.
+ * Sends notifications for anomaly detection incidents in a cluster, based on their documents,
+ * whichever server wrote them. Thread-safe; {@link #look} is confined to one thread.
  */
 public final class IncidentWatch implements Telling {
 
-  /** An incident that ended longer ago than this when it is first seen is history, not news. */
+  /** An incident that closed longer ago than this when first seen is not announced as new. */
   private static final Duration NEWS = Duration.ofMinutes(10);
 
-  /** For so long a receiver may still wait for the end of one that is over at the start. */
+  /** How long a receiver may still await the resolution of an incident closed before startup. */
   private static final Duration AWAITED = Duration.ofDays(1);
 
   private final DocumentStore documents;
@@ -27,13 +27,13 @@ public final class IncidentWatch implements Telling {
   private final Telling telling;
   private final InstantSource clock;
 
-  /** By tenant and ID, at the last look. */
+  /** Whether each incident was open at the last poll, by tenant and ID. */
   private final Map<String, Map<String, Boolean>> areOpen = new HashMap<>();
 
   private boolean isFirst = true;
 
   /**
-   * @param telling knows what was delivered, and whether this server may tell
+   * @param telling tracks deliveries, and whether this server may send
    */
   public IncidentWatch(
       DocumentStore documents, Incidents incidents, Telling telling, InstantSource clock) {
@@ -43,7 +43,7 @@ public final class IncidentWatch implements Telling {
     this.clock = clock;
   }
 
-  /** Passes on the open incidents, and any that have closed since the last time. */
+  /** Forwards the open incidents, and those that have closed since the last call. */
   public void look() {
     documents.tenants().forEach(this::look);
     isFirst = false;
@@ -73,7 +73,7 @@ public final class IncidentWatch implements Telling {
     Duration age =
         Duration.between(Instant.EPOCH.plusNanos(incident.getClosedUnixNano()), clock.instant());
     if (!wasOpen && !isFirst && age.compareTo(NEWS) < 0) {
-      // It may have opened while nobody held the lease, and have been written as a whole.
+      // It may have opened while there was no leader, and been written already closed.
       telling.tell(tenant, incident.toBuilder().clearClosedUnixNano().build());
     }
     if (age.compareTo(AWAITED) < 0 || wasOpen) {
@@ -81,11 +81,11 @@ public final class IncidentWatch implements Telling {
     }
   }
 
-  /** The next look finds it. */
+  /** Does nothing: the next poll finds the incident. */
   @Override
   public void tell(String tenant, Incident incident) {}
 
-  /** The next look finds it. */
+  /** Does nothing: the next poll finds the incident. */
   @Override
   public void resume(String tenant, Incident incident) {}
 

@@ -7,7 +7,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Findings for people: what was seen, what is usual, since when. */
+/** Formats findings for users: the observed value, the baseline and the start time. */
 public final class Sentences {
 
   private static final DateTimeFormatter TIME =
@@ -73,7 +73,7 @@ public final class Sentences {
     };
   }
 
-  /** Two digits that matter, without an exponent. */
+  /** Formats a number with about two significant digits and no exponent. */
   public static String number(double value) {
     int decimals = value == 0 || value >= 10 ? 0 : value >= 0.995 ? 1 : 2;
     String text = String.format(Locale.ROOT, "%,." + decimals + "f", value);

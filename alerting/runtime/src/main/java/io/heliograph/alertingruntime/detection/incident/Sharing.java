@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Whether other servers score the same steps, and which of them writes what it finds and decides.
+ * Whether other servers score the same steps, and which server writes incidents and decisions.
  *
- * @param epoch in which this server is that one; 0 while it is not
- * @param changes of documents that only that one may make
+ * @param epoch this server's epoch as the leader; 0 while it is not the leader
+ * @param changes writes the document changes that only the leader may make
  */
 public record Sharing(boolean isShared, LongSupplier epoch, DocumentChanges changes) {
 
-  /** So that a decision is with all servers before its step, even while the log is slow. */
+  /** Lead time for a decision to reach all servers before its step, even if the log is slow. */
   private static final Duration NOTICE = Duration.ofMinutes(1);
 
   public boolean isHolder() {
@@ -20,10 +20,10 @@ public record Sharing(boolean isShared, LongSupplier epoch, DocumentChanges chan
   }
 
   /**
-   * The step from which a decision counts that is made now.
+   * The step from which a decision made now takes effect.
    *
-   * @param nextUnixSeconds when the next step begins that this server will score
-   * @param endUnixSeconds when the last complete one ended, which others may have scored
+   * @param nextUnixSeconds the start of the next step that this server will score
+   * @param endUnixSeconds the end of the last complete step, which other servers may have scored
    */
   public long decidedFrom(long nextUnixSeconds, long endUnixSeconds) {
     return isShared

@@ -1,9 +1,10 @@
 /**
- * Findings as incidents: their documents, their words, and the messages that tell people of them.
+ * Turns findings into incidents: their documents, summaries and notifications.
  *
- * <p>Starting points: {@link io.heliograph.alertingruntime.detection.incident.FoundIncidents} keeps
- * them, {@link io.heliograph.alertingruntime.detection.incident.Telling} tells of them; {@link
- * io.heliograph.alertingruntime.detection.incident.Sharing} says which of several servers writes.
+ * <p>Starting points: {@link io.heliograph.alertingruntime.detection.incident.FoundIncidents}
+ * stores them, {@link io.heliograph.alertingruntime.detection.incident.Telling} sends
+ * notifications, and {@link io.heliograph.alertingruntime.detection.incident.Sharing} determines
+ * which server of a cluster writes.
  */
 @NullMarked
 package io.heliograph.alertingruntime.detection.incident;

@@ -13,17 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The effects on the detection of people's labels on an incident. Each effect is a decision that
- * counts from the next step on. Thread-safe.
+ * Applies users' feedback labels on incidents to anomaly detection. Each effect is a decision that
+ * applies from the next step on. Thread-safe.
  */
 public final class LabelEffects {
 
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
 
-  /** By how much more evidence there must be after noise. */
+  /** The factor by which a noise label raises the threshold. */
   private static final double NOISE_FACTOR = 1.5;
 
-  /** Above it a service would be as good as unwatched. */
+  /** A higher multiplier would effectively disable detection for the service. */
   private static final double NOISE_LIMIT_MAX = 6;
 
   private static final Duration NOISE_TIME = Duration.ofDays(28);
@@ -35,10 +35,10 @@ public final class LabelEffects {
   }
 
   /**
-   * Decides the effects of a verdict, and takes back the effects of an earlier one.
+   * Applies the effects of a feedback label, and reverts those of an earlier noise label.
    *
-   * @param nextUnixSeconds when the next step begins that will be scored
-   * @return a sentence for each service
+   * @param nextUnixSeconds the start of the next step to be scored
+   * @return one sentence per service
    */
   public List<String> decide(
       String tenant, Incident incident, Verdict verdict, String principal, long nextUnixSeconds)
@@ -82,7 +82,7 @@ public final class LabelEffects {
     return Incidents.services(incident).stream().filter(service -> !service.isEmpty()).toList();
   }
 
-  /** A bound whose time is over takes the earlier one back. */
+  /** A minimum that has already expired revokes the earlier one. */
   private static DetectionDecision endNoise(DetectionDecision.Builder decision) {
     return decision.clone().setNoiseLimit(1).setEndUnixNano(decision.getTimeUnixNano()).build();
   }

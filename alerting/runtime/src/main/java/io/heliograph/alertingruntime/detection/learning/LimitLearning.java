@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Once a day has each service's limit learned from its last week, and keeps it as a decision: a
- * replay takes it as it was. Confined to one thread.
+ * Learns each service's threshold multiplier from its last week, once per day. The result is stored
+ * as a decision, so a replay uses the same value. Confined to one thread.
  */
 public final class LimitLearning {
 
@@ -35,7 +35,7 @@ public final class LimitLearning {
   private static final long DAY_SECONDS = Duration.ofDays(1).toSeconds();
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
 
-  /** Smaller changes aren't worth a version of a document. */
+  /** Smaller changes aren't worth a new document version. */
   private static final double LEAST_CHANGE = 0.01;
 
   private final Decisions decisions;
@@ -43,10 +43,10 @@ public final class LimitLearning {
   private final Relearning relearning;
   private final Sharing sharing;
 
-  /** By tenant: the day when limits were learned last. */
+  /** By tenant: the day of the last scored step, as of the previous call. */
   private final Map<String, Long> days = new HashMap<>();
 
-  /** Tenants whose day began while this server did not hold the lease: perhaps nobody did. */
+  /** Tenants with a new day that this server has not handled as leader. Perhaps no server has. */
   private final Set<String> owed = new HashSet<>();
 
   public LimitLearning(
@@ -57,7 +57,7 @@ public final class LimitLearning {
     this.relearning = relearning;
   }
 
-  /** Learns if it is another day than last time; the first day after a start doesn't count. */
+  /** Learns thresholds if the day has changed since the last call, so never on the first call. */
   public void look(String tenant, TenantDetection detection) throws InterruptedException {
     long day = detection.scoredUnixSeconds() / DAY_SECONDS;
     Long last = days.put(tenant, day);
@@ -70,7 +70,7 @@ public final class LimitLearning {
     }
   }
 
-  /** Learns the limits of all services of a tenant. */
+  /** Learns the thresholds of all services of a tenant. */
   void learn(String tenant, TenantDetection detection) throws InterruptedException {
     try {
       int changed =
@@ -108,7 +108,7 @@ public final class LimitLearning {
             decision.hasLearnedLimit() && decision.getTimeUnixNano() / NANOS / DAY_SECONDS == day);
   }
 
-  /** Times in which people say that something was really wrong. */
+  /** The periods of incidents that are labelled as real problems. */
   private List<Problem> problems(String tenant, long nowUnixSeconds) {
     return incidents.stream(tenant)
         .filter(incident -> incident.getLabel().getVerdict() == Verdict.VERDICT_PROBLEM)

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One service that learns anew, a slice at a time. Then the present models and the new ones are
- * both given the steps of the last week once more, with faults made in them and as if they were the
- * next week's. Confined to one thread.
+ * Retrains one service, a slice at a time, then backtests the active and the new models. The
+ * backtest replays the last week's steps, shifted forward by a week and with injected faults.
+ * Confined to one thread.
  */
 final class RelearnJob {
 
@@ -37,7 +37,7 @@ final class RelearnJob {
   private final long fromUnixSeconds;
   private final RelearnedServices.Learning learning;
 
-  /** Present and new models; null until the new ones have read everything. */
+  /** The active and the new models; null until training is complete. */
   private @Nullable List<Detector> compared;
 
   private @Nullable ServiceReplay judged;
@@ -69,10 +69,10 @@ final class RelearnJob {
   }
 
   /**
-   * Goes on with the next slice.
+   * Processes the next slice.
    *
    * @return whether there is more to do
-   * @throws io.grpc.StatusRuntimeException if what it comes to can't be kept now
+   * @throws io.grpc.StatusRuntimeException if the resulting decision cannot be written
    */
   boolean advance() throws InterruptedException {
     ServiceReplay replay = judged;

@@ -13,20 +13,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Why services should learn anew. Confined to one thread. */
+/** Decides which services need retraining, and why. Confined to one thread. */
 final class RelearnReasons {
 
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
   private static final long WEEK_SECONDS = Duration.ofDays(7).toSeconds();
   private static final long DAYS_SECONDS = Duration.ofDays(3).toSeconds();
 
-  /** Part of the last days in which a service was worth an alert: five hours of three days. */
+  /** The anomalous fraction of time that triggers retraining: five hours in three days. */
   private static final double UNUSUAL = 0.07;
 
-  /** How many times as unlikely steps are as they were two weeks ago. */
+  /** The factor by which the loss must have risen over two weeks to trigger retraining. */
   private static final double RISEN = 1.5;
 
-  /** Incidents of two weeks that were called noise. */
+  /** The number of incidents labelled as noise in two weeks that triggers retraining. */
   private static final int NOISE = 2;
 
   private final Incidents incidents;
@@ -38,8 +38,9 @@ final class RelearnReasons {
   }
 
   /**
-   * By service, a sentence. One that has learned anew in the last week has none, and neither has
-   * one that knows no more than it would then, or that had a problem in the last days.
+   * Returns the reason for retraining, by service. Skips services that were retrained in the last
+   * week, have no history older than the training window, or had a confirmed problem in the last
+   * three days.
    */
   Map<String, String> of(String tenant, Detector detector, long nextUnixSeconds) {
     long learnedFrom = nextUnixSeconds - Relearning.HISTORY_SECONDS;
@@ -65,7 +66,7 @@ final class RelearnReasons {
     return reasons;
   }
 
-  /** How many there are of a service that people have called so. */
+  /** Counts a service's incidents with the given feedback label. */
   private static long of(
       List<Incident> incidents, String service, Verdict verdict, long sinceUnixSeconds) {
     return incidents.stream()

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has services learn anew from their last two weeks where what they had learned no longer fits, one
- * after the other. Confined to one thread, but for {@link #reason}.
+ * Retrains services whose models no longer fit, one at a time, on their last two weeks. Confined to
+ * one thread, except for {@link #reason}.
  */
 public final class Relearning {
 
@@ -23,16 +23,16 @@ public final class Relearning {
 
   static final long HISTORY_SECONDS = Duration.ofDays(14).toSeconds();
 
-  /** After a comparison that the present models have won. */
+  /** The time after a retraining attempt before the same service is considered again. */
   private static final long PAUSE_SECONDS = Duration.ofDays(7).toSeconds();
 
   private final Decisions decisions;
   private final RelearnReasons why;
 
-  /** The reasons of services that wait or learn, by tenant and service. */
+  /** The reasons for queued and running retrainings, by tenant and service. */
   private final Map<String, Map<String, String>> reasons = new ConcurrentHashMap<>();
 
-  /** When services were compared last. */
+  /** When each service's last retraining attempt ended. */
   private final Map<Service, Long> compared = new HashMap<>();
 
   private @Nullable RelearnJob job;
@@ -44,7 +44,7 @@ public final class Relearning {
     this.why = new RelearnReasons(incidents, decisions);
   }
 
-  /** Looks which services of a tenant should learn anew. */
+  /** Queues the services of a tenant that need retraining. */
   void consider(String tenant, TenantDetection detection) throws InterruptedException {
     Map<String, String> found =
         detection.betweenSteps((detector, next) -> {
@@ -55,19 +55,19 @@ public final class Relearning {
     reasons.computeIfAbsent(tenant, name -> new ConcurrentSkipListMap<>()).putAll(found);
   }
 
-  /** Gives up all that waits or learns: that is now another server's to do. */
+  /** Cancels all queued and running retrainings, because this server is not the leader. */
   public void abandon() {
     reasons.clear();
     job = null;
   }
 
-  /** Why a service learns anew, a sentence; empty if it doesn't. */
+  /** A sentence that explains why a service is being retrained; empty if it isn't. */
   public String reason(String tenant, String service) {
     return reasons.getOrDefault(tenant, Map.of()).getOrDefault(service, "");
   }
 
   /**
-   * Goes on with a slice of one service, if it is of this tenant.
+   * Processes one slice of a retraining, unless another tenant's is in progress.
    *
    * @return whether there is more to do
    */

@@ -10,9 +10,7 @@ import io.heliograph.detection.detector.Detector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A tenant's detector, and the shadow of a candidate while there is one. Confined to one thread.
- */
+/** A tenant's active detector, and the candidate in shadow mode if any. Confined to one thread. */
 public final class Detectors {
 
   private final Detector present;
@@ -27,12 +25,12 @@ public final class Detectors {
     return new Detectors(Detector.create(DetectorSettings.STANDARD));
   }
 
-  /** That people are told by. */
+  /** The active detector, whose incidents trigger notifications. */
   Detector present() {
     return present;
   }
 
-  /** Goes by another model from the next step on. What was learned stays. */
+  /** Switches to another model from the next step on, and keeps the trained state. */
   void use(Model next) {
     if (next.equals(model)) {
       return;
@@ -49,7 +47,7 @@ public final class Detectors {
     }
   }
 
-  /** Goes on with what another detector has learned of a service. */
+  /** Replaces a service's models with those of another detector. */
   void relearn(String service, Detector learned) {
     present.relearn(service, learned);
     if (shadow != null) {
@@ -57,7 +55,7 @@ public final class Detectors {
     }
   }
 
-  /** Returns what people are told of. */
+  /** Scores a step with both detectors, and returns the active detector's changed incidents. */
   List<Incident> step(Step step) {
     if (shadow != null) {
       shadow.step(step, model.unixSeconds());
@@ -65,7 +63,7 @@ public final class Detectors {
     return present.step(step);
   }
 
-  /** The findings of a model's shadow; none before its first step. */
+  /** The incidents that a model found in shadow mode; empty before its first step. */
   public List<Shadow.Found> shadowIncidents(Model of) {
     return shadow == null || !model.equals(of) ? List.of() : shadow.incidents();
   }
@@ -76,10 +74,10 @@ public final class Detectors {
   }
 
   /**
-   * Goes on where others were encoded.
+   * Restores the detectors from their serialized states.
    *
-   * @param models that the tenant has had
-   * @throws IllegalArgumentException if a state is of another version
+   * @param models the tenant's model history
+   * @throws IllegalArgumentException if a state has another version
    */
   static Detectors decode(byte[] present, byte[] shadow, List<Model> models) {
     Detectors decoded = new Detectors(Detector.decode(DetectorSettings.STANDARD, present));

@@ -6,18 +6,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds decisions of other servers that came when their step was scored already. They count from
- * the next one, which is nearer to what the others know than never. Confined to one thread.
+ * Finds decisions from other servers that arrived after their step was scored. They apply from the
+ * next step, which keeps this server closer to the others than ignoring them. Confined to one
+ * thread.
  */
 final class LateDecisions {
 
-  /** The decisions that were there when steps were scored last; null before the first time. */
+  /** The decisions known at the last scoring pass; null before the first. */
   private @Nullable Set<Decision> known;
 
   /**
-   * The new decisions that count from before a step.
+   * The new decisions that should have applied before a step.
    *
-   * @param all that there are, in the order of their times
+   * @param all every decision, in time order
    */
   List<Decision> before(long unixSeconds, List<Decision> all) {
     Set<Decision> earlier = known;

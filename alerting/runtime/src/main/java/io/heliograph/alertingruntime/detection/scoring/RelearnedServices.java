@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Models that services have learned anew, ready for the step from which they count. The job that
- * has just decided on them hands them over; a replay learns them again from the same stored steps,
- * a slice at a time. Confined to one thread.
+ * Holds retrained models until the step at which they take effect. The retraining job hands them
+ * over; a replay trains them again from the same stored steps, a slice at a time. Confined to one
+ * thread.
  */
 public final class RelearnedServices {
 
@@ -28,7 +28,7 @@ public final class RelearnedServices {
   /** A detector of one service, and how far it has read. */
   public record Learning(Detector detector, ServiceReplay replay) {
 
-    /** Returns whether there is more before the end. */
+    /** Trains on the next slice, and returns whether more steps remain before the end. */
     public boolean advance(long endUnixSeconds) {
       return replay.advance(endUnixSeconds, detector::step);
     }
@@ -41,24 +41,24 @@ public final class RelearnedServices {
     this.memory = memory;
   }
 
-  /** A fresh one. */
+  /** Starts training a new detector for a service. */
   public Learning begin(String service, long fromUnixSeconds) {
     return new Learning(
         Detector.create(DetectorSettings.STANDARD),
         ServiceReplay.of(steps, memory, service, fromUnixSeconds));
   }
 
-  /** Keeps what has read all steps until a decision's time. */
+  /** Stores a detector that was trained for a decision. */
   public void put(Relearned decision, Learning learned) {
     learning.put(decision, learned);
   }
 
   /**
-   * Gives the detectors what has been learned for the next step.
+   * Installs the retrained models that take effect at the next step.
    *
-   * @param nextUnixSeconds when that begins
-   * @return until when there is nothing else to give, at most the given end; the next step's begin
-   *     if it is still being learned
+   * @param nextUnixSeconds the start of that step
+   * @return the time up to which steps can be scored: the next retraining or the given end,
+   *     whichever is earlier, or the next step's start if training is still in progress
    */
   long apply(Detectors detectors, long nextUnixSeconds, long endUnixSeconds) {
     long end = endUnixSeconds;
@@ -82,7 +82,7 @@ public final class RelearnedServices {
     return end;
   }
 
-  /** Goes on with a slice if it isn't. */
+  /** Whether all due models are trained. Advances their training by one slice. */
   private boolean isReady(List<Relearned> due) {
     for (Relearned each : due) {
       Learning one =

@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * A candidate that scores the same steps as the present model and tells nobody. It begins with what
- * that one has learned. Confined to one thread.
+ * A candidate in shadow mode: it scores the same steps as the active model, but sends no
+ * notifications. It starts from the active model's trained state. Confined to one thread.
  */
 public final class Shadow {
 
-  /** More than a verdict needs. */
+  /** More than a comparison needs. */
   private static final int INCIDENTS_MAX = 10_000;
 
   private final Detector detector;
@@ -28,7 +28,7 @@ public final class Shadow {
   private final Map<String, Found> incidents;
 
   /**
-   * An incident that people would have been told of.
+   * An incident that would have triggered a notification.
    *
    * @param closedUnixSeconds 0 while it is open
    */
@@ -54,7 +54,7 @@ public final class Shadow {
   /**
    * Scores a step.
    *
-   * @param sinceUnixSeconds incidents that opened earlier are the present model's
+   * @param sinceUnixSeconds incidents that opened earlier belong to the active model
    */
   void step(Step step, long sinceUnixSeconds) {
     for (Incident incident : detector.step(step)) {
@@ -92,9 +92,9 @@ public final class Shadow {
   }
 
   /**
-   * Goes on where another was encoded.
+   * Restores a shadow from its serialized state.
    *
-   * @throws IllegalArgumentException if the detector's state is of another version
+   * @throws IllegalArgumentException if the detector's state has another version
    */
   static Shadow decode(DetectorSettings settings, byte[] state) {
     ByteInput in = new ByteInput(state);

@@ -12,8 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The learned state of a tenant's detection, with the time that it has reached: one file, which a
- * later state replaces as a whole. It can always be made again from stored series.
+ * The file that holds a tenant's trained detector state and the time that it has reached. Each write replaces the whole file. It can always be rebuilt from the stored series.
  *
  * <pre>
  * magic u32 | version u32 | length of the content u32 | its CRC32C u32 | content
@@ -31,11 +30,11 @@ public final class StateFile {
   private StateFile() {}
 
   /**
-   * A state.
+   * The content of the file.
    *
-   * @param scoredUnixSeconds end of the last step that it has learned from
-   * @param detector encoded
-   * @param shadow of a candidate, encoded; empty if there is none
+   * @param scoredUnixSeconds the end of the last step that was trained on
+   * @param detector the encoded detector
+   * @param shadow the encoded candidate in shadow mode; empty if there is none
    */
   @SuppressWarnings("ArrayRecordComponent")
   public // written at once, never compared
@@ -59,7 +58,7 @@ public final class StateFile {
   /**
    * Reads a state.
    *
-   * @throws DamagedBytesException if it is damaged, or another version's
+   * @throws DamagedBytesException if it is corrupt or has another version
    */
   public static State read(Path file) throws IOException {
     ByteInput in = new ByteInput(Files.readAllBytes(file));

@@ -31,9 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One tenant's detector, and how far it has come. Each step is scored once, in the order of time,
- * with the decisions that count from then on; so the scores follow from what is stored alone.
- * Thread-safe.
+ * One tenant's detector and its progress. Each step is scored once, in time order, with the
+ * decisions in effect at that step, so the scores depend only on stored data. Thread-safe.
  */
 public final class TenantDetection {
 
@@ -41,10 +40,10 @@ public final class TenantDetection {
 
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
 
-  /** Stored history that a first start learns from. */
+  /** The stored history that is used for initial training. */
   private static final long HISTORY_SECONDS = Duration.ofDays(14).toSeconds();
 
-  /** Findings of older steps are no news. */
+  /** Findings in older steps trigger no notification. */
   private static final long NOW_SECONDS = Duration.ofMinutes(10).toSeconds();
 
   private static final Duration SAVING = Duration.ofMinutes(5);
@@ -64,7 +63,7 @@ public final class TenantDetection {
   private final LateDecisions late = new LateDecisions();
   private final RelearnedServices relearned;
 
-  /** Guarded by the lock, as all below. */
+  /** This field and all below are guarded by the lock. */
   private Detectors detectors = Detectors.create();
 
   private EntryOperations entries = new EntryOperations();
@@ -105,7 +104,7 @@ public final class TenantDetection {
   }
 
   /**
-   * Goes on where the state in a file ends; without a usable one it learns anew from history.
+   * Resumes from a state file, or retrains from history if the file is missing or unusable.
    *
    * @param file is written by {@link #save}
    */
@@ -145,7 +144,7 @@ public final class TenantDetection {
       }
       if (end <= scoredUnixSeconds) {
         if (sharing.isShared() && sharing.isHolder() && end > 0) {
-          // The lease may have come since the last step.
+          // This server may have become the leader since the last step.
           var _ = keep(end, false);
         }
         return false;
@@ -186,7 +185,7 @@ public final class TenantDetection {
     }
   }
 
-  /** Returns whether all that was found is kept. */
+  /** Stores the pending incidents, and returns whether all are stored. */
   private boolean keep(long endUnixSeconds, boolean isBehind) throws InterruptedException {
     long epoch = sharing.epoch().getAsLong();
     boolean isNow = !isBehind && clock.instant().getEpochSecond() - endUnixSeconds < NOW_SECONDS;
@@ -199,14 +198,12 @@ public final class TenantDetection {
     return isKept;
   }
 
-  /**
-   * The step from which a decision counts that is made {@linkplain #betweenSteps between steps}.
-   */
+  /** The step from which a decision made {@linkplain #betweenSteps between steps} takes effect. */
   public long decidedFrom() {
     return sharing.decidedFrom(scoredUnixSeconds(), spans.endUnixNanos(tenant) / NANOS);
   }
 
-  /** The models that services learn anew. Confined to the thread that scores. */
+  /** The retrained models of services. Confined to the scoring thread. */
   public RelearnedServices relearned() {
     return relearned;
   }
@@ -242,7 +239,7 @@ public final class TenantDetection {
     return Math.abs(clock.millis() - savedAtMillis) >= SAVING.toMillis();
   }
 
-  /** Writes the state, if it is another one than was written last. */
+  /** Writes the state if it has changed since the last write. */
   private void save() {
     savedAtMillis = clock.millis();
     if (scoredUnixSeconds == savedUnixSeconds) {
@@ -258,7 +255,7 @@ public final class TenantDetection {
     }
   }
 
-  /** Writes the state if all that was found is kept. */
+  /** Writes the state, provided that all incidents are stored. */
   public void close() throws InterruptedException {
     lock.lockInterruptibly();
     try {
@@ -275,12 +272,12 @@ public final class TenantDetection {
   public interface BetweenSteps<T> {
 
     /**
-     * @param nextUnixSeconds when the next step begins that will be scored
+     * @param nextUnixSeconds the start of the next step to be scored
      */
     T run(Detector detector, long nextUnixSeconds) throws InterruptedException;
   }
 
-  /** Runs something while no step is scored: what it decides counts from the next one on. */
+  /** Runs an action while scoring is paused. Its decisions can apply from the next step on. */
   public <T> T betweenSteps(BetweenSteps<T> work) throws InterruptedException {
     lock.lockInterruptibly();
     try {
@@ -290,12 +287,12 @@ public final class TenantDetection {
     }
   }
 
-  /** Applies a function to the present detector's state. */
+  /** Applies a function to the active detector. */
   public <T> T look(Function<Detector, T> view) {
     return lookAtAll(all -> view.apply(all.present()));
   }
 
-  /** The same with a candidate's shadow. */
+  /** Applies a function to both the active detector and the shadow. */
   public <T> T lookAtAll(Function<Detectors, T> view) {
     lock.lock();
     try {
@@ -305,7 +302,7 @@ public final class TenantDetection {
     }
   }
 
-  /** Up to when steps are scored; 0 before the first. */
+  /** The end of the last scored step; 0 before the first. */
   public long scoredUnixSeconds() {
     lock.lock();
     try {

@@ -12,20 +12,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Chooses what of a step a detector learns about: the operations by which work enters a service,
- * and all of them for services that have none of those; and which versions are new. Confined to one
+ * Selects the operations that a detector models: a service's entry operations (server and consumer
+ * spans), or all operations of a service that has none. Also detects new versions. Confined to one
  * thread.
  */
 public final class EntryOperations {
 
   private static final List<String> ENTRIES = List.of("SPAN_KIND_SERVER", "SPAN_KIND_CONSUMER");
 
-  /**
-   * Most versions of one service: one that has a version for each instance would fill the memory.
-   */
+  /** The maximum versions per service. Bounds memory if each instance has its own version. */
   private static final int VERSIONS_MAX = 100;
 
-  /** Services by which work has ever entered through an operation. */
+  /** Services that have ever had an entry operation. */
   private final SortedSet<String> entered = new TreeSet<>();
 
   private final SortedMap<String, SortedSet<String>> versions = new TreeMap<>();
@@ -51,7 +49,7 @@ public final class EntryOperations {
         seen.isIncomplete());
   }
 
-  /** The first version of a service is nothing new. */
+  /** A service's first version does not count as a deployment. */
   private boolean isNew(Step.Deploy running) {
     SortedSet<String> known = versions.get(running.service());
     if (known == null) {

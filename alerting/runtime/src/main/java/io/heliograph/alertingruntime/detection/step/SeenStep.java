@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The values that the series have in one step. Everything is in an order that doesn't depend on the
- * store, as the same steps must always give the same scores. Confined to one thread.
+ * The values of the span metrics in one step. The order of all collections is independent of the
+ * store, because the same steps must always give the same scores. Confined to one thread.
  */
 public final class SeenStep {
 

@@ -11,10 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The meaning of a series' numbers, as far as the detection needs it. Immutable. */
+/** The meaning of a series' values for anomaly detection. Immutable. */
 sealed interface SeriesMeaning {
 
-  /** Names of the metrics, as OTLP has them or as Prometheus does. */
+  /** The metric names, in both OTLP and Prometheus form. */
   List<String> METRICS =
       List.of(
           "traces_spanmetrics_calls",
@@ -25,13 +25,13 @@ sealed interface SeriesMeaning {
           "traces_service_graph_request",
           "traces_service_graph_request_total");
 
-  /** Marks a series of all that there was no room for. */
+  /** Marks an overflow series, which aggregates points beyond a cardinality limit. */
   String OVERFLOW = "otel.metric.overflow";
 
   /** Spans of an operation, by status. */
   record Calls(Operation operation, boolean areErrors) implements SeriesMeaning {}
 
-  /** Sums of the logarithms of their durations. */
+  /** Sums of the logarithms of an operation's durations. */
   record LogDurations(Operation operation) implements SeriesMeaning {}
 
   /** Spans of a version of a service. */
@@ -40,7 +40,7 @@ sealed interface SeriesMeaning {
   /** Calls from one service to another. */
   record Edge(String caller, String callee) implements SeriesMeaning {}
 
-  /** Something else, such as what there was no room for. */
+  /** An irrelevant series, such as an overflow series. */
   record Nothing() implements SeriesMeaning {}
 
   static SeriesMeaning of(SelectedSeries series) {

@@ -11,8 +11,8 @@ import java.util.Collection;
 import java.util.function.Consumer;
 
 /**
- * Reads the stored steps of one service again, a slice at a time. Steps in which only others had
- * calls are among them if any service tells its version. Confined to one thread.
+ * Replays the stored steps of one service, a slice at a time. Steps in which only other services
+ * had calls are included if any service reports a version. Confined to one thread.
  */
 public final class ServiceReplay {
 
@@ -45,13 +45,13 @@ public final class ServiceReplay {
     return new ServiceReplay(steps, memory, filter, new EntryOperations(), fromUnixSeconds);
   }
 
-  /** Reads steps again that this one has read: it is known which operations are entries. */
+  /** Creates a replay of steps that this one has read, reusing its known entry operations. */
   public ServiceReplay again(long fromUnixSeconds) {
     return new ServiceReplay(steps, memory, filter, entries, fromUnixSeconds);
   }
 
   /**
-   * Hands over the next steps.
+   * Passes the next slice of steps to the consumer.
    *
    * @return whether there are more before the end
    */

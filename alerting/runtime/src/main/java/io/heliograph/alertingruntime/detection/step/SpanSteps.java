@@ -3,7 +3,7 @@ package io.heliograph.alertingruntime.detection.step;
 import io.heliograph.metricstore.MetricStore;
 import java.util.Set;
 
-/** How far the series of spans are, by tenant. Thread-safe. */
+/** The progress of span metrics, by tenant. Thread-safe. */
 public interface SpanSteps {
 
   /** The steps that a metric store counts itself. */
@@ -21,7 +21,7 @@ public interface SpanSteps {
     };
   }
 
-  /** Tenants that have such series. */
+  /** The tenants that have span metrics. */
   Set<String> tenants();
 
   /** The end of the last step whose series are complete, nanoseconds since the epoch; 0 if none. */

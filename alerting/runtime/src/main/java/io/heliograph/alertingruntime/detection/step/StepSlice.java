@@ -3,7 +3,7 @@ package io.heliograph.alertingruntime.detection.step;
 import io.heliograph.detection.Step;
 
 /**
- * How many steps are read at once, by how many points the last ones had: some ten megabytes.
+ * Sizes each read from the number of points in the previous one, aiming at roughly ten megabytes.
  * Confined to one thread.
  */
 public final class StepSlice {
@@ -18,7 +18,7 @@ public final class StepSlice {
     return (long) steps * Step.SECONDS;
   }
 
-  /** Learns from a read. */
+  /** Adjusts the slice size after a read. */
   public void took(long points, long seconds) {
     long perStep = Math.max(1, points / Math.max(1, seconds / Step.SECONDS));
     steps = Math.clamp(POINTS / perStep, 1, STEPS_MAX);

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The steps of a tenant, made of the series that its spans come to. Confined to one thread. */
+/** Reads a tenant's steps from its span metrics. Confined to one thread. */
 public final class StoredSteps {
 
   public static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -26,13 +26,13 @@ public final class StoredSteps {
       new Filter.In(
           Field.intrinsic("name"), SeriesMeaning.METRICS.stream().map(Value::of).toList());
 
-  /** More series than a tenant's operations have: beyond this, the cache holds past ones. */
+  /** More series than a tenant's operations have; a larger cache holds obsolete series. */
   private static final int MEANINGS_MAX = 200_000;
 
   private final MetricStore store;
   private final String tenant;
 
-  /** Names are read once for each series. */
+  /** Caches each series' meaning, so that its names are decoded only once. */
   private final Map<SeriesId, SeriesMeaning> meanings = new HashMap<>();
 
   private long points;
@@ -46,10 +46,10 @@ public final class StoredSteps {
    * The steps in {@code [startUnixSeconds, endUnixSeconds)} in which something was received or data
    * may be lost, in order.
    *
-   * @param which selects among their series
-   * @param budget stays the caller's
-   * @throws io.heliograph.storage.file.CapacityExceededException if there is too little memory for
-   *     so many
+   * @param which filters the series
+   * @param budget not closed by this method
+   * @throws io.heliograph.storage.file.CapacityExceededException if the steps exceed the memory
+   *     budget
    */
   public Collection<SeenStep> read(
       long startUnixSeconds, long endUnixSeconds, Filter which, SearchBudget budget) {
@@ -73,7 +73,7 @@ public final class StoredSteps {
   }
 
   private SeriesScan scan(long startUnixSeconds, long endUnixSeconds, SearchBudget budget) {
-    // A point has the time at which its step ends.
+    // A point's timestamp is the end of its step.
     long from = startUnixSeconds * NANOS_PER_SECOND + 1;
     long to = endUnixSeconds * NANOS_PER_SECOND + 1;
     return store.scanSeries(tenant, from, to, budget);
@@ -118,7 +118,7 @@ public final class StoredSteps {
     }
   }
 
-  /** How many points the last read has read. */
+  /** The number of points in the last read. */
   public long points() {
     return points;
   }
