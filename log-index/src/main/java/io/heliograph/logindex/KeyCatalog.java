@@ -48,7 +48,7 @@ final class KeyCatalog {
 
   private static final long CACHE_BYTES_MAX = 16 << 20;
 
-  /** Estimated memory of a key besides its name. */
+  /** Estimated memory per key, excluding its name. */
   private static final int KEY_BYTES = 80;
 
   private static final Bytes SERVICE_NAME = Bytes.utf8("service.name");
@@ -63,7 +63,7 @@ final class KeyCatalog {
   /**
    * The keys of some pages of one file. Immutable.
    *
-   * @param offsets of the pages, sorted
+   * @param offsets the pages' file offsets, sorted
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record FileKeys(long[] offsets, Set<TypedKey> keys) {
@@ -89,7 +89,7 @@ final class KeyCatalog {
     }
   }
 
-  /** An entry goes when its file is closed and collected. */
+  /** An entry is removed when its file is closed and garbage collected. */
   private final Cache<ReadableFile, FileKeys> files =
       CacheBuilder.newBuilder()
           .weakKeys()
@@ -131,7 +131,7 @@ final class KeyCatalog {
     return keys;
   }
 
-  /** Chooses the pages that are not cached, and collects the keys of all. Thread-safe. */
+  /** Selects the uncached pages, and collects the keys of all pages. Thread-safe. */
   private final class Lookup implements PageChoice {
 
     /** The pages of one file that this lookup read. */

@@ -5,11 +5,11 @@ import io.heliograph.storage.filter.Field;
 import java.util.Set;
 
 /**
- * The fields that a filter on log records may use besides attributes.
+ * The log record fields, other than attributes, that a filter can use.
  *
- * <p>A record has a field only if it was sent with a value: severity 0 and empty texts count as
- * absent. Texts of a body are the body itself if it is a string, and every string inside an array
- * or map.
+ * <p>A field exists only if it has a value: severity 0 and empty strings count as absent. The
+ * strings of a body are the body itself if it is a string, and every string nested in an array or
+ * map.
  */
 public final class LogFields {
 
@@ -22,7 +22,7 @@ public final class LogFields {
   /** The body, whatever its type. */
   public static final Field BODY = Field.intrinsic(RecordFields.BODY);
 
-  /** The name of the event that the record is. */
+  /** The event name. */
   public static final Field EVENT_NAME = Field.intrinsic(RecordFields.EVENT_NAME);
 
   /** The resource's {@code service.name}, if it is a string. */
@@ -40,7 +40,7 @@ public final class LogFields {
   /** The version of the instrumentation scope. */
   public static final Field SCOPE_VERSION = Field.intrinsic(RecordFields.SCOPE_VERSION);
 
-  /** All of them. */
+  /** All fields above. */
   public static final Set<Field> ALL =
       Set.of(
           SEVERITY,

@@ -53,11 +53,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * All log records, by tenant: {@link #consumer} takes them from the ingest log, all else finds
- * them.
+ * Stores the log records of all tenants. {@link #consumer} ingests them from the ingest log; the
+ * other methods query them.
  *
- * <p>{@link #close} belongs to the consumer's thread. All other methods are thread-safe; a read
- * works on what was searchable when it began.
+ * <p>{@link #close} is confined to the consumer's thread. All other methods are thread-safe. A read
+ * sees the data that was searchable when it began.
  */
 public final class LogIndex implements AutoCloseable {
 
@@ -78,7 +78,7 @@ public final class LogIndex implements AutoCloseable {
     this.environment = environment;
   }
 
-  /** Opens the index in {@code directory}, made if missing, rolled back to its last checkpoint. */
+  /** Opens the index at its last checkpoint, creating {@code directory} if it is missing. */
   public static LogIndex open(
       LogIndexConfig config, Path directory, PageStoreEnvironment environment) {
     return new LogIndex(
@@ -98,25 +98,25 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /**
-   * The records that match, in order. If the budget's time or bytes run out, what was found is
-   * returned and marked incomplete.
+   * Returns the matching records in order. If the time or byte limit is exceeded, returns a partial
+   * result that is flagged as incomplete.
    *
    * @throws IllegalArgumentException if the cursor or a regular expression is malformed, or a field
    *     is unknown
    * @throws io.heliograph.storage.paging.StoreBehindException if the cursor is ahead of the index
-   * @throws io.heliograph.storage.file.CapacityExceededException if the answer would need more
-   *     memory than the budget has
+   * @throws io.heliograph.storage.file.CapacityExceededException if the result exceeds the budget's
+   *     memory limit
    */
   public LogAnswer search(String tenant, LogSearch search, SearchBudget budget) {
     return read(tenant, budget, reads -> reads.search(tenant, search));
   }
 
   /**
-   * Passes the records that pass a test to a visitor, in order, however many there are.
+   * Streams any number of records that pass a test to a visitor, in order.
    *
-   * @param scan its filter only chooses pages
-   * @param test runs on several pages at once
-   * @param visitor reads what it needs of a record's page while it has it
+   * @param scan the scan; its filter only selects pages
+   * @param test called concurrently for several pages
+   * @param visitor may read a record's page only during the call
    * @throws IllegalArgumentException as {@link #search}
    */
   public AnswerStatistics scan(
@@ -131,7 +131,8 @@ public final class LogIndex implements AutoCloseable {
   /**
    * Adds pages to accumulators, in any order and on all cores.
    *
-   * @param pages only chooses pages: an accumulator gets all their visible rows in the range
+   * @param pages a filter that only selects pages: an accumulator gets all their visible rows in
+   *     the range
    * @throws IllegalArgumentException as {@link #search}
    */
   public <A extends Accumulator<MatchedPage, A>> Aggregated<A> aggregate(
@@ -144,10 +145,11 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /**
-   * How many pages a search for these records has to read, as the index says.
+   * Counts the pages that a search must read according to the index.
    *
    * @throws IllegalArgumentException as {@link #search}
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time is used up
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time limit is
+   *     exceeded
    */
   public PageCounts countPages(String tenant, TimeRange range, Filter filter, SearchBudget budget) {
     RecordQuery query = RecordQuery.of(filter, range, ScanOrder.OLDEST_FIRST);
@@ -157,16 +159,16 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /**
-   * Answers a question from a sample of the records.
+   * Computes a result from a sample of the records.
    *
-   * @param question reads records as often as it must: they don't change meanwhile
+   * @param question may read the records repeatedly; all its reads see the same snapshot
    */
   public <T> T sample(String tenant, SearchBudget budget, Function<LogSamples, T> question) {
     return count(tenant, budget, source -> question.apply(new LogSamples(source)));
   }
 
   /**
-   * Matching records counted by resource.
+   * Counts matching records per resource.
    *
    * @throws IllegalArgumentException as {@link #search}
    */
@@ -175,9 +177,10 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /**
-   * The same with a second filter, for conditions that the caller checks on the resources.
+   * Counts matching records per resource, with a second filter for conditions that the caller
+   * checks on the resources.
    *
-   * @param pages only chooses pages; their other records are counted too
+   * @param pages a filter that only selects pages; their records are counted even if they fail it
    */
   public LogStreams streams(
       String tenant, TimeRange range, Filter pages, Filter filter, SearchBudget budget) {
@@ -198,8 +201,8 @@ public final class LogIndex implements AutoCloseable {
    * The records of a trace, oldest first.
    *
    * @param traceId 16 bytes
-   * @param limit records at most
-   * @param cursor where an earlier answer ended; empty to begin
+   * @param limit maximum number of records
+   * @param cursor from the previous result; empty for the first page
    */
   public LogAnswer trace(
       String tenant, Bytes traceId, int limit, String cursor, SearchBudget budget) {
@@ -212,11 +215,11 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /**
-   * A record and the records of the same resource around it, in order of time; empty if there is no
-   * such record.
+   * Returns a record and the surrounding records of the same resource, in time order; empty if the
+   * record does not exist.
    *
-   * @param before records before it at most, 0 to 1,000
-   * @param after records after it at most, 0 to 1,000
+   * @param before maximum number of earlier records, 0 to 1,000
+   * @param after maximum number of later records, 0 to 1,000
    * @throws io.heliograph.storage.file.StorageException if the record is evicted and can't be read
    */
   public Optional<LogContext> context(
@@ -226,7 +229,7 @@ public final class LogIndex implements AutoCloseable {
     return read(tenant, budget, reads -> reads.context(id, before, after));
   }
 
-  /** The warnings about gaps of the ingest log that a read of a range carries. */
+  /** Returns warnings for the ingest log gaps that affect a read of the range. */
   public List<String> gapWarnings(TimeRange range) {
     return consumer.gapWarnings(range);
   }
@@ -240,10 +243,10 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /**
-   * Matching records counted by time and severity. An end of the range that is open is closed where
-   * the pages that can match begin or end.
+   * Counts matching records by time and severity. An open-ended range is clamped to the times of
+   * the candidate pages.
    *
-   * @param buckets of time at most, 1 to 1,000
+   * @param buckets maximum number of time buckets, 1 to 1,000
    * @throws IllegalArgumentException as {@link #search}
    */
   public LogHistogram histogram(
@@ -260,9 +263,9 @@ public final class LogIndex implements AutoCloseable {
   /**
    * The most frequent values of the fields of matching records.
    *
-   * @param fields to count, an attribute at each of its levels; none: every field but bodies and
-   *     IDs
-   * @param values of each field at most, 1 to 1,000
+   * @param fields the fields to count, or empty for all except bodies and IDs. An attribute is
+   *     counted at each of its levels
+   * @param values maximum number of values per field, 1 to 1,000
    * @param sampling whether and when counts may be estimates
    * @throws IllegalArgumentException as {@link #search}
    */
@@ -287,7 +290,7 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /**
-   * The kinds of messages among matching records.
+   * Returns the most frequent message patterns among matching records.
    *
    * @throws IllegalArgumentException as {@link #search}
    */
@@ -304,13 +307,13 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /**
-   * The kinds of messages in one range beside those in another one, by the first lines of their
-   * texts. Of more than some hundred thousand records less severe than a warning a part is looked
-   * at, from which their counts are estimated, and the answer says so.
+   * Compares the message patterns of two time ranges, using the first line of each message. Above
+   * several hundred thousand records, those below warning level are sampled, and the result reports
+   * that their counts are estimates.
    *
    * @throws IllegalArgumentException as {@link #search}
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if time or bytes run out
-   *     before anything was found
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time or byte limit is
+   *     exceeded before anything was found
    */
   public LogPatterns patterns(String tenant, PatternComparison comparison, SearchBudget budget) {
     RecordQuery query =
@@ -338,14 +341,14 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /**
-   * Whether some record has an attribute of a key, inside a map, too, that is no map. The answer is
-   * the same whatever range is asked about, and stays the same once it is true.
+   * Returns a test of whether any record has a non-map attribute with a given key, including keys
+   * nested in maps. The result does not depend on a time range, and once true it stays true.
    */
   public Predicate<String> seenKeys(String tenant) {
     return key -> seenKeys.has(tenant, key);
   }
 
-  /** Whether some record matches; empty if none was found, and an object could not be read. */
+  /** Whether any record matches. Empty if none was found but an archived object was unreadable. */
   Optional<Boolean> hasRecord(String tenant, Filter filter) {
     try (SearchSnapshot snapshot = store.snapshot(tenant);
         SearchBudget budget = unlimitedBudget()) {
@@ -373,9 +376,9 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /**
-   * Matching records as they arrive from now on.
+   * Opens a live tail of the matching records that arrive from now on.
    *
-   * @param capacity records that one call of {@link LogTail#next} returns at most
+   * @param capacity maximum number of records per call of {@link LogTail#next}
    * @throws IllegalArgumentException as {@link #search}
    */
   public LogTail tail(String tenant, Filter filter, int capacity) {
@@ -383,7 +386,7 @@ public final class LogIndex implements AutoCloseable {
     return new LogTail(store, consumer.visibleFrames(), tenant, query, capacity);
   }
 
-  /** How far searches see; a search with a cursor waits for it. */
+  /** The log position up to which frames are searchable. A search with a cursor waits on it. */
   public SearchableFrames searchable() {
     return new PublishedFrames(consumer);
   }
@@ -401,12 +404,12 @@ public final class LogIndex implements AutoCloseable {
     }
   }
 
-  /** How much there is of the tenant; rows are records. */
+  /** Describes the tenant's stored data. Rows are log records. */
   public Holdings holdings(String tenant) {
     return store.holdings(tenant);
   }
 
-  /** Makes everything applied durable and closes. Idempotent. */
+  /** Makes all applied frames durable and closes the index. Idempotent. */
   @Override
   public void close() {
     consumer.close();

@@ -7,17 +7,17 @@ import io.heliograph.storage.engine.shard.PageStoreConfig;
 import java.time.Duration;
 
 /**
- * How the log index behaves.
+ * Configuration of the log index.
  *
- * @param pageRows records after which a page is cut
- * @param pages its live bytes are the size of records, as they were sent, after which a page is cut
- *     whatever their number
+ * @param pageRows maximum records per page
+ * @param pages the page store's configuration. A page is also flushed when its records, as sent,
+ *     reach the configured live bytes
  */
 public record LogIndexConfig(int pageRows, PageStoreConfig pages) {
 
   private static final int PAGE_ROWS_MAX = 1 << 16;
 
-  /** Large enough to compress well, small enough that a needle decodes little. */
+  /** Pages are large enough to compress well, and small enough for cheap selective searches. */
   public static final LogIndexConfig DEFAULT =
       new LogIndexConfig(
           8_192,

@@ -32,8 +32,8 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 
 /**
- * The reads of {@link LogIndex} and {@link LogTail} that answer with records or keys, on one
- * snapshot. Confined to the thread that asks.
+ * Implements the reads of {@link LogIndex} and {@link LogTail} that return records or keys, on one
+ * snapshot. Confined to the calling thread.
  */
 final class LogReads {
 
@@ -67,7 +67,7 @@ final class LogReads {
     LogEnds visible = cursor == null ? snapshot.applied() : cursor.pinnedIn(snapshot);
     RecordKey after = cursor == null ? null : RecordKey.of(cursor.sortKey(), cursor.tie());
     RecordSource source = new RecordSource(snapshot, budget, LogEnds.NONE, visible);
-    // One record more than asked for tells whether any follow.
+    // Fetch one extra record to detect whether there is a next page.
     List<FoundRecord> found =
         RecordRanking.byTime(source, query, after, search.limit() + 1).records();
     String next = "";
@@ -124,9 +124,9 @@ final class LogReads {
   }
 
   /**
-   * The last records that arrived behind a position, and the number of the others.
+   * Returns the latest records that arrived after a position, and counts the dropped ones.
    *
-   * @throws SearchBudgetExceededException if the budget is not enough to read them all
+   * @throws SearchBudgetExceededException if the budget does not cover all of them
    */
   LogTail.Arrived arrived(RecordQuery query, LogEnds visible, TailPosition from, int capacity) {
     RecordSource source = new RecordSource(snapshot, budget, from.seen(), visible);
@@ -140,10 +140,10 @@ final class LogReads {
   }
 
   /**
-   * The first records that arrived behind a position.
+   * Returns the earliest records that arrived after a position.
    *
-   * @param maySkip whether to skip, with a warning, the records that the budget is not enough for
-   * @throws SearchBudgetExceededException if the budget is not enough and none may be skipped
+   * @param maySkip whether to skip, with a warning, the records that exceed the budget
+   * @throws SearchBudgetExceededException if the budget is exceeded and skipping is not allowed
    */
   Backlog backlog(RecordQuery query, TailPosition from, int capacity, boolean maySkip) {
     LogEnds end = from.nextStretch(snapshot, query, budget);
@@ -173,7 +173,7 @@ final class LogReads {
     }
   }
 
-  /** For answers that can't be incomplete: they would pass for saying that there is nothing. */
+  /** Fails if an archived object was unreadable, where a partial result would look like no data. */
   private void requireObjectsRead() {
     snapshot
         .unread()

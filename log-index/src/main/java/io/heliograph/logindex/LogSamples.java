@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Log records to take a sample of, as they were at one moment. They can be read several times, and
- * come in the same order each time. Confined to the thread that asks.
+ * A snapshot of log records to sample from. Repeated reads return the records in the same order.
+ * Confined to the calling thread.
  */
 public final class LogSamples {
 
@@ -22,12 +22,12 @@ public final class LogSamples {
   }
 
   /**
-   * Reads pages of some queries in turn until enough was taken of each.
+   * Reads pages from the queries round-robin until the taker has enough of each.
    *
-   * @param queries as {@link RecordQuery#sample} makes them
-   * @param evaluation called by several threads at once; empty if nothing of the page matters
-   * @param taker called on this thread
-   * @return whether everything was read that was wanted; else {@link #statistics} says why not
+   * @param queries created by {@link RecordQuery#sample}
+   * @param evaluation returns empty to skip a page; called concurrently
+   * @param taker called on the calling thread
+   * @return whether the read completed; if not, {@link #statistics} gives the reason
    */
   public <T> boolean read(
       List<RecordQuery> queries,
@@ -38,7 +38,7 @@ public final class LogSamples {
     return source.run(() -> PagesAhead.takeInTurn(pages, taker));
   }
 
-  /** How reading went so far. */
+  /** The read's warnings and statistics so far. */
   public AnswerStatistics statistics() {
     return source.statistics();
   }

@@ -6,17 +6,17 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 
 /**
- * Asks for log records.
+ * A search for log records.
  *
- * @param range of order time
- * @param filter what the records must be like; {@link LogFields} names the fields
+ * @param range the range of order times
+ * @param filter selects the records; {@link LogFields} lists the fields
  * @param order by order time, then by ID
- * @param limit records at most, 1 to {@value #LIMIT_MAX}
- * @param cursor where an earlier answer to the same question ended; empty to begin
+ * @param limit maximum number of records, 1 to {@value #LIMIT_MAX}
+ * @param cursor from the previous result of the same search; empty for the first page
  */
 public record LogSearch(TimeRange range, Filter filter, Order order, int limit, String cursor) {
 
-  /** Which records come first. */
+  /** The sort order of the records. */
   public enum Order {
     NEWEST_FIRST,
     OLDEST_FIRST
@@ -39,7 +39,7 @@ public record LogSearch(TimeRange range, Filter filter, Order order, int limit, 
     return new LogSearch(range, filter, Order.OLDEST_FIRST, limit, "");
   }
 
-  /** The same question, continued. */
+  /** Returns the same search, continued at a cursor. */
   public LogSearch after(String nextCursor) {
     return new LogSearch(range, filter, order, limit, nextCursor);
   }

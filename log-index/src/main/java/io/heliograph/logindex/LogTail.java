@@ -19,14 +19,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Matching records as they arrive, from the moment at which the tail was opened, or from where
- * another tail had come, on whichever server of the log.
+ * A live tail: returns matching records as they arrive. It starts when it is opened, or resumes
+ * from the cursor of another tail on any server that shares the ingest log.
  *
- * <p>Nothing is queued: records are read from the index when asked for. Who asks too seldom gets
- * the latest records and the number of those left out. A tail that goes on from a cursor first
- * catches up with what it has missed, oldest first and without leaving anything out, for up to
- * {@value #BACKLOG_CAPACITIES} times its capacity. A tail whose budget runs out catches up in the
- * same way with the next budgets. Confined to the thread that reads it.
+ * <p>Records are not queued; each call reads them from the index. A slow reader gets the latest
+ * records and a count of the dropped ones. A resumed tail first catches up on its backlog, oldest
+ * first and without dropping records, for up to {@value #BACKLOG_CAPACITIES} times its capacity. A
+ * tail that exhausts its budget catches up in the same way with the next budgets. Confined to the
+ * reading thread.
  */
 public final class LogTail {
 
@@ -34,7 +34,7 @@ public final class LogTail {
    * The records that arrived since the last call.
    *
    * @param batch in order of arrival within each log partition
-   * @param dropped matching records that were left out because there were more than the tail holds
+   * @param dropped number of matching records dropped because they exceeded the tail's capacity
    * @param warnings why an unknown number of records was skipped; usually empty
    */
   public record Arrived(LogBatch batch, long dropped, List<String> warnings) {
@@ -42,7 +42,7 @@ public final class LogTail {
     static final Arrived NOTHING = new Arrived(LogBatch.EMPTY, 0, List.of());
   }
 
-  /** Bounds how long a reader that is slower than the senders is given old records. */
+  /** Bounds how long a reader that is slower than ingestion keeps receiving old records. */
   static final int BACKLOG_CAPACITIES = 100;
 
   private final PageStore<RecordRows> store;
@@ -51,21 +51,19 @@ public final class LogTail {
   private final RecordQuery query;
   private final int capacity;
 
-  /**
-   * The position up to which the tenant's records were delivered already, or are older than the
-   * tail.
-   */
+  /** Records up to this position have been delivered or are older than the tail. */
   private TailPosition position;
 
   /**
-   * Records that are still given without leaving any out. Having reached the end of the index does
-   * not end that: the index may be catching up itself.
+   * Number of further records to deliver without dropping any. Reaching the end of the index does
+   * not reset it, because the index itself may be catching up.
    */
   private long backlogLeft;
 
   /**
-   * Whether the last look ran out of budget at {@link #position}. The next one has a new budget; if
-   * that is too small for a single part of the backlog, the part is skipped with a warning.
+   * Whether the last poll exhausted its budget at {@link #position}. The next poll has a new
+   * budget. If that is too small for a single part of the backlog, the part is skipped with a
+   * warning.
    */
   private boolean isStalled;
 
@@ -86,36 +84,37 @@ public final class LogTail {
   }
 
   /**
-   * The frames that an index must show before a tail can go on from a cursor.
+   * Returns the log position that an index must reach before a tail can resume from a cursor.
    *
-   * @throws IllegalArgumentException if it is not the cursor of a tail
+   * @throws IllegalArgumentException if the string is not a tail cursor
    */
   public static LogEnds framesBefore(String cursor) {
     return TailPosition.decode(cursor).needed();
   }
 
   /**
-   * Goes on behind what another tail had given. Nothing comes until the index has come that far.
+   * Resumes after the records that another tail delivered. No records are returned until the index
+   * reaches that position.
    *
-   * @param cursor of that tail
-   * @throws IllegalArgumentException if it is not the cursor of a tail
+   * @param cursor the other tail's cursor
+   * @throws IllegalArgumentException if the string is not a tail cursor
    */
   public void resume(String cursor) {
     position = TailPosition.decode(cursor);
     backlogLeft = (long) BACKLOG_CAPACITIES * capacity;
   }
 
-  /** Where the tail is: behind everything that it has given or left out. Opaque, URL-safe. */
+  /** Returns the position after all delivered and dropped records. Opaque and URL-safe. */
   public String cursor() {
     return position.encode();
   }
 
   /**
-   * Waits up to {@code timeout} for matching records; an empty batch if none came.
+   * Waits up to {@code timeout} for matching records. Returns an empty batch if none arrive.
    *
    * @param budget for this call; once it is exceeded, the next call needs a new one
-   * @throws io.heliograph.storage.file.StorageUnavailableException if it has to catch up with
-   *     evicted records that can't be read; it stays where it was
+   * @throws io.heliograph.storage.file.StorageUnavailableException if the backlog includes evicted
+   *     records that cannot be read; the position is unchanged
    */
   public Arrived next(Duration timeout, SearchBudget budget) throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
@@ -132,7 +131,7 @@ public final class LogTail {
     }
   }
 
-  /** The reading thread mostly waits; the search is done where others are. */
+  /** Runs the search on a query thread, because the tail's own thread mostly waits. */
   private Arrived look(SearchBudget budget) {
     FutureTask<Arrived> search = new FutureTask<>(() -> arrived(budget));
     budget.fork(search);
@@ -150,7 +149,7 @@ public final class LogTail {
       LogEnds now = snapshot.applied();
       LogReads reads = new LogReads(snapshot, budget);
       if (!position.needed().isWithin(now)) {
-        // A store that was rolled back, or is behind another server, comes to the same records.
+        // A store that was rolled back or lags another server will reach the same records later.
         return Arrived.NOTHING;
       }
       return backlogLeft > 0 ? catchUp(reads, now) : latest(reads, now);
@@ -169,7 +168,7 @@ public final class LogTail {
     }
   }
 
-  /** The next records of the backlog; none only if it has no more, or the budget is used up. */
+  /** Returns the next backlog records; none only if the backlog or the budget is exhausted. */
   private Arrived catchUp(LogReads reads, LogEnds now) {
     while (true) {
       LogReads.Backlog part;

@@ -20,14 +20,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Counts the records and body bytes of a page by resource, and caches the counts of whole pages.
- * Label and volume requests ask for the same counts again and again. Thread-safe.
+ * Counts the records and body bytes of a page by resource. Caches the counts of whole pages,
+ * because label and volume requests need them repeatedly. Thread-safe.
  */
 final class PageStreams {
 
   private static final long CACHE_BYTES_MAX = 32 << 20;
 
-  /** Estimated memory of a cached page, and of each of its streams besides the resource. */
+  /** Estimated memory per cached page, and per stream excluding its resource. */
   private static final int PAGE_BYTES = 160;
 
   private static final int STREAM_BYTES = 36;
@@ -37,7 +37,7 @@ final class PageStreams {
   /** Most resources occur in many pages. */
   private final Interner<SharedMessage> resources = Interners.newWeakInterner();
 
-  /** A key names the rows of a page, which never change: a deletion writes a new file. */
+  /** Entries never go stale: pages are immutable, and a deletion writes a new file. */
   private final Cache<PageKey, Cached> pages =
       CacheBuilder.newBuilder()
           .maximumWeight(CACHE_BYTES_MAX)
@@ -46,7 +46,7 @@ final class PageStreams {
           .build();
 
   /** The counts of all rows of a written page. */
-  @SuppressWarnings("ReferenceEquality") // The first page with a resource pays for its memory.
+  @SuppressWarnings("ReferenceEquality") // Charge a resource to the first page that has it.
   List<LogStream> ofWhole(ScannedPage scanned) {
     Cached cached = pages.getIfPresent(scanned.key());
     if (cached != null) {

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Asks which kinds of messages a range of time has, and how many of them another one had.
+ * A request to compare the message patterns of two time ranges.
  *
- * @param range of order time. An end that is open is closed as {@link LogIndex#histogram} does
- * @param baseline the other one
- * @param filter what the records must be like; {@link LogFields} names the fields
- * @param choice the patterns that are wanted, in their order, of all that the range has
+ * @param range the range of order times. An open end is clamped as in {@link LogIndex#histogram}
+ * @param baseline the range to compare with
+ * @param filter selects the records; {@link LogFields} lists the fields
+ * @param choice selects and orders the patterns to return, given all patterns of the range
  */
 public record PatternComparison(
     TimeRange range,

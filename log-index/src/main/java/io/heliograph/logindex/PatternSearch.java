@@ -8,13 +8,13 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 
 /**
- * Asks for the most frequent kinds of messages.
+ * A request for the most frequent message patterns.
  *
- * @param range of order time. An end that is open is closed as {@link LogIndex#histogram} does
+ * @param range the range of order times. An open end is clamped as in {@link LogIndex#histogram}
  * @param filter selects the records; {@link LogFields} names the fields
  * @param test a further test of the records that match the filter
- * @param limit patterns at most, 1 to {@value #LIMIT_MAX}
- * @param buckets of time at most, 1 to {@value #BUCKETS_MAX}
+ * @param limit maximum number of patterns, 1 to {@value #LIMIT_MAX}
+ * @param buckets maximum number of time buckets, 1 to {@value #BUCKETS_MAX}
  * @param sampling whether and when counts may be estimates
  */
 public record PatternSearch(

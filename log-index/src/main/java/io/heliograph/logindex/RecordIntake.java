@@ -25,14 +25,14 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Deals whole frames to lanes. There their records are added to the page that is being collected,
- * which is cut when it is full, be it in the middle of a frame.
+ * Routes whole frames to lanes. Each lane adds the records to its current page and flushes the page
+ * when it is full, even in the middle of a frame.
  */
 final class RecordIntake implements PageStoreConsumer.Intake<RecordRows> {
 
   private final LogIndexConfig config;
 
-  /** By the index of a lane. */
+  /** Keyed by lane index. */
   private final Map<Integer, Supplier<RecordRows>> rows = new HashMap<>();
 
   RecordIntake(LogIndexConfig config) {
@@ -63,7 +63,7 @@ final class RecordIntake implements PageStoreConsumer.Intake<RecordRows> {
     return new RecordDeletion(RecordQuery.of(filter, range, ScanOrder.NEWEST_FIRST));
   }
 
-  /** Adds what it is shown to a shard. */
+  /** Adds the visited records to a shard. */
   private record Records(Shard<RecordRows> shard, LogIndexConfig config) implements LogVisitor {
 
     @Override

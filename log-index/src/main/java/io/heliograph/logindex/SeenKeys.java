@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The attribute keys that the index was asked about and has with a value that can be compared. Only
- * missing keys are looked up again, which costs a look at the terms. Thread-safe.
+ * Caches the queried attribute keys that exist in the index with a comparable value. Only absent
+ * keys are looked up again, at the cost of a term lookup. Thread-safe.
  */
 final class SeenKeys {
 
-  /** Nobody types more; others are looked up each time. */
+  /** Maximum number of cached keys. Further keys are looked up every time. */
   private static final int KEYS_MAX = 10_000;
 
   private record TenantKey(String tenant, String key) {}
@@ -36,11 +36,11 @@ final class SeenKeys {
     if (isSeen.orElse(false) && seen.size() < KEYS_MAX) {
       seen.add(asked);
     }
-    // An object is asked only if its summary has the key.
+    // Assume the key exists: an archived object is read only if its summary has the key.
     return isSeen.orElse(true);
   }
 
-  /** Records with a text, a number or a boolean under the key: a map equals nothing. */
+  /** Matches records with a string, number or boolean under the key. A map equals no value. */
   private static Filter hasValue(String key) {
     Field field = Field.anyAttribute(key);
     return Filter.or(

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Counts records and body bytes by resource. Confined to one thread at a time. */
 final class StreamCounts implements Accumulator<MatchedPage, StreamCounts> {
 
-  /** Estimated memory of a resource besides its message. */
+  /** Estimated memory per resource, excluding its message. */
   private static final int STREAM_BYTES = 128;
 
   private final @Nullable PageStreams wholePages;
@@ -31,7 +31,7 @@ final class StreamCounts implements Accumulator<MatchedPage, StreamCounts> {
     this.budget = budget;
   }
 
-  /** The streams with most records first. */
+  /** Returns the streams by descending record count. */
   List<LogStream> streams() {
     return streams.values().stream()
         .sorted(

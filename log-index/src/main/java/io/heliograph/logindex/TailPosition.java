@@ -19,21 +19,21 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a tail has come. It is a place in the log and nothing else, and so means the same to
- * every server on that log. Immutable.
+ * The position of a live tail. It is purely a log position, so it is valid on every server that
+ * shares the ingest log. Immutable.
  */
 final class TailPosition {
 
-  /** In the place of a query's hash: a position serves any query, but no search. */
+  /** Replaces the query hash in a cursor: a position is valid for any tail, but for no search. */
   private static final long TAIL_HASH = 0x7461696cL;
 
-  /** Pages that begin in a stretch: each part of a backlog reads a few pages, not all of it. */
+  /** Pages per part of a backlog, so that each part reads only a few pages. */
   private static final int STRETCH_PAGES = 4;
 
-  /** The frames that were given whole. */
+  /** The end of the fully delivered frames. */
   private final LogEnds seen;
 
-  /** The last record that was given of the first frame behind them, if that was begun. */
+  /** The last delivered record of the next frame, if that frame is partly delivered. */
   private final @Nullable RecordKey within;
 
   private TailPosition(LogEnds seen, @Nullable RecordKey within) {
@@ -41,15 +41,15 @@ final class TailPosition {
     this.within = within;
   }
 
-  /** Between frames. */
+  /** Returns a position on a frame boundary. */
   static TailPosition at(LogEnds seen) {
     return new TailPosition(seen, null);
   }
 
   /**
-   * Reads what {@link #encode} wrote.
+   * Parses the output of {@link #encode}.
    *
-   * @throws IllegalArgumentException if {@code text} is not the cursor of a tail
+   * @throws IllegalArgumentException if {@code text} is not a tail cursor
    */
   static TailPosition decode(String text) {
     Cursor cursor = Cursor.decode(text, TAIL_HASH);
@@ -75,21 +75,21 @@ final class TailPosition {
     return within;
   }
 
-  /** The frames that a store must show to go on from here. */
+  /** The log position that a store must reach to resume from here. */
   LogEnds needed() {
     return within == null
         ? seen
         : seen.reaching(new LogPosition(within.partition(), within.offset() + 1));
   }
 
-  /** Just behind a record of the next stretch. */
+  /** Returns the position just after a record of the current part of the backlog. */
   TailPosition behind(RecordKey last) {
     return new TailPosition(seen.reaching(new LogPosition(last.partition(), last.offset())), last);
   }
 
-  /** The query, for the pages with frames from here up to {@code applied} only. */
+  /** Restricts the query to pages with frames between this position and {@code applied}. */
   RecordQuery narrow(RecordQuery query, LogEnds applied) {
-    // A partition in which nothing arrives must not have the others looked at from its end on.
+    // Ignore idle log partitions, whose old offsets would widen the scan of the others.
     long from =
         applied.positions().stream()
             .filter(this::isAhead)

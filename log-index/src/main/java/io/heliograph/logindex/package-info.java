@@ -1,14 +1,14 @@
 /**
- * The log index: takes log records from the ingest log, keeps them in pages, and finds them again.
+ * The log index: consumes log records from the ingest log, stores them in pages, and searches them.
  *
- * <p>Starting points: {@link io.heliograph.logindex.LogIndex} is all that others use; {@link
- * io.heliograph.logindex.LogSearch} asks for records, {@link
- * io.heliograph.logindex.answer.LogAnswer} comes back, {@link io.heliograph.logindex.LogFields}
- * names what a filter may look at. The search box's language is in {@link
+ * <p>{@link io.heliograph.logindex.LogIndex} is the entry point. {@link
+ * io.heliograph.logindex.LogSearch} is a request for records and {@link
+ * io.heliograph.logindex.answer.LogAnswer} is its result. {@link io.heliograph.logindex.LogFields}
+ * lists the fields that a filter can use. The search box query language is in {@link
  * io.heliograph.logindex.searchbox}.
  *
- * <p>One thread, the consumer's, adds records; any number of threads read, each with a budget of
- * its own.
+ * <p>The log consumer and its lanes add records. Any number of threads read, each with its own
+ * budget.
  */
 @NullMarked
 package io.heliograph.logindex;

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Whether an answer is whole, and what it cost.
+ * The completeness and cost of a result.
  *
  * @param complete false if some data that should have been searched was not
- * @param warnings missing data with the reason, and other remarks, a sentence each
+ * @param warnings one sentence for each reason that data is missing, and for other notices
  * @param cost the work that the search did
  */
 public record AnswerStatistics(boolean complete, List<String> warnings, SearchStatistics cost) {
@@ -17,13 +17,13 @@ public record AnswerStatistics(boolean complete, List<String> warnings, SearchSt
     warnings = List.copyOf(warnings);
   }
 
-  /** The same with something that people should know. */
+  /** Returns a copy with an additional warning that does not affect completeness. */
   public AnswerStatistics noting(String warning) {
     return new AnswerStatistics(
         complete, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), cost);
   }
 
-  /** The same with something more that is missing. */
+  /** Returns a copy with an additional warning, flagged as incomplete. */
   public AnswerStatistics lacking(String warning) {
     return new AnswerStatistics(false, noting(warning).warnings(), cost);
   }

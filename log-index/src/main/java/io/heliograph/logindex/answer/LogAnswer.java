@@ -1,10 +1,10 @@
 package io.heliograph.logindex.answer;
 
 /**
- * Log records found.
+ * The result of a log search.
  *
- * @param batch the records in the order asked for
- * @param nextCursor asks for the records that follow; empty if there are none
- * @param statistics whether these are all that should be here, and what they cost
+ * @param batch the records in the requested order
+ * @param nextCursor the cursor for the next page; empty if there is none
+ * @param statistics completeness and cost
  */
 public record LogAnswer(LogBatch batch, String nextCursor, AnswerStatistics statistics) {}

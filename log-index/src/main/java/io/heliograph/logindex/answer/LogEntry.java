@@ -3,13 +3,14 @@ package io.heliograph.logindex.answer;
 import io.heliograph.storage.page.Bytes;
 
 /**
- * A log record in an answer.
+ * A log record in a result.
  *
- * @param id names the record for good
- * @param orderUnixNanos what records are ordered by: the record's time, else its observed time,
- *     else when it was received
+ * @param id the record's permanent ID
+ * @param orderUnixNanos the order time, by which records are sorted: the record's time, else its
+ *     observed time, else its receive time
  * @param message the record as an encoded OTLP LogRecord, with everything that was sent
- * @param foundSeverity the severity of a record without a severity number; 0 if nothing says it
+ * @param foundSeverity the detected severity of a record without a severity number; 0 if none was
+ *     detected
  * @param resource number of its resource in the batch
  * @param scope number of its scope in the batch
  */

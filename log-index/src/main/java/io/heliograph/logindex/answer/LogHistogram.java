@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * Matching records counted by time and severity.
  *
- * @param buckets of equal width in order of time, without gaps; the last may be narrower
- * @param total of all counts
- * @param statistics whether everything was counted, and what it cost
+ * @param buckets contiguous buckets of equal width in time order; the last may be narrower
+ * @param total the sum of all counts
+ * @param statistics completeness and cost
  */
 public record LogHistogram(List<Bucket> buckets, long total, AnswerStatistics statistics) {
 

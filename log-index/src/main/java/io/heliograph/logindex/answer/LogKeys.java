@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * The attribute keys that records have.
  *
- * @param keys in order of name, then level
- * @param statistics whether everything was looked at, and what it cost
+ * @param keys sorted by name, then level
+ * @param statistics completeness and cost
  */
 public record LogKeys(List<AttributeKey> keys, AnswerStatistics statistics) {
 

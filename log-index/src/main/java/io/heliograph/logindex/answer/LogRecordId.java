@@ -6,12 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names a log record for good: its place in the ingest log. Ordered by arrival, partition by
- * partition.
+ * The permanent ID of a log record: its position in the ingest log. Ordered by log partition, then
+ * by arrival.
  *
  * @param partition number of the log partition
- * @param offset of the frame that brought the record
- * @param index of the record in that frame, from 0
+ * @param offset offset of the frame that contained the record
+ * @param index zero-based index of the record in that frame
  */
 public record LogRecordId(int partition, long offset, int index)
     implements Comparable<LogRecordId> {
@@ -25,9 +25,9 @@ public record LogRecordId(int partition, long offset, int index)
   }
 
   /**
-   * Reads what {@link #toString} wrote.
+   * Parses the output of {@link #toString}.
    *
-   * @throws IllegalArgumentException if {@code text} is no such ID
+   * @throws IllegalArgumentException if {@code text} is not a record ID
    */
   public static LogRecordId parse(String text) {
     Matcher matcher = TEXT.matcher(text);
@@ -48,7 +48,7 @@ public record LogRecordId(int partition, long offset, int index)
     return byOffset != 0 ? byOffset : Integer.compare(index, other.index);
   }
 
-  /** The opaque text that clients are given. */
+  /** The opaque string form used by clients. */
   @Override
   public String toString() {
     return partition + "-" + offset + "-" + index;

@@ -1,10 +1,10 @@
 package io.heliograph.logindex.answer;
 
 /**
- * The records of one resource.
+ * Totals for the records of one resource.
  *
- * @param resource the same for all of them
- * @param records how many there are
- * @param bodyBytes of their bodies as they were sent
+ * @param resource the resource
+ * @param records number of records
+ * @param bodyBytes total size of their bodies as sent
  */
 public record LogStream(SharedMessage resource, long records, long bodyBytes) {}

@@ -6,7 +6,7 @@ import java.util.List;
  * Matching records by resource.
  *
  * @param streams by descending number of records
- * @param statistics whether everything was looked at, and what it cost
+ * @param statistics completeness and cost
  */
 public record LogStreams(List<LogStream> streams, AnswerStatistics statistics) {
   public LogStreams {

@@ -21,7 +21,7 @@ public enum SeverityRange {
     this.greatest = greatest;
   }
 
-  /** Its place in the API's histogram. */
+  /** The range's index in the API's histogram. */
   public int number() {
     return (greatest + 3) / 4;
   }
@@ -36,7 +36,7 @@ public enum SeverityRange {
     return greatest;
   }
 
-  /** The place in the API's histogram of a severity number's range. */
+  /** Returns the index in the API's histogram of a severity number's range. */
   public static int numberOf(long severityNumber) {
     return severityNumber < 1 || severityNumber > 24 ? 0 : (int) (severityNumber + 3) / 4;
   }

@@ -8,12 +8,12 @@ import io.heliograph.wire.Slice;
  * A resource or scope.
  *
  * @param message encoded OTLP Resource or InstrumentationScope; empty if none
- * @param schemaUrl that stood beside it; empty if none
+ * @param schemaUrl the schema URL sent with it; empty if none
  */
 public record SharedMessage(Bytes message, Bytes schemaUrl) {
 
   /**
-   * @param origin as {@link OriginEntry} has it
+   * @param origin encoded as an {@link OriginEntry}
    */
   public static SharedMessage of(byte[] origin) {
     OriginEntry entry = new OriginEntry().wrap(origin, origin.length);

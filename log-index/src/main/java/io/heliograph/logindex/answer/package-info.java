@@ -1,10 +1,10 @@
 /**
- * The answers of the log index: records with their resources and scopes, counts, and what a search
- * cost.
+ * Result types of the log index: records with their resources and scopes, counts, and search
+ * statistics.
  *
- * <p>Starting points: {@link io.heliograph.logindex.answer.LogBatch} holds records, {@link
- * io.heliograph.logindex.answer.AnswerStatistics} says whether an answer is complete. All are
- * immutable.
+ * <p>Entry points: {@link io.heliograph.logindex.answer.LogBatch} holds records, and {@link
+ * io.heliograph.logindex.answer.AnswerStatistics} reports whether a result is complete. All types
+ * are immutable.
  */
 @NullMarked
 package io.heliograph.logindex.answer;

@@ -18,8 +18,8 @@ public final class BodyFieldReader {
   private final AttributesView map = new AttributesView();
 
   /**
-   * @param path keys joined by full stops
-   * @param sink is given what is found
+   * @param path keys joined by dots
+   * @param sink receives the values found
    */
   public BodyFieldReader(String path, ValueSink sink) {
     BodyPath keys = new BodyPath(path);
@@ -29,7 +29,7 @@ public final class BodyFieldReader {
     this.attributes = new MapFields(keys, null, sink);
   }
 
-  /** Looks into a text: JSON if it begins like it, else logfmt. */
+  /** Searches a string, as JSON if it starts like JSON and otherwise as logfmt. */
   public void text(byte[] source, int offset, int length) {
     if (VisibleText.hides(source, offset, offset + length)) {
       Bytes shown = VisibleText.shown(source, offset, offset + length);
@@ -47,17 +47,17 @@ public final class BodyFieldReader {
     }
   }
 
-  /** Looks into an encoded ArrayValue. */
+  /** Searches an encoded ArrayValue. */
   public void array(byte[] source, int offset, int length) {
     maps.array(array.wrap(message.wrap(source, offset, length)), 0);
   }
 
-  /** Looks into an attribute that is an encoded KeyValueList, whose texts are only texts. */
+  /** Searches an attribute that is an encoded KeyValueList, without parsing its strings as JSON. */
   public void attribute(byte[] source, int offset, int length) {
     attributes.map(map.wrapValues(message.wrap(source, offset, length)), 0);
   }
 
-  /** Looks into an encoded KeyValueList. */
+  /** Searches an encoded KeyValueList. */
   public void kvlist(byte[] source, int offset, int length) {
     maps.map(map.wrapValues(message.wrap(source, offset, length)), 0);
   }

@@ -4,8 +4,8 @@ import io.heliograph.storage.page.Bytes;
 import java.util.Arrays;
 
 /**
- * The keys that lead to a value, joined by full stops: {@code http.status} is {@code status} in
- * {@code http}, and also the key {@code http.status}. Immutable.
+ * The path to a value, as keys joined by dots. {@code http.status} matches both {@code status}
+ * nested in {@code http} and the flat key {@code http.status}. Immutable.
  */
 final class BodyPath {
 
@@ -19,9 +19,9 @@ final class BodyPath {
   }
 
   /**
-   * How far a key leads.
+   * Matches a key against the path and returns the position after it.
    *
-   * @param before how far those before it led
+   * @param before the position in the path reached by the enclosing keys
    */
   int after(int before, byte[] text, int from, int to) {
     int end = before + to - from;
@@ -34,7 +34,7 @@ final class BodyPath {
     return keys[end] == '.' ? end + 1 : ELSEWHERE;
   }
 
-  /** Whether the path ends here, so that the value is one that is looked for. */
+  /** Whether the whole path has been matched at this position. */
   boolean endsAt(int place) {
     return place == keys.length;
   }

@@ -4,13 +4,13 @@ import io.heliograph.storage.filter.EscapedText;
 import io.heliograph.storage.page.Bytes;
 
 /**
- * Finds the values at a path in JSON text. Text that is damaged or cut off is read up to there.
- * Elements of an array are values of its path, and a string on the way that is JSON itself is read
- * too. Confined to one thread.
+ * Finds the values at a path in JSON. Malformed or truncated input is read up to the error. Each
+ * element of an array is a value of the array's path. A string along the path that contains JSON is
+ * parsed too. Confined to one thread.
  */
 final class JsonFields {
 
-  /** Deeper text comes from nobody who looks for a path in it. */
+  /** Maximum nesting depth. Deeper input is treated as malformed. */
   private static final int DEPTH_MAX = 64;
 
   private static final int DAMAGED = -1;
@@ -23,7 +23,7 @@ final class JsonFields {
     this.sink = sink;
   }
 
-  /** Whether JSON with keys begins at {@code from}; other text may have brackets too. */
+  /** Whether a JSON object, possibly in arrays, starts at {@code from}. A bracket is not enough. */
   static boolean begins(byte[] text, int from, int end) {
     int at = from;
     while (at < end && (text[at] == '[' || isSpace(text[at]))) {
@@ -39,8 +39,8 @@ final class JsonFields {
   /**
    * Reads the value at {@code from}.
    *
-   * @param place how far the keys before it led
-   * @return where it ends, or a negative number if it is damaged
+   * @param place the position in the path reached by the enclosing keys
+   * @return the end of the value, or a negative number if it is malformed
    */
   int value(byte[] text, int from, int end, int place, int depth) {
     int at = space(text, from, end);
@@ -148,7 +148,7 @@ final class JsonFields {
     return at;
   }
 
-  /* Brackets are only counted: the skipped text may be malformed. */
+  /* Skips a value by counting brackets, without validating it. */
   static int skip(byte[] text, int from, int end) {
     int open = 0;
     int at = from;

@@ -4,16 +4,16 @@ import io.heliograph.storage.filter.EscapedText;
 import io.heliograph.storage.filter.VisibleText;
 import io.heliograph.storage.page.Bytes;
 
-/** Finds the level that a JSON object says it has: a text or a number under a key of its own. */
+/** Detects the log level of a JSON object: a string or number under a known level key. */
 final class JsonLevel {
 
-  /** The object in which some programs write everything about the logging itself. */
+  /** The key of the nested object in which some programs put logging metadata. */
   private static final String LOG = "log";
 
   private JsonLevel() {}
 
   /**
-   * Reads the object at {@code from}, which may be cut off.
+   * Reads the object at {@code from}, which may be truncated.
    *
    * @return the severity number; 0 if there is none
    */

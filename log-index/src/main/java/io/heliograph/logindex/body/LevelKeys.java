@@ -1,18 +1,18 @@
 package io.heliograph.logindex.body;
 
-/** The keys under which programs write a level. */
+/** The keys under which programs write a log level. */
 final class LevelKeys {
 
   private static final String[] KEYS = {
     "level", "lvl", "severity", "loglevel", "levelname", "severitytext"
   };
 
-  /** With the signs between its words. */
+  /** Maximum key length, including separators. */
   private static final int LENGTH_MAX = 16;
 
   private LevelKeys() {}
 
-  /** Whether a key is one of them, whatever its case and the signs between its words. */
+  /** Whether a key is a level key, ignoring case and separators. */
   static boolean isLevel(byte[] text, int from, int to) {
     if (to - from < 3 || to - from > LENGTH_MAX) {
       return false;
@@ -29,7 +29,7 @@ final class LevelKeys {
     int matched = 0;
     for (int at = from; at < to; at++) {
       if ("._-@".indexOf(text[at]) < 0) {
-        // The bit in which the cases of a letter differ.
+        // 0x20 is the ASCII case bit.
         if (matched == key.length() || (text[at] | 0x20) != key.charAt(matched)) {
           return false;
         }

@@ -4,15 +4,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.Locale;
 
-/** The names that logging libraries and syslog have for levels, as OTLP's severity numbers. */
+/** Maps the level names of logging libraries and syslog to OTLP severity numbers. */
 public final class LevelNames {
 
-  /** No name is longer. */
+  /** Upper bound on the length of a level name. */
   private static final int LENGTH_MAX = 16;
 
   private LevelNames() {}
 
-  /** The severity number of {@code text[from, to)}, in either case; 0 if it is no level's name. */
+  /** Returns the severity number of {@code text[from, to)}, ignoring case; 0 if it is unknown. */
   public static int severity(byte[] text, int from, int to) {
     int begin = from;
     int end = to;
@@ -40,7 +40,7 @@ public final class LevelNames {
     };
   }
 
-  /** The severity number of a level that is written as pino and bunyan do: 30 is info. */
+  /** Returns the severity number of a numeric pino or bunyan level, where 30 is info. */
   static int severity(long level) {
     return level % 10 != 0 || level < 10 || level > 60
         ? 0

@@ -5,16 +5,16 @@ import io.heliograph.storage.filter.VisibleText;
 import io.heliograph.storage.page.Bytes;
 
 /**
- * Finds the level that a line says it has: under a key of JSON or logfmt, or as a word before the
- * message, as {@code 09:30:00.123 [main] WARN} and {@code [error]}. A level's name in a message, a
- * URL or another value is none.
+ * Detects the level of a log line, either under a JSON or logfmt key or as a word before the
+ * message, as in {@code 09:30:00.123 [main] WARN} and {@code [error]}. Level names inside a
+ * message, URL or other value are ignored.
  */
 final class LineLevel {
 
-  /** A line says its level early; only so many bytes are read. */
+  /** Number of leading bytes to read. The level appears early in a line. */
   private static final int HEAD_BYTES = 1_024;
 
-  /** Words of a line that may stand before its level, as long as nothing names it. */
+  /** A level without a key must be among this many leading words. */
   private static final int WORDS_BEFORE = 8;
 
   private static final String OPENING = " \t[<(|*";
@@ -22,7 +22,7 @@ final class LineLevel {
 
   private LineLevel() {}
 
-  /** The severity number of the line's level; 0 if it says none. */
+  /** Returns the severity number of the line's level, or 0 if it has none. */
   static int of(byte[] text, int from, int to) {
     int end = Math.min(to, from + HEAD_BYTES);
     if (VisibleText.hides(text, from, end)) {
@@ -108,7 +108,7 @@ final class LineLevel {
   }
 
   /**
-   * @param hasName whether there is a word before that is no time
+   * @param hasName whether a word other than a timestamp precedes this one
    */
   private static int ofWord(byte[] text, int from, int word, int stop, int end, boolean hasName) {
     byte next = stop < end ? text[stop] : (byte) ' ';

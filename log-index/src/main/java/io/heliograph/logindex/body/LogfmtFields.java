@@ -3,9 +3,9 @@ package io.heliograph.logindex.body;
 import io.heliograph.storage.filter.EscapedText;
 
 /**
- * Finds the values at a path in text that has {@code key=value} somewhere. A value is in quotation
- * marks, or goes up to the next space without a comma or semicolon at its end, or is JSON. Confined
- * to one thread.
+ * Finds the values at a path in a string that contains {@code key=value} pairs. A value is quoted,
+ * is JSON, or extends to the next space, excluding a trailing comma or semicolon. Confined to one
+ * thread.
  */
 final class LogfmtFields {
 
@@ -13,7 +13,7 @@ final class LogfmtFields {
   private final JsonFields json;
   private final ValueSink sink;
 
-  /** From here on no string ends, so that quotation marks are nothing special. */
+  /** No closing quote follows this index, so later quotes are ordinary characters. */
   private int lastString;
 
   LogfmtFields(BodyPath path, JsonFields json, ValueSink sink) {

@@ -18,7 +18,7 @@ final class MapFields {
   private final ValueSink sink;
 
   /**
-   * @param json reads on in texts that are JSON; null if they are only texts
+   * @param json parses strings that contain JSON; null to leave them unparsed
    */
   MapFields(BodyPath path, @Nullable JsonFields json, ValueSink sink) {
     this.path = path;

@@ -7,20 +7,21 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.log.LogRecordView;
 
 /**
- * How severe a record is that was sent without a severity number: as its severity text says, or
- * without one an attribute, a key of a map body or the line. The one rule for all who ask.
+ * Detects the severity of a record sent without a severity number. Uses the severity text if
+ * present, and otherwise an attribute, a key of a map body or the line itself. All callers share
+ * this rule.
  */
 public final class RecordLevel {
 
   private RecordLevel() {}
 
-  /** The severity number that was sent, else the one that is found; 0 if nothing says it. */
+  /** Returns the severity number as sent, else the detected one, else 0. */
   public static long severity(LogRecordView logRecord) {
     long sent = logRecord.severityNumber();
     return sent != 0 ? sent : found(logRecord);
   }
 
-  /** The severity number that a record without one has; 0 if nothing says it. */
+  /** Detects the severity number of a record sent without one. Returns 0 if there is no level. */
   public static int found(LogRecordView logRecord) {
     Slice text = logRecord.severityText();
     if (!text.isEmpty()) {

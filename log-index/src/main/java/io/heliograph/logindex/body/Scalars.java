@@ -4,18 +4,18 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.regex.Pattern;
 
-/** Values that stand without quotation marks. */
+/** Parses unquoted values. */
 final class Scalars {
 
   /** Digits that always fit into a long. */
   private static final int SHORT_DIGITS = 18;
 
-  /** Longer ones are no numbers that anybody compares. */
+  /** Longer values are not parsed as numbers. */
   private static final int LENGTH_MAX = 64;
 
   /*
-   * A number with an exponent has one digit before the point, as all writers have it: then the
-   * forms of a number are few, and the index can be asked for them.
+   * A number with an exponent must have one digit before the point, as all writers emit it. This
+   * leaves few forms per number, so the index can be queried for them.
    */
   private static final Pattern NUMBER =
       Pattern.compile(
@@ -24,9 +24,9 @@ final class Scalars {
   private Scalars() {}
 
   /**
-   * Gives the number, the boolean or the null that {@code text[from, to)} is to {@code sink}.
+   * Parses {@code text[from, to)} as a number, boolean or null and passes it to {@code sink}.
    *
-   * @return false if it is none of them
+   * @return false if the value is none of these
    */
   static boolean read(byte[] text, int from, int to, ValueSink sink) {
     if (from == to || to - from > LENGTH_MAX) {
@@ -79,7 +79,7 @@ final class Scalars {
         sink.integer(Long.parseLong(number));
         return true;
       } catch (NumberFormatException e) {
-        // Beyond a long it is a double, as everywhere.
+        // An integer that overflows a long is parsed as a double.
       }
     }
     sink.real(Double.parseDouble(number));

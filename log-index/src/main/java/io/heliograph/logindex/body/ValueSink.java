@@ -1,9 +1,9 @@
 package io.heliograph.logindex.body;
 
-/** Is given values that were found. */
+/** Receives the values found at a path. */
 public interface ValueSink {
 
-  /** A text in UTF-8; the array may be read during the call only. */
+  /** Receives a UTF-8 string. The array is valid only during the call. */
   void text(byte[] utf8, int offset, int length);
 
   void integer(long value);
@@ -12,6 +12,6 @@ public interface ValueSink {
 
   void bool(boolean value);
 
-  /** A value that can't be compared: null, bytes, a map, an empty array. */
+  /** Receives a value that cannot be compared: null, bytes, a map or an empty array. */
   void other();
 }

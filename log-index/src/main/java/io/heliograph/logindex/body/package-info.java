@@ -1,9 +1,9 @@
 /**
- * Fields inside bodies: the values at a path in texts that are JSON or logfmt, and in maps. Found
- * when they are asked for; nothing of it is stored.
+ * Fields inside log bodies: the values at a path in JSON strings, logfmt strings and maps. Fields
+ * are extracted at query time and are not stored.
  *
- * <p>Starting point: {@link io.heliograph.logindex.body.BodyFieldReader}. Everything is confined to
- * the thread that reads.
+ * <p>Entry point: {@link io.heliograph.logindex.body.BodyFieldReader}. All objects are confined to
+ * the reading thread.
  */
 @NullMarked
 package io.heliograph.logindex.body;

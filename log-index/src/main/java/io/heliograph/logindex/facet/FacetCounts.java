@@ -31,7 +31,7 @@ public final class FacetCounts implements ScalableCounts<FacetCounts> {
 
   private static final Field SERVICE = Field.intrinsic(RecordFields.SERVICE);
 
-  /** Fields counted at most: more would take memory, and nobody would look through them. */
+  /** Maximum number of fields to count, which bounds memory use. */
   private static final int FIELDS_MAX = 1_000;
 
   private static final int FIELD_OVERHEAD_BYTES = 4_096;
@@ -55,10 +55,10 @@ public final class FacetCounts implements ScalableCounts<FacetCounts> {
   }
 
   /**
-   * The fields that matching records have, the most frequent first.
+   * Returns the facets of matching records, most frequent field first.
    *
-   * @param fields to count; none: all but bodies and IDs
-   * @param limit values of each at most
+   * @param fields the fields to count, or empty for all except bodies and IDs
+   * @param limit maximum number of values per field
    */
   public static LogFacets count(
       RecordSource source,

@@ -7,13 +7,13 @@ import java.util.List;
 /**
  * The most frequent values of a field.
  *
- * @param field an attribute's has one level
- * @param records how many have the field; a key that a record has twice counts twice
- * @param distinct how many different values were listed or could have been; if {@code undercount}
- *     is not 0, there are at least so many
- * @param undercount by which each count may be too small at most, because there were too many
- *     values to keep them all; a value that is missing has at most so many records
- * @param values by count, the greatest first; arrays, maps, empty and very long ones are left out
+ * @param field the field; an attribute has exactly one level
+ * @param records number of records with the field; a key repeated in a record counts each time
+ * @param distinct number of distinct listable values; a lower bound if {@code undercount} is not 0
+ * @param undercount maximum amount by which a count may be too low because rare values were
+ *     evicted; also the maximum count of an evicted value
+ * @param values sorted by descending count; arrays, maps, empty values and very long values are
+ *     omitted
  */
 public record FieldFacet(
     Field field, long records, long distinct, long undercount, List<ValueCount> values) {

@@ -6,10 +6,10 @@ import java.util.List;
 /**
  * The most frequent values of the fields of matching records.
  *
- * @param facets one for each field that a record has; the most common fields first
+ * @param facets one per field that occurs, most frequent field first
  * @param total records that matched
  * @param sampledRecords the records that were read if the counts are estimates; else 0
- * @param statistics whether all of them were counted, and what it cost
+ * @param statistics completeness and cost
  */
 public record LogFacets(
     List<FieldFacet> facets, long total, long sampledRecords, AnswerStatistics statistics) {

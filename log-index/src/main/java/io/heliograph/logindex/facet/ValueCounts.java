@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Counts the values of one field in bounded memory: when there are too many, the rarest half is
- * forgotten and the greatest count among them noted. Confined to one thread at a time.
+ * Counts the values of one field in bounded memory. When there are too many values, the rarest half
+ * is evicted and their greatest count is added to the error bound. Confined to one thread at a
+ * time.
  */
 final class ValueCounts {
 
@@ -25,13 +26,10 @@ final class ValueCounts {
 
   private static final int BYTES_MAX = 256 << 10;
 
-  /** Longer values are for reading, not for choosing from. */
+  /** Longer values are not counted, because they are not useful as filter choices. */
   private static final int VALUE_BYTES_MAX = 1_024;
 
-  /**
-   * Each as the code of its type, then its bytes, or its number in eight bytes that sort as
-   * integers.
-   */
+  /** Each entry is a type code followed by the value's bytes, or by a sortable 8-byte number. */
   private BytesDictionary values = new BytesDictionary();
 
   private long[] counts = new long[16];
@@ -54,7 +52,7 @@ final class ValueCounts {
     }
   }
 
-  /** Adds a text that so many records have. */
+  /** Adds a string value with its record count. */
   void add(Bytes text, long count) {
     records += count;
     if (text.length() <= VALUE_BYTES_MAX) {
@@ -82,7 +80,9 @@ final class ValueCounts {
     }
   }
 
-  /** A value that the sample has once keeps the count 1: most such values are unique IDs. */
+  /**
+   * Scales the counts. A value sampled once keeps the count 1, as most such values are unique IDs.
+   */
   void scale(SampleWeight weight) {
     records = weight.scale(records);
     undercount = weight.scale(undercount);
@@ -120,7 +120,7 @@ final class ValueCounts {
     counts = keptCounts;
   }
 
-  /* Ties are broken by the values, so that the order in which pages came doesn't matter. */
+  /* Sorts by count, breaking ties by value so that page order does not affect the result. */
   private List<Integer> byCount() {
     Comparator<Integer> greatestFirst = (one, other) -> Long.compare(counts[other], counts[one]);
     return IntStream.range(0, values.size())
@@ -140,7 +140,7 @@ final class ValueCounts {
         values.start(other) + values.length(other));
   }
 
-  /** An estimate. */
+  /** Estimated memory use. */
   long sizeBytes() {
     return values.sizeBytes() + 32L * counts.length;
   }

@@ -1,8 +1,8 @@
 /**
- * Facets: which values the fields of matching records have, and how often.
+ * Facets: the most frequent field values among matching records.
  *
- * <p>Starting point: {@link io.heliograph.logindex.facet.FacetCounts}. Everything belongs to the
- * thread that searches.
+ * <p>Entry point: {@link io.heliograph.logindex.facet.FacetCounts}. Each worker of a query has its
+ * own counts, which are merged at the end.
  */
 @NullMarked
 package io.heliograph.logindex.facet;

@@ -5,16 +5,16 @@ import io.heliograph.logindex.answer.LogBatch;
 import java.util.List;
 
 /**
- * The kinds of messages among matching records.
+ * The message patterns of matching records.
  *
  * @param patterns the most frequent first; counts by severity are by {@link SeverityRange}, counts
  *     by time by bucket
- * @param buckets of time, without gaps
+ * @param buckets contiguous time buckets
  * @param examples the latest record of each pattern; fewer if the search ended early
- * @param kinds how many patterns there are, including the ones beyond the limit
- * @param total records that matched, including records whose body is no text
+ * @param kinds total number of patterns, including those beyond the limit
+ * @param total records that matched, including those whose body is not a string
  * @param sampledRecords the records that were read if pages were sampled; else 0
- * @param statistics whether all of them were looked at, and what it cost
+ * @param statistics completeness and cost
  */
 public record LogPatterns(
     List<MessagePattern> patterns,
@@ -36,7 +36,7 @@ public record LogPatterns(
     buckets = List.copyOf(buckets);
   }
 
-  /** The same with another judgement. */
+  /** Returns a copy with other statistics. */
   LogPatterns with(AnswerStatistics other) {
     return new LogPatterns(patterns, buckets, examples, kinds, total, sampledRecords, other);
   }

@@ -4,16 +4,16 @@ import io.heliograph.logindex.search.RecordKey;
 import java.util.List;
 
 /**
- * A kind of message among matching records.
+ * A message pattern among matching records.
  *
- * @param template the text of the messages with {@value #WILDCARD} where they differ; it ends with
- *     "…" if they are longer than the compared prefix
- * @param count of its records
- * @param bySeverity the count by class of severity
- * @param byTime the count by bucket of time
+ * @param template the message with {@value #WILDCARD} where it varies; ends with "…" if the
+ *     messages are longer than the compared prefix
+ * @param count number of records
+ * @param bySeverity counts per severity range
+ * @param byTime counts per time bucket
  * @param firstUnixNanos order time of its first record
  * @param last its latest record, the example
- * @param compared further figures if its records were compared with others
+ * @param compared the comparison with a baseline range, if any
  */
 public record MessagePattern(
     String template,
@@ -25,15 +25,15 @@ public record MessagePattern(
     Compared compared) {
 
   /**
-   * The same kind of message in another range of time.
+   * The same pattern in the baseline time range.
    *
-   * @param count of its records there
-   * @param lookedAt records of both ranges that were looked at: fewer than there are if the counts
-   *     are estimates
+   * @param count number of records in the baseline
+   * @param lookedAt records examined in both ranges; fewer than the total if the counts are
+   *     estimates
    */
   public record Compared(long count, long lookedAt) {}
 
-  /** Stands for text that varies. */
+  /** The placeholder for varying text. */
   public static final String WILDCARD = "<*>";
 
   public MessagePattern {

@@ -21,20 +21,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the patterns of matching records. Bodies that a page holds once for many records are looked
- * at once. Confined to one thread at a time.
+ * Finds the patterns of matching records. A body that several records of a page share is processed
+ * once. Confined to one thread at a time.
  */
 final class PatternCounts implements ScalableCounts<PatternCounts> {
 
-  /** The part that records play in the result. */
+  /** How the records contribute to the result. */
   enum Role {
-    /** They are counted by time, which is within the buckets, and by severity. */
+    /** Records are counted by severity and by time, which must lie within the buckets. */
     SUBJECT,
-    /** They are only counted, for comparison. */
+    /** Records are only counted in total, for comparison. */
     BASELINE
   }
 
-  /** Templates above which they are merged, and the rarest half of the rest forgotten. */
+  /** Above this many templates, they are merged and at most half this many are kept. */
   private static final int TEMPLATES_MAX = 8_192;
 
   private static final int SEVERITIES = SeverityRange.values().length;
@@ -55,8 +55,8 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
   private boolean hasForgotten;
 
   /**
-   * @param texts which part of a text is compared
-   * @param share of the records that are looked at
+   * @param texts the part of each message to compare
+   * @param share the sample of records to examine
    */
   PatternCounts(
       TimeBuckets buckets, Texts texts, RecordShare share, Role role, SearchBudget budget) {
@@ -131,7 +131,7 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
   }
 
   /**
-   * @param clock is called now and then, and may throw to end it
+   * @param clock called periodically; may throw to abort
    */
   private void bound(Runnable clock) {
     memory.growTo(
@@ -159,7 +159,7 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
     return merged;
   }
 
-  /** The patterns, the most frequent first; also when the budget is used up. */
+  /** Returns the patterns, most frequent first, even if the budget is exhausted. */
   List<MessagePattern> patterns() {
     List<MessagePattern> patterns = new ArrayList<>();
     for (Template template : merged(() -> {})) {
@@ -193,12 +193,12 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
     return text.toString();
   }
 
-  /** How many records were looked at, including ones without a text. */
+  /** Number of matching records, including those without a string body. */
   long records() {
     return all.records;
   }
 
-  /** Whether rare patterns were forgotten because there were too many. */
+  /** Whether rare patterns were evicted because there were too many. */
   boolean hasForgotten() {
     return hasForgotten;
   }

@@ -23,12 +23,12 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Finds patterns and an example of each. Confined to the thread that asks. */
+/** Finds patterns and an example of each. Confined to the calling thread. */
 public final class PatternsRead {
 
   /**
-   * Records less severe than a warning that are looked at to compare two ranges, about: enough to
-   * tell by how much what is frequent has grown.
+   * Approximate sample size of records below warning level when comparing two ranges. It is enough
+   * to measure the growth of frequent patterns.
    */
   private static final long COMPARED_RECORDS = 500_000;
 

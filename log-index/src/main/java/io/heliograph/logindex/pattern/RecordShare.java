@@ -3,21 +3,21 @@ package io.heliograph.logindex.pattern;
 import io.heliograph.storage.page.ByteHash;
 
 /**
- * Which records are looked at where there are very many: all from a warning on, for these are few
- * and each may matter, and of the others one in {@code part}, which stands for as many. They are
- * chosen by hash, as messages often come in turn. Immutable.
+ * Samples records. All records at warning level or above are kept, because they are few and each
+ * may matter. Of the others, one in {@code part} is kept, with that weight. Records are selected by
+ * hash, because messages often repeat in a cycle. Immutable.
  *
- * @param part 1: all are looked at
+ * @param part the sampling interval; 1 keeps all records
  */
 record RecordShare(int part) {
 
   static final RecordShare ALL = new RecordShare(1);
 
-  /** OTLP's least number of a warning. */
+  /** The lowest OTLP severity number of a warning. */
   private static final int WARNING = 13;
 
   /**
-   * The share that leaves about so many.
+   * Returns the sampling that keeps about the wanted number of records.
    *
    * @param wanted at least 1
    */
@@ -25,7 +25,7 @@ record RecordShare(int part) {
     return new RecordShare(Math.clamp(records / wanted, 1, Integer.MAX_VALUE));
   }
 
-  /** How many records a row stands for; 0 if it isn't looked at. */
+  /** Returns the number of records that a row represents, or 0 if it is not sampled. */
   int weight(int row, long unixNanos, long severity) {
     if (part == 1 || severity >= WARNING) {
       return 1;

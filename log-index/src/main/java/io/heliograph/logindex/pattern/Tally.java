@@ -16,26 +16,26 @@ final class Tally {
 
   final long[] bySeverity;
 
-  /** How many buckets of time there are. */
+  /** Number of time buckets. */
   private final int buckets;
 
-  /** Its memory is counted with the other fields', by {@link #sizeBytes}. */
+  /** Not tracked separately: {@link #sizeBytes} includes its memory. */
   private Counts byTime = new Counts(bytes -> {});
 
   long count;
 
-  /** Records that are compared with. */
+  /** Number of records in the baseline range. */
   long baselineCount;
 
-  /** Records that were looked at, of both kinds. */
+  /** Number of records examined in both ranges. */
   long lookedAt;
 
   long firstUnixNanos = Long.MAX_VALUE;
 
-  /** The latest record, once its page has ended. */
+  /** The latest record among the finished pages. */
   @Nullable RecordKey last;
 
-  /** Of the page that is being read: the latest record's time and row. */
+  /** The time and row of the latest record in the current page. */
   private long lastUnixNanos;
 
   private int lastRow = NONE;
@@ -45,7 +45,7 @@ final class Tally {
     this.buckets = buckets;
   }
 
-  /** Counts by bucket of time. */
+  /** Counts per time bucket. */
   long[] byTime() {
     long[] all = new long[buckets];
     Arrays.setAll(all, byTime::at);
@@ -53,9 +53,9 @@ final class Tally {
   }
 
   /**
-   * Adds a record; a page's records come in order of arrival.
+   * Adds a record. A page's records must be added in arrival order.
    *
-   * @param weight how many records it stands for
+   * @param weight number of records that it represents
    */
   void add(int row, long timeUnixNanos, int severity, int bucket, int weight) {
     lookedAt++;
@@ -69,7 +69,7 @@ final class Tally {
     }
   }
 
-  /** No more records of this page follow. */
+  /** Finishes the current page. */
   void end(MatchedPage page) {
     if (lastRow != NONE) {
       last = later(last, page.key(lastRow));
@@ -96,7 +96,7 @@ final class Tally {
     return sum;
   }
 
-  /** Adds a record to compare with. */
+  /** Adds a record of the baseline range. */
   void addBaseline(int weight) {
     lookedAt++;
     baselineCount += weight;
@@ -120,7 +120,7 @@ final class Tally {
     return one == null || other.compareTo(one) > 0 ? other : one;
   }
 
-  /** About what one takes in memory. */
+  /** Approximate memory use of one instance. */
   static long sizeBytes(int severities, int buckets) {
     return OVERHEAD_BYTES + (long) Long.BYTES * (severities + buckets);
   }

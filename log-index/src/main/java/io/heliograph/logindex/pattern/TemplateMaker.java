@@ -6,31 +6,31 @@ import io.heliograph.storage.filter.UuidText;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Makes the template of a text: the text with a wildcard in place of each word that is a number, a
- * time, an address or an ID. Reused; confined to one thread.
+ * Builds a message's template by replacing each number, time, address and ID with a wildcard.
+ * Reusable; confined to one thread.
  */
 final class TemplateMaker {
 
-  /** Bytes of a text that are looked at: kinds of messages differ where they begin. */
+  /** Number of leading bytes to use. Patterns usually differ near the start of a message. */
   static final int LENGTH_MAX = 512;
 
   private static final byte[] MORE = "…".getBytes(StandardCharsets.UTF_8);
 
-  /** Digits that make an ID of a word that begins with a letter: utf8 and k8s are words. */
+  /** A word that starts with a letter is an ID if it has this many digits; utf8 and k8s are not. */
   private static final int ID_DIGITS = 3;
 
-  /** Hexadecimal digits that make an ID if there is a decimal one among them. */
+  /** Minimum length of a hexadecimal ID, which must include a decimal digit. */
   private static final int HEX_ID_LENGTH = 8;
 
   private final Texts texts;
   private final byte[] template = new byte[LENGTH_MAX + MORE.length];
   private int length;
 
-  /** Whether the word that was copied last differs from message to message. */
+  /** Whether the last copied word is a variable, such as a number or ID. */
   private boolean varies;
 
   /**
-   * @param texts what of each text is looked at
+   * @param texts the part of each message to use
    */
   TemplateMaker(Texts texts) {
     this.texts = texts;
@@ -82,10 +82,10 @@ final class TemplateMaker {
   }
 
   /**
-   * Copies the word that begins at {@code from} and tells whether it {@link #varies}. Finding its
-   * end, judging and copying are one loop, as this is where most of the time goes.
+   * Copies the word that starts at {@code from} and sets {@link #varies}. Scanning, classifying and
+   * copying share one loop, because this is the hot path.
    *
-   * @return where the word ends, as {@link TextRuns#wordEnd} has it
+   * @return the end of the word, as defined by {@link TextRuns#wordEnd}
    */
   private int copyWord(byte[] text, int from, int end) {
     int first = TextRuns.kind(text[from]);
@@ -108,7 +108,7 @@ final class TemplateMaker {
     return at;
   }
 
-  /* Parts of a time, an address or a list are one value, and a sign belongs to its number. */
+  /* Appends a wildcard. One wildcard covers a whole time, address, list or signed number. */
   private void wildcard() {
     if (length > 0 && joins(template[length - 1]) && follows(template[length - 1])) {
       length--;
@@ -137,7 +137,7 @@ final class TemplateMaker {
     return separator == '-' || separator == '+';
   }
 
-  /** The bytes of the template that was made last, from 0 to {@link #length()}. */
+  /** The bytes of the last template, from 0 to {@link #length()}. */
   byte[] template() {
     return template;
   }

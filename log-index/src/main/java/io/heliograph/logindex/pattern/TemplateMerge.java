@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Merges templates that are one but for words that vary. Confined to one thread.
+ * Merges templates that differ only in variable words. Confined to one thread.
  *
- * <p>Templates with the same number of words and the same text between them are a group. A place
- * where the group has {@value #FEW} different words or fewer says what kind of message it is
- * (accepted, rejected), so the group is divided by it. When only places with more words are left,
- * these vary (names, symbols), and the group becomes one template; but only if no more places vary
- * than are the same, else the templates have nothing in common and the group is divided again.
+ * <p>Templates with the same number of words and the same separators form a group. A word position
+ * with at most {@value #FEW} distinct words distinguishes patterns (accepted, rejected), so the
+ * group is split by it. The remaining positions, with more distinct words, are variables (names,
+ * symbols), and the group becomes one template. If more positions vary than are constant, however,
+ * the templates have too little in common and the group is split again.
  */
 final class TemplateMerge {
 
   private static final int FEW = 5;
 
-  /** Stands for any word where only the text between words counts; no byte of UTF-8. */
+  /** The placeholder for a word in a group's key. Never occurs in UTF-8. */
   private static final byte WORD = (byte) 0xfe;
 
   /** A template with the numbers of its words. */
@@ -30,7 +30,7 @@ final class TemplateMerge {
   @SuppressWarnings("ArrayRecordComponent")
   private record Worded(Template template, int[] words) {}
 
-  /** Statistics of a group's words by place. */
+  /** Statistics of a group's word positions. */
   private record Places(int fewest, int fewestWords, int fewestOfAll, int same, int varying) {}
 
   private final BytesDictionary words = new BytesDictionary();
@@ -39,7 +39,7 @@ final class TemplateMerge {
   private byte[] between = new byte[TemplateMaker.LENGTH_MAX * 2];
   private int[] numbers = new int[TemplateMaker.LENGTH_MAX * 2];
 
-  /** For each word, the last place at which it was seen. */
+  /** For each word, the last position scan in which it was seen. */
   private int[] seenAt = new int[0];
 
   private int place;
@@ -51,9 +51,9 @@ final class TemplateMerge {
   }
 
   /**
-   * The templates that remain. The given ones and their tallies don't change.
+   * Returns the merged templates. The inputs and their tallies are not modified.
    *
-   * @param clock is called now and then, and may throw to end it
+   * @param clock called periodically; may throw to abort
    */
   static List<Template> merge(Collection<Template> templates, Runnable clock) {
     TemplateMerge merge = new TemplateMerge(clock);
@@ -109,7 +109,9 @@ final class TemplateMerge {
     parts.values().forEach(this::divide);
   }
 
-  /* A place with a wildcard varies already, so that it doesn't tell kinds of messages apart. */
+  /*
+   * Analyzes the word positions. One with a wildcard is already a variable, not a discriminator.
+   */
   private Places places(List<Worded> group) {
     int fewest = -1;
     int fewestWords = Integer.MAX_VALUE;

@@ -9,13 +9,13 @@ final class TemplateTable {
 
   final BytesDictionary texts = new BytesDictionary();
 
-  /** The tally of each text. */
+  /** The tally of each template. */
   final List<Tally> tallies = new ArrayList<>();
 
-  /** How many records there were, including ones without a text. */
+  /** Number of records, including those without a string body. */
   long records;
 
-  /** Takes over the tallies of others. */
+  /** Merges another table into this one, taking ownership of its tallies. */
   void addAll(TemplateTable others) {
     records += others.records;
     for (int i = 0; i < others.tallies.size(); i++) {

@@ -1,15 +1,15 @@
 package io.heliograph.logindex.pattern;
 
-/** Cuts UTF-8 text into words and what is between them. */
+/** Splits UTF-8 text into words and separators. */
 final class TextRuns {
 
-  /** Stands in a template for text that varies; no byte of UTF-8. */
+  /** The placeholder for varying text in a template. Never occurs in UTF-8. */
   static final byte WILDCARD = (byte) 0xff;
 
-  /** A letter, digit or underscore of ASCII. */
+  /** An ASCII letter, digit or underscore. */
   static final int ASCII = 1;
 
-  /** A byte of any other character, or a wildcard. */
+  /** A byte of a non-ASCII character, or a wildcard. */
   static final int WIDE = 2;
 
   static final int DIGIT = 4;
@@ -39,12 +39,12 @@ final class TextRuns {
     return letter == '_' ? ASCII : 0;
   }
 
-  /** The class of a byte, as the sum of the constants here; 0 if it separates words. */
+  /** Returns a byte's class as a bit mask of the constants above; 0 for a separator. */
   static int kind(byte letter) {
     return KINDS[letter & 0xff];
   }
 
-  /** Where the word that begins at {@code from} ends; {@code from} itself if none does. */
+  /** Returns the end of the word at {@code from}, or {@code from} if no word starts there. */
   static int wordEnd(byte[] text, int from, int end) {
     if (text[from] == WILDCARD) {
       return from + 1;

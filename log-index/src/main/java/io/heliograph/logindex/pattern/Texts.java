@@ -1,9 +1,9 @@
 package io.heliograph.logindex.pattern;
 
-/** The part of a text that tells kinds of messages apart. */
+/** The part of a message that determines its pattern. */
 enum Texts {
-  /** The whole text, as far as texts are compared. */
+  /** The whole message, up to the length limit. */
   WHOLE,
-  /** The first line: a stack trace below it is another one with each caller. */
+  /** Only the first line, because a stack trace below it differs for each caller. */
   FIRST_LINES
 }

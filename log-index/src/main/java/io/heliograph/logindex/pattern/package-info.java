@@ -1,14 +1,13 @@
 /**
- * Patterns: which kinds of messages there are among matching records.
+ * Log patterns: groups matching records whose messages share a template.
  *
- * <p>In two steps. {@link io.heliograph.logindex.pattern.TemplateMaker} takes numbers and IDs out
- * of a text, which makes a few templates of many texts. {@link
- * io.heliograph.logindex.pattern.TemplateMerge} finds the words that vary among all templates.
- * Neither depends on the order of records, so that equal questions have equal answers however the
- * records lie in pages.
+ * <p>First, {@link io.heliograph.logindex.pattern.TemplateMaker} replaces numbers and IDs with
+ * wildcards, which reduces many messages to a few templates. Then {@link
+ * io.heliograph.logindex.pattern.TemplateMerge} finds the words that vary across templates. Neither
+ * step depends on record order, so results do not depend on page layout.
  *
- * <p>Starting point: {@link io.heliograph.logindex.pattern.PatternCounts}. Each worker of a query
- * has one, and they are merged at the end.
+ * <p>Entry point: {@link io.heliograph.logindex.pattern.PatternCounts}. Each worker of a query has
+ * one instance, and they are merged at the end.
  */
 @NullMarked
 package io.heliograph.logindex.pattern;

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies of a page being read. Confined to the thread that reads. */
+/** Reads the bodies of a page. Confined to the reading thread. */
 final class BodyColumns {
 
   private static final ColumnKey LEAVES = ColumnKey.intrinsic("leaves");
@@ -99,12 +99,12 @@ final class BodyColumns {
     return known;
   }
 
-  /** The same for a text search, which looks into maps by itself, but not into nested arrays. */
+  /** The values for a text search, which descends into maps itself but not into nested arrays. */
   List<Values> searchedValues() {
     return types.count(ValueType.ARRAY) > 0 ? values() : byType();
   }
 
-  /** Something without a value for each row whose body is no text. */
+  /** Returns a valueless marker for each row whose body is present but not a string. */
   Values untextual() {
     return new Values.Empty(
         types.rowCount(),
@@ -141,7 +141,7 @@ final class BodyColumns {
     return found;
   }
 
-  /** The bodies, one element for each type that occurs, in a list that is the caller's. */
+  /** Returns the bodies as a new list, with one element per type that occurs. */
   List<Values> byType() {
     List<Values> found = new ArrayList<>();
     for (ValueType type : ValueType.values()) {
@@ -167,7 +167,7 @@ final class BodyColumns {
     };
   }
 
-  /* Strings inside bodies have no column of their own; one is made for the time of reading. */
+  /* Builds a temporary column of the strings nested in bodies, which have no stored column. */
   private Values leaves() {
     try (LeafColumn leaves = new LeafColumn()) {
       StringLeaves strings = new StringLeaves(leaves);
@@ -194,7 +194,7 @@ final class BodyColumns {
     sink.text(column.dataOf(entry), column.start(entry), column.length(entry));
   }
 
-  /** Collects texts and the rows that they belong to. */
+  /** Collects strings and their rows. */
   private static final class LeafColumn implements TextSink, AutoCloseable {
 
     private final PageBuilder builder = new PageBuilder(PageOptions.LIVE);

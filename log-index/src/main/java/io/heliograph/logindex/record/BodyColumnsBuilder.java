@@ -57,9 +57,9 @@ final class BodyColumnsBuilder {
   }
 
   /**
-   * Shows every text of every body, equal ones once where that is known.
+   * Visits every string of every body, skipping known duplicates.
    *
-   * @param leaves shows the strings in arrays and maps to the same sink
+   * @param leaves passes the strings in arrays and maps to the same sink
    */
   void texts(TextSink sink, StringLeaves leaves) {
     each(texts.entries(), sink);
@@ -67,7 +67,7 @@ final class BodyColumnsBuilder {
     each(kvlists.entries(), leaves::kvlist);
   }
 
-  /** Whether a body holds something that is no text. */
+  /** Whether any body has a type other than string. */
   boolean hasUntextual() {
     return bools.count()
             + ints.count()

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The pages that can have a record with such a field inside its body: they have the words of its
- * name and of its value. Of maps and arrays only the texts are indexed, so pages that may have maps
- * or arrays are skipped only if a text is missing.
+ * Selects candidate pages for a field inside the body: pages that contain the words of the field's
+ * name and value. Only the string values of maps and arrays are indexed, so a page with such bodies
+ * is skipped only if a required string is missing.
  */
 final class BodyFieldTerms {
 
-  /** A full stop between digits makes one word of two keys, or doesn't if these are nested. */
+  /** A dot between digits joins two keys into one word, unless the keys are nested in the body. */
   private static final Pattern DIGITS_MEET = Pattern.compile("[0-9]\\.[0-9]");
 
   private static final Candidates HAS_MAPS =

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * The values that the bodies of one type have at a path, as columns made for the time of reading.
- * Confined to the thread that reads the page.
+ * The values at a path in the bodies of one type, as temporary columns. Confined to the thread that
+ * reads the page.
  */
 final class BodyFields {
 
@@ -25,7 +25,7 @@ final class BodyFields {
   private static final ColumnKey REALS = ColumnKey.intrinsic("double");
   private static final ColumnKey BOOLS = ColumnKey.intrinsic("bool");
 
-  /** Looks into the body at a place of an array. */
+  /** Searches the body in a slice of a byte array. */
   interface Look {
     void into(BodyFieldReader reader, byte[] source, int offset, int length);
   }
@@ -60,7 +60,7 @@ final class BodyFields {
     return found.stream().map(Found::values).toList();
   }
 
-  /** Shows the values, each with the weight of the rows that it belongs to. */
+  /** Visits the values, each with the total weight of its rows. */
   void weigh(long[] rowWeights, BiConsumer<Values, long[]> sink) {
     long[] weights = bodies.weighEntries(rowWeights);
     for (Found part : found) {
@@ -70,7 +70,7 @@ final class BodyFields {
     }
   }
 
-  /** Makes columns of values. */
+  /** Collects values into columns. */
   private static final class Collector implements ValueSink, AutoCloseable {
 
     private final PageBuilder builder = new PageBuilder(PageOptions.LIVE);

@@ -7,8 +7,8 @@ import io.heliograph.storage.page.codec.StoredIntegers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The type of each body of a page, and its place in the column of that type. Needs no work per row
- * if all bodies have one type. Confined to the thread that reads.
+ * The type of each body in a page, and its index in that type's column. Does no per-row work if all
+ * bodies have one type. Confined to the reading thread.
  */
 final class BodyTypes {
 
@@ -54,7 +54,7 @@ final class BodyTypes {
     return common == null ? ValueType.of((int) codes.at(row)) : common;
   }
 
-  /** The place of a row's body in the column of its type. */
+  /** The index of a row's body in the column of its type. */
   int rank(int row) {
     if (common != null) {
       return row;

@@ -4,7 +4,7 @@ import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageReader;
 import java.util.Arrays;
 
-/** Where the records of a page came from. Immutable. */
+/** Maps the records of a page to the ingest log frames that contained them. Immutable. */
 final class FrameParts {
 
   private final LongColumn offsets;
@@ -41,7 +41,7 @@ final class FrameParts {
     return (int) firsts.at(part) + row - startRows[part];
   }
 
-  /** The row of a record, or -1 if it isn't here. */
+  /** The row of a record, or -1 if it is not in this page. */
   int row(long offset, int index) {
     for (int part = firstPart(offset);
         part < startRows.length && offsets.at(part) == offset;
@@ -60,7 +60,7 @@ final class FrameParts {
     return part < startRows.length ? startRows[part] : rowCount;
   }
 
-  /* Parts are in the order of offsets. */
+  /* Binary search: parts are sorted by offset. */
   private int firstPart(long offset) {
     int low = 0;
     int high = startRows.length;

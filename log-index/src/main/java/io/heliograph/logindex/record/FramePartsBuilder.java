@@ -4,7 +4,7 @@ import io.heliograph.storage.page.LongColumnBuilder;
 import io.heliograph.storage.page.PageBuilder;
 
 /**
- * Notes which frame each record came from, once for all records of a frame that follow each other.
+ * Records the frame of each record, as one part per run of consecutive records from a frame.
  * Confined to the thread of the page builder.
  */
 final class FramePartsBuilder {
@@ -25,7 +25,7 @@ final class FramePartsBuilder {
     this.rows = page.longs(RecordColumns.PART_ROWS);
   }
 
-  /** The records that follow are of this frame, from the {@code index}-th on. */
+  /** Starts a part at the record with the given {@code index} in a frame. */
   void begin(long frameOffset, long frameReceivedUnixNanos, int frameIndex) {
     offset = frameOffset;
     receivedUnixNanos = frameReceivedUnixNanos;
@@ -33,17 +33,19 @@ final class FramePartsBuilder {
     first = frameIndex;
   }
 
-  /** Whether a record would go on with the part that was begun last. */
+  /** Whether a record would continue the current part. */
   boolean isNext(long frameOffset, int frameIndex) {
     return frameOffset == offset && frameIndex == index;
   }
 
-  /** A record was added. */
+  /** Counts a record in the current part. */
   void record() {
     index++;
   }
 
-  /** Ends the part, so that the page is complete; the next record of the frame begins another. */
+  /**
+   * Ends the current part, so that the page is complete. The frame's next record starts a new part.
+   */
   void end() {
     if (index > first) {
       offsets.add(offset);

@@ -13,12 +13,12 @@ import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.Slice;
 
 /**
- * Index terms of the entries in records' map attributes. Each is indexed like an attribute whose
- * key is the path to it, joined by full stops. Confined to one thread.
+ * Builds index terms for the entries of map attributes. Each entry is indexed like an attribute
+ * whose key is its dot-separated path. Confined to one thread.
  */
 final class MapTerms {
 
-  /** Longest such key in bytes: entries below longer keys aren't found by key. */
+  /** Maximum path length in bytes. Entries with longer paths cannot be found by key. */
   static final int KEY_BYTES_MAX = 1_000;
 
   private final PageTerms.TermSet keyTerms;

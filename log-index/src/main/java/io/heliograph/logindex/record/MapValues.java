@@ -14,10 +14,10 @@ final class MapValues {
   private MapValues() {}
 
   /**
-   * The values that maps have under a key.
+   * Returns the values nested in map attributes at a path.
    *
-   * @param attributes of the records
-   * @param key with a full stop behind the map's own
+   * @param attributes the records' attributes
+   * @param key the map's key, a dot and the path within the map
    */
   static List<Values> find(AttributeColumns attributes, String key) {
     List<Values> found = new ArrayList<>();

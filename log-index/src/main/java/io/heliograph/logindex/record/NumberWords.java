@@ -6,14 +6,14 @@ import io.heliograph.storage.page.Bytes;
 import java.util.List;
 
 /**
- * Index terms by which a whole number is found in texts however it is written: 1500, 1500.0, 1.5e3,
- * 1.5e+3. Confined to one thread.
+ * Index terms that find an integer in text in any notation: 1500, 1500.0, 1.5e3, 1.5e+3. Confined
+ * to one thread.
  */
 final class NumberWords {
 
   private static final String FIELD = "number";
 
-  /** The page has a number with an exponent, which may be any. */
+  /** Marks a page that has a number with an exponent, which may equal any integer. */
   private static final Bytes EXPONENT = Bytes.utf8("e");
 
   private final PageTerms.TermSet terms;
@@ -22,7 +22,7 @@ final class NumberWords {
     this.terms = terms.field(FIELD);
   }
 
-  /** Adds what a word of a text says as a number, but for digits alone, which the word says. */
+  /** Adds the numeric term of a word. Plain digits need none, as the word itself is indexed. */
   void add(byte[] word, int offset, int length) {
     int end = offset + length;
     int whole = skipDigits(word, offset, end);
@@ -56,7 +56,7 @@ final class NumberWords {
     return true;
   }
 
-  /** The pages that can have the number in a text; its sign is no part of a word. */
+  /** Selects the pages whose text may contain the number. The sign is not part of a word. */
   static Candidates candidates(long number) {
     Bytes digits = Bytes.utf8(Long.toString(number).replace("-", ""));
     return Candidates.anyOf(

@@ -3,14 +3,15 @@ package io.heliograph.logindex.record;
 import io.heliograph.storage.page.ColumnKey;
 
 /**
- * The columns of a record page besides attributes, resources and scopes. Names reach the disk.
+ * The columns of a record page, other than those of attributes, resources and scopes. The names are
+ * part of the on-disk format.
  *
- * <p>A column has one value for each record unless its comment says otherwise. A field that most
- * records lack is kept densely: one value for each record that has it.
+ * <p>A column has one value per record unless noted otherwise. A field that most records lack has
+ * one value per record that has it.
  */
 final class RecordColumns {
 
-  /** Order time: when it happened, else was observed, else was received. */
+  /** Order time: the record's time, else its observed time, else its receive time. */
   static final ColumnKey ORDER_TIME = ColumnKey.intrinsic("order.time");
 
   /** {@link TimeForm} of each record. */
@@ -26,8 +27,8 @@ final class RecordColumns {
   static final ColumnKey SEVERITY = ColumnKey.intrinsic("severity");
 
   /**
-   * Severity number of the records without one, as {@link io.heliograph.logindex.body.RecordLevel}
-   * finds it; 0 if nothing says it.
+   * For records without a severity number: the severity detected by {@link
+   * io.heliograph.logindex.body.RecordLevel}, or 0.
    */
   static final ColumnKey FOUND_SEVERITY = ColumnKey.intrinsic("severity.found");
 
@@ -73,10 +74,10 @@ final class RecordColumns {
   /** Bodies that are bytes. */
   static final ColumnKey BODY_BYTES = ColumnKey.intrinsic("body.bytes");
 
-  /** Bodies of no such type, as encoded AnyValue. */
+  /** Bodies of any other type, as encoded AnyValue. */
   static final ColumnKey BODY_VERBATIM = ColumnKey.intrinsic("body.verbatim");
 
-  /** Log offset of each frame part: records of one frame that follow each other. */
+  /** Log offset of each frame part. A part is a run of consecutive records from one frame. */
   static final ColumnKey PART_OFFSET = ColumnKey.intrinsic("part.offset");
 
   /** When the frame of each part was received, unix nanoseconds. */

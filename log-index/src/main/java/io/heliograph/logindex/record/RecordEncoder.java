@@ -9,8 +9,8 @@ import io.heliograph.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes LogRecords of the rows of a page: everything that was sent, in the order of the field
- * numbers. Confined to the thread that reads the page.
+ * Encodes the rows of a page as OTLP LogRecords, without loss and in field number order. Confined
+ * to the thread that reads the page.
  */
 public final class RecordEncoder {
 
@@ -68,7 +68,7 @@ public final class RecordEncoder {
     return ranks;
   }
 
-  /** Where the times that only some records have are in their dense columns. Immutable. */
+  /** Maps rows to their indexes in the columns of optional times. Immutable. */
   private static final class TimeRanks {
 
     private final int[] others;

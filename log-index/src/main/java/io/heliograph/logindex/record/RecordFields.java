@@ -3,7 +3,7 @@ package io.heliograph.logindex.record;
 import io.heliograph.storage.filter.Field;
 import java.util.List;
 
-/** Names of the fields of a record that a filter may look at besides attributes. */
+/** The names of the record fields, other than attributes, that a filter can use. */
 public final class RecordFields {
 
   public static final String SEVERITY = "severity";
@@ -16,7 +16,7 @@ public final class RecordFields {
   public static final String SCOPE_NAME = "scope_name";
   public static final String SCOPE_VERSION = "scope_version";
 
-  /** There if the body is no text; it has no value. Not for people: it isn't listed. */
+  /** An internal, unlisted field without a value. It exists if the body is not a string. */
   public static final String UNTEXTUAL_BODY = "untextual_body";
 
   private static final List<String> ALL =
@@ -31,7 +31,7 @@ public final class RecordFields {
           SCOPE_NAME,
           SCOPE_VERSION);
 
-  /** Begins the name of a field inside the body; the path to it follows. */
+  /** The prefix of the name of a field inside the body. The field's path follows. */
   public static final String IN_BODY = "body.";
 
   private RecordFields() {}
@@ -42,7 +42,7 @@ public final class RecordFields {
   }
 
   /**
-   * Does nothing if the field exists.
+   * Checks that records have the field.
    *
    * @throws IllegalArgumentException if records have no such field
    */

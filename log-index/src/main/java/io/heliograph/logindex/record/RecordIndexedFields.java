@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Which pages can hold a record whose fields are such. Immutable. */
+/** Maps conditions on record fields to candidate pages. Immutable. */
 public enum RecordIndexedFields implements IndexedFields {
   INSTANCE;
 
@@ -117,7 +117,7 @@ public enum RecordIndexedFields implements IndexedFields {
     };
   }
 
-  /* Words of a field inside the body may be written with escapes: only its name is looked for. */
+  /* Looks up only the name of a field inside the body, as its value may contain escapes. */
   private static Candidates inBody(String intrinsic) {
     return RecordFields.isInBody(intrinsic) ? BodyFieldTerms.exists(intrinsic) : Candidates.ALL;
   }

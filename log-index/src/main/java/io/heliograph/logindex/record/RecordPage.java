@@ -23,10 +23,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A record page being read. Columns are decoded when something asks for them. Confined to the
- * thread that reads.
- */
+/** Reads a record page. Columns are decoded on first use. Confined to the reading thread. */
 public final class RecordPage implements ColumnResolver {
 
   /** The levels at which log records have attributes. */
@@ -54,7 +51,7 @@ public final class RecordPage implements ColumnResolver {
     return page.longs(RecordColumns.ORDER_TIME);
   }
 
-  /** The severity of each row: the number that was sent, else the one that was found; else 0. */
+  /** The severity of each row: the number as sent, else the detected one, else 0. */
   public LongColumn severities() {
     if (severities == null) {
       severities = severities(page.longs(RecordColumns.FOUND_SEVERITY));
@@ -62,7 +59,7 @@ public final class RecordPage implements ColumnResolver {
     return severities;
   }
 
-  /* Older pages have none that were found. */
+  /* Merges in the detected severities, which older pages do not have. */
   private LongColumn severities(LongColumn found) {
     LongColumn sent = page.longs(RecordColumns.SEVERITY);
     if (found.count() == 0) {
@@ -81,12 +78,12 @@ public final class RecordPage implements ColumnResolver {
     return page.longs(RecordColumns.SEVERITY).at(row);
   }
 
-  /** The severity that was found of a record without a number; 0 if none was. */
+  /** The detected severity of a record without a severity number; otherwise 0. */
   public int foundSeverity(int row) {
     return severityNumber(row) == 0 ? (int) severities().at(row) : 0;
   }
 
-  /** Log offset of the frame that brought the record. */
+  /** Log offset of the frame that contained the record. */
   public long offset(int row) {
     return parts().offset(row);
   }
@@ -129,12 +126,12 @@ public final class RecordPage implements ColumnResolver {
     return ValueRows.references(scopes());
   }
 
-  /** 16 bytes; none if the record has no trace ID. */
+  /** 16 bytes, or empty if the record has no trace ID. */
   public Bytes traceId(int row) {
     return page.bytes(RecordColumns.TRACE_ID).at(row);
   }
 
-  /** 8 bytes; none if the record has no span ID. */
+  /** 8 bytes, or empty if the record has no span ID. */
   public Bytes spanId(int row) {
     return page.bytes(RecordColumns.SPAN_ID).at(row);
   }
@@ -159,7 +156,7 @@ public final class RecordPage implements ColumnResolver {
     return (int) scopes().at(row);
   }
 
-  /** Makes the messages of the page's resources and scopes. */
+  /** Returns an encoder for the OTLP messages of the page's resources and scopes. */
   public OriginEncoder origins() {
     return new OriginEncoder(page);
   }
@@ -183,7 +180,7 @@ public final class RecordPage implements ColumnResolver {
     return bodies().encoded(row);
   }
 
-  /** Bytes of a body: of the text if it is one, else as it was sent. */
+  /** Size of a body in bytes: the string's length, or the encoded length for other types. */
   public int bodyLength(int row) {
     return bodies().length(row);
   }
@@ -198,7 +195,7 @@ public final class RecordPage implements ColumnResolver {
     return BodiesOfType.read(page, ValueType.KVLIST, RecordColumns.BODY_KVLIST);
   }
 
-  /** The bodies that are texts. */
+  /** The bodies that are strings, with the row of each. */
   public TypedBodies bodyTexts() {
     return bodies().texts();
   }
@@ -211,7 +208,7 @@ public final class RecordPage implements ColumnResolver {
   /**
    * The owners and weights of the rows of a level's table.
    *
-   * @param weights of the records, and one that is 0
+   * @param weights one weight per record, followed by a 0
    */
   public LevelItems items(Level level, long[] weights) {
     return switch (level) {
@@ -311,7 +308,7 @@ public final class RecordPage implements ColumnResolver {
     return found;
   }
 
-  /* A value that stands for "absent" belongs to no record. */
+  /* Excludes empty values, which mean that the field is absent. */
   private static ValueRows notEmpty(BytesColumn column) {
     boolean isNeverEmpty =
         column.hasDictionary()

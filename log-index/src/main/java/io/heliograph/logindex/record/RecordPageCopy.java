@@ -7,8 +7,7 @@ import io.heliograph.storage.partition.PageSink;
 import io.heliograph.wire.log.LogRecordView;
 
 /**
- * Makes a page of some records of another one: each as it was sent, with its place in the log.
- * Confined to one thread.
+ * Copies records to a new page without loss, keeping their log positions. Confined to one thread.
  */
 public final class RecordPageCopy {
 
@@ -29,7 +28,7 @@ public final class RecordPageCopy {
    * Copies records.
    *
    * @param kept at least one row
-   * @param sink takes the new page
+   * @param sink receives the new page
    */
   public static void write(RecordPage page, RowSet kept, PageSink sink) {
     try (RecordRows rows = RecordRows.supplier().get()) {

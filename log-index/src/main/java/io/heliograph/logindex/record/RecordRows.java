@@ -18,26 +18,26 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The records of a shard that are in no page yet: the page being collected.
+ * The live records of a shard, that is, the page being built.
  *
- * <p>Frames come in the order of their offsets; one may be cut in two by a page. Confined to the
+ * <p>Frames arrive in offset order, and one frame may be split across pages. Confined to the
  * shard's lane.
  */
 public final class RecordRows implements ShardRows {
 
-  /** Range of a page by which a record's place in the log is found. */
+  /** The name of the page range used to find records by log offset. */
   public static final String LOG_OFFSET_RANGE = "log.offset";
 
   /**
-   * Records times attribute keys of a page. Readers hold a number for each of them, and columns
-   * cost whatever their length; records whose keys are all different make small pages.
+   * Limits a page's records times its attribute keys. Readers hold one number per cell, and each
+   * column has a fixed overhead, so records with many distinct keys are stored in small pages.
    */
   private static final long CELLS_MAX = 8 << 20;
 
-  /** Level 3: bodies gain by it, and it takes hardly longer; docs/adr/0004 has the figures. */
+  /** Compression level 3 shrinks bodies at little extra cost. See docs/adr/0004 for figures. */
   private static final PageOptions PAGES = new PageOptions(3);
 
-  /** A resource or scope gets its row in the page with the first record that has it. */
+  /** A resource or scope has no row in the page until its first record is added. */
   private static final int UNKNOWN = -1;
 
   private final PageBuilder page = new PageBuilder(PAGES);
@@ -58,18 +58,18 @@ public final class RecordRows implements ShardRows {
     clearTotals();
   }
 
-  /** Makes the rows of all shards of one lane, which share the memory for terms. */
+  /** Returns a factory for the shards of one lane, which share the memory for terms. */
   public static Supplier<RecordRows> supplier() {
     RecordTerms terms = new RecordTerms();
     return () -> new RecordRows(terms);
   }
 
-  /** The records that follow are of this frame, from its first on. */
+  /** Starts a frame at its first record. */
   public void begin(long offset, long receivedUnixNanos) {
     parts.begin(offset, receivedUnixNanos, 0);
   }
 
-  /** The record that follows is the {@code index}-th of this frame, whatever came before it. */
+  /** Sets the frame and the {@code index} of the next record, regardless of the previous one. */
   void beginAt(long offset, long receivedUnixNanos, int index) {
     if (!parts.isNext(offset, index)) {
       parts.end();
@@ -77,31 +77,31 @@ public final class RecordRows implements ShardRows {
     }
   }
 
-  /** The records that follow are of this resource. */
+  /** Sets the resource of the following records. */
   public void resource(ResourceView view) {
     OriginEntry.write(view, resource.reset());
     resourceRow = UNKNOWN;
   }
 
-  /** The records that follow are of this resource, as {@link OriginEntry} has it. */
+  /** Sets the resource of the following records, encoded as an {@link OriginEntry}. */
   void resource(byte[] encoded) {
     resource.reset().raw(encoded, 0, encoded.length);
     resourceRow = UNKNOWN;
   }
 
-  /** The records that follow are of this scope. */
+  /** Sets the scope of the following records. */
   public void scope(ScopeView view) {
     OriginEntry.write(view, scope.reset());
     scopeRow = UNKNOWN;
   }
 
-  /** The records that follow are of this scope, as {@link OriginEntry} has it. */
+  /** Sets the scope of the following records, encoded as an {@link OriginEntry}. */
   void scope(byte[] encoded) {
     scope.reset().raw(encoded, 0, encoded.length);
     scopeRow = UNKNOWN;
   }
 
-  /** Adds the next record of the frame, and returns the time by which queries find it. */
+  /** Adds the next record of the frame, and returns its order time. */
   @CanIgnoreReturnValue
   public long add(LogRecordView logRecord) {
     long orderTime = records.add(logRecord, parts.receivedUnixNanos());
@@ -124,12 +124,12 @@ public final class RecordRows implements ShardRows {
     origins.add(resourceRow, scopeRow);
   }
 
-  /** The frame has no more records. */
+  /** Ends the current frame. */
   public void end() {
     parts.end();
   }
 
-  /** Whether the page should be cut before another record is added. */
+  /** Whether the page should be flushed before another record is added. */
   public boolean isFull(int pageRows, long pageBytes) {
     return page.rowCount() >= pageRows
         || sizeBytes >= pageBytes
@@ -141,7 +141,7 @@ public final class RecordRows implements ShardRows {
     return page.rowCount();
   }
 
-  /** The records' length as sent, which is about what they take here. */
+  /** The records' size as sent, which approximates their memory use. */
   @Override
   public long sizeBytes() {
     return sizeBytes;

@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tallies log records by service, for the index and for their usage; a key is the service's name.
+ * Counts log records by service, for the index and for usage reports. A key is the service name.
  * Immutable.
  */
 public final class RecordServices implements PageUsageReader.Services {
@@ -32,7 +32,7 @@ public final class RecordServices implements PageUsageReader.Services {
     return key.utf8();
   }
 
-  /** All records of a page. */
+  /** Counts all records of a page. */
   static Tally of(RecordPage page) {
     return of(page, RowSet.all(page.rowCount()));
   }

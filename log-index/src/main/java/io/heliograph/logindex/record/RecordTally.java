@@ -12,8 +12,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * Finds the columns of fields in a page, and weighs each value by the number of chosen records that
- * have it. Confined to the thread that reads.
+ * Resolves fields to the columns of a page, and weights each value by the number of selected
+ * records that have it. Confined to the reading thread.
  */
 public final class RecordTally {
 
@@ -26,7 +26,7 @@ public final class RecordTally {
           RecordFields.SCOPE_NAME,
           RecordFields.SCOPE_VERSION);
 
-  /** Takes the values of one type that a field has. */
+  /** Receives a field's values of one type. */
   @FunctionalInterface
   public interface Sink {
     /**
@@ -41,7 +41,7 @@ public final class RecordTally {
   private final long[] weights;
 
   /**
-   * @param rows the chosen records
+   * @param rows the selected records
    */
   public RecordTally(RecordPage page, RowSet rows, Sink sink) {
     this.page = page;
@@ -50,7 +50,7 @@ public final class RecordTally {
     this.weights = LevelItems.ones(rows);
   }
 
-  /** Shows every field but bodies and IDs, which are as many as records. */
+  /** Visits every field except bodies and IDs, which are mostly unique per record. */
   public void everyField() {
     for (String name : OF_EVERY_RECORD) {
       field(Field.intrinsic(name));
@@ -60,7 +60,7 @@ public final class RecordTally {
     attributes(Level.ITEM, key -> true);
   }
 
-  /** Shows one field; an attribute for each of its levels. */
+  /** Visits one field. An attribute is visited once per level. */
   public void field(Field field) {
     switch (field) {
       case Field.Intrinsic(String name) -> intrinsic(field, name);
@@ -77,7 +77,7 @@ public final class RecordTally {
     }
   }
 
-  /** A column that none of the records has a value in is not decoded. */
+  /** Skips decoding columns in which no selected record has a value. */
   private void attributes(Level level, Predicate<Bytes> wanted, Sink to) {
     LevelItems items = page.items(level, weights);
     page.attributes(level)
@@ -105,7 +105,7 @@ public final class RecordTally {
     } else if (RecordFields.isInBody(name)) {
       page.bodies().fields(name).forEach(fields -> fields.weigh(weights, shown));
     } else {
-      // Filters also see the strings inside a body, which are no values of it.
+      // Filters also see the strings nested in a body, but these are not values of the body.
       List<Values> columns =
           name.equals(RecordFields.BODY) ? page.bodies().byType() : page.resolve(field);
       columns.forEach(values -> shown.accept(values, ValueCounter.firstOfEach(values, rows)));

@@ -8,11 +8,11 @@ import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.storage.page.LongColumnBuilder;
 
 /**
- * Collects the index terms of a page's records. The fields' names reach the disk. Confined to the
- * thread of the page builder.
+ * Collects the index terms of a page's records. The field names are part of the on-disk format.
+ * Confined to the thread of the page builder.
  *
- * <p>Span IDs are not indexed: they are as many as records, and who asks for a span knows its
- * trace.
+ * <p>Span IDs are not indexed: there are about as many as records, and a user who has a span ID
+ * also has the trace ID.
  */
 final class RecordTerms {
 
@@ -22,16 +22,18 @@ final class RecordTerms {
   /** Event names, as sent. */
   static final String EVENT_FIELD = "event";
 
-  /** Severities, sent or found, as one byte: 1 to 24, or {@link #OTHER_SEVERITY}; none for 0. */
+  /**
+   * Sent or detected severities as one byte: 1 to 24, or {@link #OTHER_SEVERITY}. No term for 0.
+   */
   static final String SEVERITY_FIELD = "severity";
 
-  /** Words of all texts of the bodies. */
+  /** The words of all strings in the bodies. */
   static final String WORD_FIELD = "word";
 
   /** The index field for the types of the bodies. */
   static final String BODY_FIELD = "body";
 
-  /** A body of the page holds something that is no text, such as a map. */
+  /** Marks a page with a body that is not a string, such as a map. */
   static final Bytes UNTEXTUAL = Bytes.utf8("maps");
 
   /** Any severity number that OTLP doesn't define. */
@@ -72,7 +74,7 @@ final class RecordTerms {
     return terms;
   }
 
-  /* The empty entry stands for "absent". */
+  /* Skips the empty entry, which means that the field is absent. */
   private static void addEntries(PageTerms.TermSet set, BytesDictionary entries) {
     for (int entry = 0; entry < entries.size(); entry++) {
       if (entries.length(entry) > 0) {

@@ -6,8 +6,8 @@ import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.Slice;
 
 /**
- * Shows the strings inside arrays and maps, in their order; keys are none. Nesting is bounded by
- * the validator. Reused; confined to one thread.
+ * Visits the string values nested in arrays and maps, in order, excluding keys. The validator
+ * bounds the nesting depth. Reusable; confined to one thread.
  */
 final class StringLeaves {
 

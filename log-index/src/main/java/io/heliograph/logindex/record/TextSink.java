@@ -1,9 +1,9 @@
 package io.heliograph.logindex.record;
 
-/** Is shown texts in UTF-8, or messages that hold some. */
+/** Receives UTF-8 strings, or encoded messages that contain strings. */
 @FunctionalInterface
 public interface TextSink {
 
-  /** The array may be read during the call only. */
+  /** The array is valid only during the call. */
   void text(byte[] utf8, int offset, int length);
 }

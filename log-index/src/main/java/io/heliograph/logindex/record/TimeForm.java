@@ -1,8 +1,8 @@
 package io.heliograph.logindex.record;
 
 /**
- * How the times that were sent follow from the order time. The numbers reach the disk; they are
- * kept as {@code kind + (observed ? OBSERVED : 0)}.
+ * Describes how a record's timestamps relate to its order time. The numbers are part of the on-disk
+ * format, stored as {@code kind + (observed ? OBSERVED : 0)}.
  */
 final class TimeForm {
 
@@ -12,7 +12,7 @@ final class TimeForm {
   /** No time was sent. */
   static final int NONE = 1;
 
-  /** The time sent is kept beside: it is beyond what a signed number of nanoseconds reaches. */
+  /** The time sent overflows signed nanoseconds, so it is stored in a separate column. */
   static final int OTHER = 2;
 
   /** Added if an observed time was sent. */
@@ -40,7 +40,7 @@ final class TimeForm {
     return clamp(time != 0 ? time : observed != 0 ? observed : received);
   }
 
-  /* Beyond the year 2262 all times are one. */
+  /* Clamps times after the year 2262 to the maximum. */
   private static long clamp(long unsigned) {
     return unsigned < 0 ? Long.MAX_VALUE : unsigned;
   }

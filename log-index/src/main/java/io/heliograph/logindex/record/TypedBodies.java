@@ -9,7 +9,7 @@ import io.heliograph.storage.page.BytesColumn;
  * @param column the bodies
  * @param rows the record of each body
  */
-@SuppressWarnings("ArrayRecordComponent") // of a page being read, never compared
+@SuppressWarnings("ArrayRecordComponent") // a view of a page being read, never compared
 public record TypedBodies(BytesColumn column, int[] rows) {
 
   /** The record of a body. */
@@ -17,7 +17,7 @@ public record TypedBodies(BytesColumn column, int[] rows) {
     return rows[body];
   }
 
-  /** Which of a page's rows have one of the column's entries as their body. */
+  /** Maps the column's entries to the page rows that have them as their body. */
   ValueRows rowsOfEntries(int rowCount) {
     return ValueRows.references(column).andThen(ValueRows.parents(rows, rowCount));
   }

@@ -5,10 +5,10 @@ import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.page.Bytes;
 
 /**
- * Index terms by which words are found whose begin alone is known.
+ * Index terms for word prefix searches.
  *
- * <p>Such a term is the first two or the first four bytes of a word, none of them an ASCII digit.
- * There are few of them, however many identifiers and numbers a page has. Confined to one thread.
+ * <p>A term is the first two or four bytes of a word, if none of them is an ASCII digit. A page
+ * therefore has few such terms, even with many identifiers and numbers. Confined to one thread.
  */
 final class WordStarts {
 
@@ -32,7 +32,7 @@ final class WordStarts {
     }
   }
 
-  /** The bytes before the first digit, as far as they matter. */
+  /** Counts the bytes before the first digit, up to the longest term length. */
   private static int letters(byte[] word, int offset, int length) {
     int end = Math.min(length, LONG);
     int letters = 0;

@@ -1,13 +1,13 @@
 /**
- * Record pages: how log records become columns and terms, and records again.
+ * Record pages: converts log records to columns and index terms, and back.
  *
- * <p>Starting points: {@link io.heliograph.logindex.record.RecordColumns} lists the columns, {@link
- * io.heliograph.logindex.record.RecordRows} writes, {@link
- * io.heliograph.logindex.record.RecordPage} reads and is what a filter is evaluated on, {@link
- * io.heliograph.logindex.record.RecordIndexedFields} says which pages can match.
+ * <p>Entry points: {@link io.heliograph.logindex.record.RecordColumns} lists the columns, {@link
+ * io.heliograph.logindex.record.RecordRows} writes a page, {@link
+ * io.heliograph.logindex.record.RecordPage} reads a page and resolves filter fields, and {@link
+ * io.heliograph.logindex.record.RecordIndexedFields} selects candidate pages.
  *
- * <p>Writing belongs to the consumer's thread, a page being read to the thread that reads it. The
- * format is described in docs/format/log-record-page.md.
+ * <p>Writers are confined to the shard's lane, and readers to the reading thread.
+ * docs/format/log-record-page.md describes the format.
  */
 @NullMarked
 package io.heliograph.logindex.record;

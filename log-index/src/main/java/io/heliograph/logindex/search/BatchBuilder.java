@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Makes a batch of records, each resource and scope once. Confined to one thread. */
+/** Builds a batch of records, deduplicating resources and scopes. Confined to one thread. */
 public final class BatchBuilder {
 
   private final List<LogEntry> entries = new ArrayList<>();

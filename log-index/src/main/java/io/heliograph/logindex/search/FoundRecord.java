@@ -7,12 +7,13 @@ import io.heliograph.storage.page.Bytes;
  * A record that was found.
  *
  * @param message encoded OTLP LogRecord
- * @param foundSeverity the severity of a record without a severity number; 0 if nothing says it
+ * @param foundSeverity the detected severity of a record without a severity number; 0 if none was
+ *     detected
  */
 public record FoundRecord(
     RecordKey key, Bytes message, int foundSeverity, SharedMessage resource, SharedMessage scope) {
 
-  /** The memory of a record besides its message; resources are shared. */
+  /** Memory per record, excluding its message. Resources are shared. */
   private static final int OVERHEAD_BYTES = 128;
 
   long sizeBytes() {

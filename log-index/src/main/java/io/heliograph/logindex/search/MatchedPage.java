@@ -7,13 +7,13 @@ import io.heliograph.storage.page.RowSet;
 /**
  * A page with at least one row that matches.
  *
- * @param summary of all rows of the page
+ * @param summary covers all rows of the page
  * @param partition number of the log partition that its records came from
- * @param rows that match
+ * @param rows the matching rows
  */
 public record MatchedPage(RecordPage page, PageSummary summary, int partition, RowSet rows) {
 
-  /** The same page with some of the matching rows, at least one. */
+  /** Returns the same page with a non-empty subset of the matching rows. */
   MatchedPage only(RowSet fewer) {
     return new MatchedPage(page, summary, partition, fewer);
   }

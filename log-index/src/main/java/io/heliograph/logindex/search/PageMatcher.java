@@ -27,9 +27,10 @@ public interface PageMatcher {
   }
 
   /**
-   * The rows that match a filter.
+   * Returns a matcher for a filter.
    *
-   * @throws IllegalArgumentException if a regular expression is malformed or a text has no word
+   * @throws IllegalArgumentException if a regular expression is malformed or a search string
+   *     contains no word
    */
   static PageMatcher of(Filter filter) {
     return SharedPageFilter.compile(filter)::evaluate;

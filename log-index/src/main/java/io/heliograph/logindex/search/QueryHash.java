@@ -14,10 +14,10 @@ import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.TimeRange;
 
 /**
- * A number that differs for different questions and is the same after a restart, so that a cursor
- * is only taken for the question that it answers. Confined to one thread.
+ * Hashes a query, so that a cursor is accepted only for the query that produced it. The hash is
+ * stable across restarts. Confined to one thread.
  */
-@SuppressWarnings("UnstableApiUsage") // the hash is compared within the life of a cursor only
+@SuppressWarnings("UnstableApiUsage") // the hash must be stable only for a cursor's lifetime
 public final class QueryHash extends FilterHash {
 
   private final Hasher hasher = Hashing.murmur3_128().newHasher();

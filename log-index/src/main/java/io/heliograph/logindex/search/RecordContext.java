@@ -27,12 +27,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds a record by its place in the log, and its neighbours. */
+/** Finds a record by its log position, and the records around it. */
 public final class RecordContext {
 
   private RecordContext() {}
 
-  /** The record, or empty if there is none at that place. */
+  /** Returns the record, or empty if there is none at that position. */
   public static Optional<FoundRecord> record(RecordSource source, LogRecordId id) {
     Set<RecordKey> place = Set.of(new RecordKey(0, id.partition(), id.offset(), id.index()));
     RecordScan scan = source.scan(at(place, TimeRange.ALL, ScanOrder.OLDEST_FIRST));
@@ -98,10 +98,12 @@ public final class RecordContext {
     return RecordRanking.byTime(source, query, record.key(), count).records();
   }
 
-  /** Matches the records of one resource, that is, of resources with the very same content. */
+  /** Matches the records whose resource has exactly the given content. */
   private record SameResource(SharedMessage resource) implements PageMatcher {
 
-    /** Text attributes that are asked of the index; they are enough to tell resources apart. */
+    /**
+     * Maximum number of string attributes to look up in the index; enough to identify a resource.
+     */
     private static final int TERMS_MAX = 16;
 
     /** Pages that can have records of the resource. */

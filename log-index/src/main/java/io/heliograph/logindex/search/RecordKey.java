@@ -6,13 +6,13 @@ import io.heliograph.storage.page.Bytes;
 import java.nio.ByteBuffer;
 
 /**
- * The sort key of a record: its time, and its place in the log to break ties. It doesn't depend on
- * where a record is kept.
+ * The sort key of a record: its order time, then its log position to break ties. It does not depend
+ * on which page stores the record.
  *
  * @param orderUnixNanos order time
  * @param partition number of the log partition
- * @param offset of the frame that brought the record
- * @param index of the record in that frame
+ * @param offset offset of the frame that contained the record
+ * @param index index of the record in that frame
  */
 public record RecordKey(long orderUnixNanos, int partition, long offset, int index)
     implements Comparable<RecordKey> {
@@ -35,7 +35,7 @@ public record RecordKey(long orderUnixNanos, int partition, long offset, int ind
     return byOffset != 0 ? byOffset : Integer.compare(index, other.index);
   }
 
-  /** All but the time, for a cursor. */
+  /** Encodes the log position, for use as a cursor's tie breaker. */
   public Bytes tie() {
     return Bytes.copyOf(
         ByteBuffer.allocate(TIE_BYTES).putInt(partition).putLong(offset).putInt(index).array());

@@ -4,7 +4,7 @@ import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.RowSet;
 
-/** Looks closer at records that a filter has chosen. Thread-safe. */
+/** An additional test for records that match a filter. Thread-safe. */
 @FunctionalInterface
 public interface RecordPredicate {
 

@@ -11,11 +11,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which records are looked for, and in which order.
+ * A query for records, with their sort order.
  *
  * @param candidates pages that can match
- * @param matcher decides which rows do
- * @param range of order time
+ * @param matcher selects the matching rows of a page
+ * @param range the range of order times
  */
 public record RecordQuery(
     Candidates candidates, PageMatcher matcher, TimeRange range, ScanOrder order) {
@@ -35,9 +35,9 @@ public record RecordQuery(
   }
 
   /**
-   * A fair part of the records in a range, in no order that means anything.
+   * Returns a query for sampling a range. Its pages come in scattered order.
    *
-   * @param filter pages of which no record can match are left out; others are whole
+   * @param filter skips pages that cannot match; the other pages are returned whole
    * @throws IllegalArgumentException as {@link #of}
    */
   public static RecordQuery sample(Filter filter, TimeRange range) {
@@ -64,12 +64,12 @@ public record RecordQuery(
     return new RecordQuery(candidates, matcher.where(test), range, order);
   }
 
-  /** The same in another range. */
+  /** The same query with another time range. */
   public RecordQuery within(TimeRange narrower) {
     return new RecordQuery(candidates, matcher, narrower, order);
   }
 
-  /** The order of its records. */
+  /** The sort order of the query's records. */
   Comparator<RecordKey> keyOrder() {
     return order == ScanOrder.NEWEST_FIRST ? Comparator.reverseOrder() : Comparator.naturalOrder();
   }

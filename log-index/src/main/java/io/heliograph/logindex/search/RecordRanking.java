@@ -13,14 +13,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The best records of a scan.
+ * Keeps the best records of a scan.
  *
- * <p>Rows are made records as soon as their page is done, not at the end: so a search whose budget
- * runs out still has everything that it found. Confined to the thread that searches.
+ * <p>Rows are converted to records after each page instead of at the end, so a search that exhausts
+ * its budget keeps everything found so far. Confined to the searching thread.
  */
 public final class RecordRanking {
 
-  /** A page with so few matches is hardly the last one that is needed, whatever is asked for. */
+  /** A page with at most this many matches is unlikely to be the last one needed. */
   private static final int FEW = 16;
 
   private final int capacity;
@@ -39,7 +39,7 @@ public final class RecordRanking {
   /**
    * The first {@code capacity} records in the order of the query.
    *
-   * @param after only records beyond this one, if there is one
+   * @param after if not null, only records after this key are returned
    */
   public static RecordRanking byTime(
       RecordSource source, RecordQuery query, @Nullable RecordKey after, int capacity) {
@@ -53,8 +53,8 @@ public final class RecordRanking {
   }
 
   /**
-   * Decodes the columns for a page's few matches while other pages are read: decoding takes longer
-   * than matching.
+   * Decodes the columns of a page with few matches while other pages are being read, because
+   * decoding takes longer than matching.
    */
   private static Optional<MatchedPage> decode(MatchedPage page) {
     int row = page.rows().next(0);
@@ -67,7 +67,7 @@ public final class RecordRanking {
   /**
    * The first {@code capacity} records in an order of arrival.
    *
-   * @param after of its frame only the records behind this one, if there is one
+   * @param after if not null, records of its log partition up to this key are skipped
    */
   public static RecordRanking byArrival(
       RecordSource source,
@@ -128,7 +128,7 @@ public final class RecordRanking {
     return !best.isFull() || order.compare(key, best.worst().key()) < 0;
   }
 
-  /** In the order of the page, in which its columns are read with the least effort. */
+  /** Reads the rows in page order, which is cheapest for the columns. */
   private void read(MatchedPage page, List<Row> rows) {
     RecordReader reader = new RecordReader(page);
     for (Row row : rows) {
@@ -145,7 +145,7 @@ public final class RecordRanking {
     return best.inOrder();
   }
 
-  /** How many records matched among the pages that were looked at. */
+  /** Number of matching records in the pages read. */
   public long matched() {
     return matched;
   }

@@ -7,7 +7,7 @@ import io.heliograph.storage.origin.OriginEncoder;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Makes records of the rows of a page. Confined to the thread that searches. */
+/** Converts the rows of a page to records. Confined to the searching thread. */
 final class RecordReader {
 
   private final RecordPage page;

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Walks the pages that have matching rows. Confined to the thread that searches.
+ * Iterates over the pages that have matching rows. Confined to the searching thread.
  *
  * <p>Every method throws {@link io.heliograph.storage.budget.SearchBudgetExceededException} when
- * the budget is used up.
+ * the budget is exhausted.
  */
 final class RecordScan {
 
@@ -17,7 +17,7 @@ final class RecordScan {
   private final PagesAhead<MatchedPage> pages;
 
   /**
-   * @param pages of {@code scan} that have a match
+   * @param pages the pages of {@code scan} that have a match
    */
   RecordScan(PageScan scan, PagesAhead<MatchedPage> pages) {
     this.scan = scan;
@@ -34,14 +34,14 @@ final class RecordScan {
     return pages.next(boundUnixNanos);
   }
 
-  /** Reads every page with a match; damaged data is left out, and the answer says so. */
+  /** Reads every page with a match. Corrupt data is skipped with a warning. */
   void readAll(Consumer<MatchedPage> reader) {
     for (Optional<MatchedPage> page = next(); page.isPresent(); page = next()) {
       read(page.get(), reader);
     }
   }
 
-  /** Reads a page; damaged parts are left out, and the answer says so. */
+  /** Reads a page. Corrupt data is skipped with a warning. */
   void read(MatchedPage page, Consumer<MatchedPage> reader) {
     scan.read(() -> reader.accept(page));
   }

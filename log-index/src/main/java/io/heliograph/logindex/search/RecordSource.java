@@ -27,8 +27,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * One read of records: a snapshot, the frames of it that count, the budget, and whether that ran
- * out. Confined to the thread that searches; the caller closes snapshot and budget.
+ * The context of one read: a snapshot, its visible frames, the budget, and whether the budget was
+ * exhausted. Confined to the searching thread. The caller closes the snapshot and the budget.
  */
 public final class RecordSource {
 
@@ -38,12 +38,12 @@ public final class RecordSource {
   private final LogEnds visible;
   private final Set<String> exhausted = new LinkedHashSet<>();
 
-  /** Everything in the snapshot. */
+  /** Reads all frames of the snapshot. */
   public RecordSource(SearchSnapshot snapshot, SearchBudget budget) {
     this(snapshot, budget, LogEnds.NONE, snapshot.applied());
   }
 
-  /** The frames from {@code seen} up to {@code visible}. */
+  /** Reads the frames from {@code seen} up to {@code visible}. */
   public RecordSource(SearchSnapshot snapshot, SearchBudget budget, LogEnds seen, LogEnds visible) {
     this.snapshot = snapshot;
     this.budget = budget;
@@ -55,7 +55,10 @@ public final class RecordSource {
     return budget;
   }
 
-  /** Runs a part of the read; false if the budget ended it, which {@link #statistics} then says. */
+  /**
+   * Runs a phase of the read. Returns false if it exhausted the budget, which {@link #statistics}
+   * then reports.
+   */
   public boolean run(Runnable part) {
     try {
       part.run();
@@ -66,12 +69,12 @@ public final class RecordSource {
     }
   }
 
-  /** Why a part of the read ended early; empty if none did. */
+  /** The reason why a phase of the read ended early; empty if none did. */
   public Optional<String> exhausted() {
     return exhausted.stream().findFirst();
   }
 
-  /** How the read went so far. */
+  /** The read's warnings and statistics so far. */
   public AnswerStatistics statistics() {
     List<String> warnings = new ArrayList<>();
     exhausted.forEach(reason -> warnings.add("the search ended early: " + reason));
@@ -93,7 +96,7 @@ public final class RecordSource {
                 TimeRange.of(last.get().summary()).endUnixNanos(), query.range().endUnixNanos())));
   }
 
-  /** The rows of the candidate pages: about as many as have to be read. Asks only the index. */
+  /** Counts the rows of the candidate pages using only the index, as an estimate of the work. */
   public long countCandidates(RecordQuery query) {
     PageScan pages = pages(query, query.order());
     long rows = 0;
@@ -107,15 +110,15 @@ public final class RecordSource {
     return snapshot.scan(query.candidates(), query.range(), order, budget);
   }
 
-  /** Starts a walk over the pages with a match. */
+  /** Starts a scan of the pages with a match. */
   RecordScan scan(RecordQuery query) {
     return scan(query, Optional::of);
   }
 
   /**
-   * The same.
+   * Starts a scan that preprocesses each page with a match.
    *
-   * @param prepare gives a page back; called by the thread that has found it
+   * @param prepare returns the page that it is given; called on the thread that matched the page
    */
   RecordScan scan(RecordQuery query, Function<MatchedPage, Optional<MatchedPage>> prepare) {
     PageScan pages = pages(query, query.order());
@@ -123,9 +126,9 @@ public final class RecordSource {
   }
 
   /**
-   * Starts to evaluate the pages with a match, several at once.
+   * Starts evaluating the pages with a match in parallel.
    *
-   * @param evaluation empty if nothing of the page matters; called by several threads at once
+   * @param evaluation returns empty to skip a page; called concurrently
    */
   public <T> PagesAhead<T> evaluate(
       RecordQuery query, Function<MatchedPage, Optional<T>> evaluation) {
@@ -149,10 +152,10 @@ public final class RecordSource {
   }
 
   /**
-   * As {@link #aggregate} for a query that every record matches, but reads only the pages that the
-   * index has no tally of.
+   * As {@link #aggregate} for a query that matches every record, but reads only the pages whose
+   * counts are not in the index.
    *
-   * @param tallies takes the tallies of the others; called by one thread at a time
+   * @param tallies receives the counts of the other pages; called by one thread at a time
    */
   public <A extends Accumulator<MatchedPage, A>> A aggregateUntallied(
       RecordQuery query, Supplier<A> accumulators, Consumer<Tally> tallies) {
@@ -183,7 +186,7 @@ public final class RecordSource {
     };
   }
 
-  /** Reads every page with a match, as far as the budget goes; damaged ones are left out. */
+  /** Reads every page with a match, as far as the budget allows. Corrupt pages are skipped. */
   public void readAll(RecordQuery query, Consumer<MatchedPage> reader) {
     run(() -> scan(query).readAll(reader));
   }

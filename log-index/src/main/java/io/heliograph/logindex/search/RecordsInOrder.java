@@ -12,29 +12,28 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * Shows records one after the other in the order of time, however many there are. A page is opened
- * when one of its records can be next, and forgotten after its last. Confined to the thread that
- * searches.
+ * Streams any number of records in time order by merging pages. A page is opened when it may
+ * contain the next record, and released after its last one. Confined to the searching thread.
  */
 public final class RecordsInOrder {
 
-  /** Bytes of memory that a row of an open page takes, about, whether it matches or not. */
+  /** Approximate memory per row of an open page in bytes, whether or not the row matches. */
   private static final long ROW_BYTES = 192;
 
-  /** Takes records. */
+  /** Receives records. */
   @FunctionalInterface
   public interface Visitor {
 
     /**
-     * Takes a record.
+     * Receives a record.
      *
-     * @param row of {@code page}
-     * @return whether another one is wanted
+     * @param row the record's row in {@code page}
+     * @return whether to continue
      */
     boolean record(RecordPage page, int row);
   }
 
-  /** A page with rows that are still to be shown. */
+  /** A page with rows that have not been visited yet. */
   private static final class OpenPage {
     final MatchedPage page;
     private final int[] rows;
@@ -44,7 +43,7 @@ public final class RecordsInOrder {
     RecordKey key;
 
     /**
-     * @param rows that match, in order
+     * @param rows the matching rows, in order
      */
     OpenPage(MatchedPage page, int[] rows) {
       this.page = page;
@@ -80,7 +79,7 @@ public final class RecordsInOrder {
     this.open = new PriorityQueue<>(Comparator.comparing(page -> page.key, query.keyOrder()));
   }
 
-  /** Shows the records of a query in its order, until the visitor has enough or the budget ends. */
+  /** Visits the records of a query in order, until the visitor stops or the budget runs out. */
   public static void show(RecordSource source, RecordQuery query, Visitor visitor) {
     SearchBudget budget = source.budget();
     source.run(() -> new RecordsInOrder(source.scan(query), query, budget).show(budget, visitor));

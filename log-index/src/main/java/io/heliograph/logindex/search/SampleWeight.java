@@ -29,12 +29,12 @@ public final class SampleWeight {
     return Math.round(count * factor);
   }
 
-  /** The weights of single buckets of time. */
+  /** The weights of individual time buckets. */
   public ByBucket byBucket(TimeBuckets buckets) {
     return new ByBucket(rowsByBucket(all, buckets), rowsByBucket(sample, buckets));
   }
 
-  /* Takes the rows of a page to be spread evenly over its time range. */
+  /* Assumes that a page's rows are spread evenly over its time range. */
   private static double[] rowsByBucket(List<PageSummary> pages, TimeBuckets buckets) {
     double[] rows = new double[buckets.count()];
     for (PageSummary page : pages) {
@@ -51,12 +51,12 @@ public final class SampleWeight {
   }
 
   /**
-   * Gives counts over time the shape of the data instead of that of the sample, which has one page
-   * in some buckets, two in others and none in the rest. Immutable.
+   * Corrects counts over time for the uneven coverage of the sample, which may have one page in
+   * some buckets, two in others and none in the rest. Immutable.
    */
   public static final class ByBucket {
 
-    /** A bucket with less than this part of its fair share of the sample borrows a neighbor's. */
+    /** A bucket with less than this fraction of its expected sample uses a neighbor's instead. */
     private static final double SHARE_MIN = 0.25;
 
     /** By bucket: the nearest one that the sample covers. */

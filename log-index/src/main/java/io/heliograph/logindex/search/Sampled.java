@@ -6,7 +6,8 @@ import java.util.Locale;
 /**
  * The result of an aggregation that was allowed to sample.
  *
- * @param sampledRecords the matching records that the estimates rest on; 0 if the counts are exact
+ * @param sampledRecords the matching records on which the estimates are based; 0 if the counts are
+ *     exact
  */
 public record Sampled<A>(A counts, long sampledRecords) {
 

@@ -22,13 +22,14 @@ import java.util.stream.Stream;
 /**
  * Aggregates a sample of the pages of a query, and extrapolates to all.
  *
- * <p>Pages are taken in an order of which every prefix is spread evenly over the time range, until
- * enough of them had matches. A selective filter therefore reads on, and is exact if few pages
- * match. Warnings, errors and fatal records are strata with samples of their own, so that a rare
- * severity is counted exactly among any number of other records.
+ * <p>Pages are read in an order whose every prefix is spread evenly over the time range, until
+ * enough of them have matches. A selective filter therefore reads more pages, and is exact if few
+ * pages match. Warnings, errors and fatal records are separately sampled strata, so a rare severity
+ * is counted exactly among any number of other records.
  *
- * <p>Pages are read in rounds, and only the end of a round closes a stratum. The sample therefore
- * does not depend on the number or the timing of threads. Confined to the thread that searches.
+ * <p>Pages are read in rounds, and a stratum closes only at the end of a round. The sample
+ * therefore does not depend on the number or the timing of threads. Confined to the searching
+ * thread.
  *
  * @param <A> the counts
  */

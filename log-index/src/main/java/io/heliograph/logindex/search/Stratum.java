@@ -12,11 +12,12 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The records of some severities, which are sampled independently of the others. Workers may call
- * {@link #isOpen} and {@link #count}; all else is for the searching thread between rounds.
+ * {@link #isOpen} and {@link #count}. Only the searching thread calls the other methods, between
+ * rounds.
  */
 final class Stratum {
 
-  /** Decoding a row costs about this many times less than counting it. */
+  /** Counting a row costs about this many times as much as decoding it. */
   private static final int DECODED_PER_COUNTED = 4;
 
   private final Map<PageKey, PageSummary> candidates = new HashMap<>();
@@ -27,8 +28,8 @@ final class Stratum {
   private volatile boolean isOpen = true;
 
   /**
-   * @param pages that can hold such records
-   * @param workMax in counted records, after which the sample is large enough
+   * @param pages the pages that may contain records of the stratum
+   * @param workMax the work, in counted records, after which the sample is large enough
    */
   Stratum(List<ScannedPage> pages, long workMax) {
     pages.forEach(page -> candidates.put(page.key(), page.summary()));
@@ -45,7 +46,7 @@ final class Stratum {
     return isOpen && candidates.containsKey(page.key()) && sample.add(page.summary());
   }
 
-  /** Notes the matching records of a page. A page without any is free. */
+  /** Records the work done on a page. Pages without matches are not counted. */
   void count(int matches, int pageRows) {
     records.addAndGet(matches);
     work.addAndGet(matches + pageRows / DECODED_PER_COUNTED);

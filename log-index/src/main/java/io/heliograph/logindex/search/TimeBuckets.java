@@ -7,17 +7,17 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A time range in buckets of equal width; the last may be narrower. Immutable.
+ * A time range divided into buckets of equal width; the last may be narrower. Immutable.
  *
- * @param range without an open end
- * @param widthNanos of each bucket
- * @param count of buckets; 0 if the range is empty
+ * @param range a bounded range
+ * @param widthNanos the bucket width
+ * @param count number of buckets; 0 if the range is empty
  */
 public record TimeBuckets(TimeRange range, long widthNanos, int count) {
 
   /**
-   * Divides the range of a query into {@code most} buckets or fewer. An end that is open is closed
-   * where the pages that can match begin or end; empty if there are none.
+   * Divides the range of a query into at most {@code most} buckets. An open end is clamped to the
+   * times of the candidate pages; the result is then empty if there are none.
    */
   public static Optional<TimeBuckets> of(RecordSource source, RecordQuery query, int most) {
     return closedRange(source, query).map(range -> of(range, most));
@@ -30,7 +30,7 @@ public record TimeBuckets(TimeRange range, long widthNanos, int count) {
     return new TimeBuckets(range, width, count);
   }
 
-  /* The pages' records can't be narrower than what closes the range. */
+  /* Replaces open ends with the bounds of the candidate pages, which cover all matches. */
   private static Optional<TimeRange> closedRange(RecordSource source, RecordQuery query) {
     TimeRange asked = query.range();
     boolean openStart = asked.startUnixNanos() <= 0;
@@ -60,7 +60,7 @@ public record TimeBuckets(TimeRange range, long widthNanos, int count) {
     return new StepGrid(range.startUnixNanos(), widthNanos, count);
   }
 
-  /** The bucket of each matching row of a page, by row; other rows have any number. */
+  /** Returns the bucket of each matching row, indexed by row. Other entries are undefined. */
   public int[] bucketsOf(MatchedPage matched) {
     PageSummary page = matched.summary();
     int common = bucketOfAll(page);
@@ -77,12 +77,12 @@ public record TimeBuckets(TimeRange range, long widthNanos, int count) {
     return buckets;
   }
 
-  /** When a bucket begins. */
+  /** The start of a bucket. */
   public long startUnixNanos(int bucket) {
     return range.startUnixNanos() + bucket * widthNanos;
   }
 
-  /** When a bucket ends, exclusive. */
+  /** The end of a bucket, exclusive. */
   public long endUnixNanos(int bucket) {
     long start = startUnixNanos(bucket);
     return widthNanos > range.endUnixNanos() - start ? range.endUnixNanos() : start + widthNanos;

@@ -27,7 +27,7 @@ public final class TimeCounts implements Accumulator<MatchedPage, TimeCounts> {
     this.counts = new long[buckets.count() * SEVERITIES];
   }
 
-  /** The records of a query in {@code most} buckets of time or fewer. */
+  /** Counts the records of a query in at most {@code most} time buckets. */
   public static LogHistogram histogram(RecordSource source, RecordQuery query, int most) {
     Optional<TimeBuckets> times = TimeBuckets.of(source, query, most);
     if (times.isEmpty()) {

@@ -1,12 +1,12 @@
 /**
- * Finding records: candidate pages are walked in the order of time, matched exactly on their
- * columns, and the best rows are made records again.
+ * Searches for records: scans candidate pages in time order, matches rows exactly on their columns,
+ * and converts the best rows back to records.
  *
- * <p>Starting points: {@link io.heliograph.logindex.search.RecordQuery} is the question, {@link
- * io.heliograph.logindex.search.RecordScan} walks, {@link
+ * <p>Entry points: {@link io.heliograph.logindex.search.RecordQuery} defines a query, {@link
+ * io.heliograph.logindex.search.RecordScan} iterates over its pages, and {@link
  * io.heliograph.logindex.search.RecordRanking} keeps the best records.
  *
- * <p>Everything that reads belongs to the thread of its search.
+ * <p>Readers are confined to the searching thread unless noted otherwise.
  */
 @NullMarked
 package io.heliograph.logindex.search;

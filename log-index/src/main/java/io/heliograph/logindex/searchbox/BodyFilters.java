@@ -7,7 +7,7 @@ import io.heliograph.storage.filter.Tokenizer;
 import io.heliograph.storage.page.Bytes;
 import java.util.regex.Pattern;
 
-/** Filters on the body, where words are looked for rather than whole values. */
+/** Filters on the body, which match words rather than whole values. */
 enum BodyFilters implements FieldFilters {
   BODY;
 
@@ -36,7 +36,7 @@ enum BodyFilters implements FieldFilters {
     return text(text, span);
   }
 
-  /* Text in which no word is found can still be looked for as it is. */
+  /* Uses a word or phrase filter, or a substring filter if the text contains no word. */
   private static Filter text(String text, Span span) throws SearchBoxException {
     return switch (new Tokenizer().words(Bytes.utf8(text)).size()) {
       case 0 -> new Filter.Substring(FIELD, text, false);
@@ -45,7 +45,7 @@ enum BodyFilters implements FieldFilters {
     };
   }
 
-  /* A word begins with what is before the first star, which the index is asked for. */
+  /* The text before the first star is a word prefix, which is looked up in the index. */
   private static Filter glob(String glob, Span span) throws SearchBoxException {
     int star = glob.indexOf('*');
     if (star == glob.length() - 1) {

@@ -6,7 +6,7 @@ import java.util.List;
 /** A condition on a value. Immutable. */
 public sealed interface Criterion {
 
-  /** Where it stands in the text. */
+  /** The criterion's location in the query. */
   Span span();
 
   /** A bare word without stars. */
@@ -16,7 +16,7 @@ public sealed interface Criterion {
   record Quoted(String text, Span span) implements Criterion {}
 
   /**
-   * A bare word with stars, each standing for any text.
+   * A bare word with wildcards: each star matches any text.
    *
    * @param text with the stars
    */
@@ -25,7 +25,7 @@ public sealed interface Criterion {
   /** A regular expression. */
   record Regex(String pattern, Span span) implements Criterion {}
 
-  /** Any value at all. */
+  /** Matches any value. */
   record Present(Span span) implements Criterion {}
 
   /**
@@ -35,7 +35,7 @@ public sealed interface Criterion {
    */
   record Compare(Filter.Comparison comparison, Criterion operand, Span span) implements Criterion {}
 
-  /** One of several. */
+  /** Matches any of several criteria. */
   record OneOf(List<Criterion> criteria, Span span) implements Criterion {
     public OneOf {
       criteria = List.copyOf(criteria);

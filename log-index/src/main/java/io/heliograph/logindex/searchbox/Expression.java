@@ -5,10 +5,10 @@ import java.util.List;
 /** A query, or a part of one. Immutable. */
 public sealed interface Expression {
 
-  /** Where it stands in the text. */
+  /** The expression's location in the query. */
   Span span();
 
-  /** The empty query: every record. */
+  /** The empty query, which matches every record. */
   record Everything(Span span) implements Expression {}
 
   record AllOf(List<Expression> parts, Span span) implements Expression {
@@ -25,19 +25,19 @@ public sealed interface Expression {
 
   record Negation(Expression part, Span span) implements Expression {}
 
-  /** Something in the body. */
+  /** A search in the body. */
   record Text(Criterion criterion, Span span) implements Expression {}
 
-  /** Something in the body that looks like a condition, but begins with what is no field. */
+  /** A search in the body that looks like a condition, but whose name is not a field. */
   record TextWithColon(Name name, Criterion criterion, Span span) implements Expression {}
 
-  /** Something about a field. */
+  /** A condition on a field. */
   record Condition(Name name, Criterion criterion, Span span) implements Expression {}
 
   /**
    * The name of a field.
    *
-   * @param isQuoted whether it is an attribute key by all means
+   * @param isQuoted whether the name was quoted, which always makes it an attribute key
    */
   record Name(String text, boolean isQuoted, Span span) {}
 }

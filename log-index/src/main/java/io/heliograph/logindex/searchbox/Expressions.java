@@ -4,25 +4,25 @@ import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
 
-/** Makes filters of regular expressions, and checks that filters compile. */
+/** Builds filters from regular expressions, and checks that filters compile. */
 final class Expressions {
 
-  /** Letters, digits, marks and the underscore, within brackets. */
+  /** Letters, digits, marks and the underscore, for use in a character class. */
   private static final String WORD = "\\pL\\pN\\pM_";
 
-  /** A colour of a terminal, which is no part of the word behind it. */
+  /** An ANSI colour code, which is not part of the following word. */
   private static final String COLOUR = "\\x1b\\[[0-9;]*m";
 
   private Expressions() {}
 
-  /** A text of the field holds a match somewhere. */
+  /** Matches if the pattern occurs anywhere in a string of the field. */
   static Filter anywhere(Field field, String pattern, Span span) throws SearchBoxException {
-    // By itself first: the wrapping could complete half an expression.
+    // Validate the pattern alone first, because wrapping could hide unbalanced parentheses.
     whole(field, pattern, span);
     return whole(field, "(?s:.*)(?:" + pattern + ")(?s:.*)", span);
   }
 
-  /** A text of the field holds a word in which each star stands for letters and digits. */
+  /** Matches if a string of the field contains the word. Each star matches letters and digits. */
   static Filter word(Field field, String glob, Span span) throws SearchBoxException {
     StringBuilder word = new StringBuilder();
     for (String piece : glob.split("(?<=\\*)|(?=\\*)")) {
@@ -42,7 +42,7 @@ final class Expressions {
         span);
   }
 
-  /** A text of the field matches as a whole. */
+  /** Matches if the pattern matches a whole string of the field. */
   static Filter whole(Field field, String pattern, Span span) throws SearchBoxException {
     return checked(new Filter.Regex(field, pattern), span, "a regular expression in RE2 syntax");
   }
@@ -61,9 +61,9 @@ final class Expressions {
   }
 
   /**
-   * The same filter, compiled once while its place in the query is still known.
+   * Compiles and returns the filter, so that errors are reported with their query location.
    *
-   * @throws SearchBoxException if it can't be evaluated: a malformed expression, too many words
+   * @throws SearchBoxException if the filter has a malformed expression or too many words
    */
   static Filter checked(Filter filter, Span span, String expected) throws SearchBoxException {
     try {

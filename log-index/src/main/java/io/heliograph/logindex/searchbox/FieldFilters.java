@@ -4,7 +4,7 @@ import io.heliograph.storage.filter.Filter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the filters that criteria mean for one field. Immutable. */
+/** Translates criteria to filters on one field. Immutable. */
 interface FieldFilters {
 
   /** The filter for a criterion that is not {@link Criterion.OneOf}. */

@@ -28,12 +28,12 @@ final class FieldNames {
     };
   }
 
-  /** Whether a name is the language's own, or says itself that it is an attribute's. */
+  /** Whether a name is a built-in field or has an explicit attribute level prefix. */
   static boolean isOwn(String name) {
     return !field(name).equals(Field.anyAttribute(name));
   }
 
-  /** The field that a name without quotation marks stands for. */
+  /** Resolves an unquoted name to a field. */
   static Field field(String name) {
     return switch (name) {
       case "body" -> LogFields.BODY;

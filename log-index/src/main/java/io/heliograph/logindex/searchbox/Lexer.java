@@ -4,8 +4,8 @@ import io.heliograph.logindex.searchbox.Token.Kind;
 import java.util.Optional;
 
 /**
- * Cuts the query text into tokens. What a character means depends on whether a term or the test of
- * a field comes next, so the parser says which. Confined to one thread.
+ * Splits the query into tokens. A character's meaning depends on whether a term or a field's test
+ * comes next, so the parser calls a different method for each. Confined to one thread.
  */
 final class Lexer {
 
@@ -16,7 +16,7 @@ final class Lexer {
     this.text = text;
   }
 
-  /** The next token where a term, a keyword or a parenthesis may stand. */
+  /** Reads the next token where a term, a keyword or a parenthesis is expected. */
   Token term() throws SearchBoxException {
     skipSpace();
     if (at == text.length()) {
@@ -33,7 +33,7 @@ final class Lexer {
     };
   }
 
-  /** The next token directly behind a colon or a comparison. */
+  /** Reads the token directly after a colon or a comparison operator. */
   Token test() throws SearchBoxException {
     if (at == text.length() || isSpace(text.charAt(at))) {
       return token(Kind.END, "", at);
@@ -48,7 +48,7 @@ final class Lexer {
     };
   }
 
-  /** The next token among alternatives: as a test, but space may come first and OR is a keyword. */
+  /** Reads a token among alternatives: like a test, but skips leading space and recognizes OR. */
   Token alternative() throws SearchBoxException {
     skipSpace();
     Token token = test();
@@ -66,8 +66,8 @@ final class Lexer {
   }
 
   /**
-   * The text that a name and its colon are the begin of, if they can be: {@code localhost:8080}. A
-   * comparison, an expression, alternatives or a word with stars are only a field's.
+   * Rereads a name and its colon as the start of plain text, as in {@code localhost:8080}. Returns
+   * empty before a comparison, regex, alternatives or wildcard, which require a field.
    */
   Optional<Token> textFrom(Token name) throws SearchBoxException {
     if (at < text.length() && text.charAt(at) == '"') {
@@ -100,7 +100,7 @@ final class Lexer {
     };
   }
 
-  /** Whether the text ends at the closing slash, which a path doesn't. */
+  /** Whether the token ends at the closing slash, which distinguishes a regex from a path. */
   private boolean isRegexAhead() {
     int close = at + 1;
     while (close < text.length() && text.charAt(close) != '/') {
@@ -112,7 +112,7 @@ final class Lexer {
         && (close + 1 == text.length() || endsWord(text.charAt(close + 1)));
   }
 
-  /** Whether a JSON object begins here, or an array of some. */
+  /** Whether a JSON object or an array of objects starts here. */
   private boolean isJsonAhead() {
     int next = at;
     while (next < text.length() && (text.charAt(next) == '[' || isSpace(text.charAt(next)))) {
@@ -128,7 +128,8 @@ final class Lexer {
   }
 
   /**
-   * JSON is text as a whole, up to the end of its object or array, or of the text if it is cut off.
+   * Reads a JSON object or array as one string token, up to the end of the query if it is
+   * truncated.
    */
   private Token json() {
     int start = at;

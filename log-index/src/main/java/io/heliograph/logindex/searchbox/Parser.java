@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 /** Builds the expression of a query by recursive descent. Confined to one thread. */
 final class Parser {
 
-  /** Deep enough for every person, shallow enough for every stack. */
+  /** Maximum nesting depth, which prevents stack overflow. */
   private static final int DEPTH_MAX = 100;
 
   private static final String A_TERM = "a word, \"a phrase\", field:value or (";
@@ -28,7 +28,8 @@ final class Parser {
   }
 
   /**
-   * @param isKey whether a name is an attribute's key; before a colon, others are text
+   * @param isKey whether a name is an attribute key; other unknown names before a colon are treated
+   *     as text
    */
   static Expression parse(String text, Predicate<String> isKey) throws SearchBoxException {
     Lexer lexer = new Lexer(text);

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a part of a query was read that has two meanings: {@code order:17} is an attribute's
- * criterion or text. Immutable.
+ * The interpretation of an ambiguous part of a query: {@code order:17} is either an attribute
+ * condition or text. Immutable.
  *
- * @param part as it stands in the query
- * @param name what is before its colon
- * @param isText whether the part was looked for in the bodies
- * @param otherQuery the query with this part read the other way
+ * @param part the part as written in the query
+ * @param name the text before its colon
+ * @param isText whether the part was searched for in the bodies
+ * @param otherQuery the query rewritten to force the other interpretation
  */
 public record Reading(String part, String name, boolean isText, String otherQuery) {
 
@@ -53,7 +53,7 @@ public record Reading(String part, String name, boolean isText, String otherQuer
     return new Reading(part, name.text(), false, replace(query, span, quoted(part)));
   }
 
-  /** A field needs a value behind its colon. */
+  /** Returns empty if no value follows the colon, as the part then cannot be a field condition. */
   private static Optional<Reading> ofText(Expression.Name name, Span span, String query) {
     String part = query.substring(span.start(), span.end());
     String value = part.substring(name.text().length() + 1);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Reads what was typed into the search box. */
+/** Parses search box queries. */
 public final class SearchBox {
 
   /** The longest query, in UTF-16 code units. */
@@ -18,45 +18,46 @@ public final class SearchBox {
   private SearchBox() {}
 
   /**
-   * The filter that {@code text} asks for; an empty text asks for everything. Every name before a
-   * colon is taken as a field's name.
+   * Translates {@code text} to a filter. An empty query matches everything. Every name before a
+   * colon is treated as a field name.
    *
-   * @throws SearchBoxException if it can't be understood
+   * @throws SearchBoxException if the query is invalid
    */
   public static Filter filter(String text) throws SearchBoxException {
     return filter(text, name -> true);
   }
 
   /**
-   * The same where people paste texts that have colons, too.
+   * Translates a query that may include pasted text with colons.
    *
-   * @param isKey whether a name is the key of an attribute; others are text up to the next space
-   * @throws SearchBoxException if it can't be understood
+   * @param isKey whether a name is an attribute key; other unknown names are text up to the next
+   *     space
+   * @throws SearchBoxException if the query is invalid
    */
   public static Filter filter(String text, Predicate<String> isKey) throws SearchBoxException {
     return translate(parse(text, isKey), new RegexTotal());
   }
 
   /**
-   * How the first part of a query was read that could be a field's criterion or text, if there is
-   * one.
+   * Returns the interpretation of the first part of a query that could be either a field condition
+   * or text, if there is one.
    *
-   * @throws SearchBoxException if the query can't be understood
+   * @throws SearchBoxException if the query is invalid
    */
   public static Optional<Reading> reading(String text, Predicate<String> isKey)
       throws SearchBoxException {
     return Reading.first(parse(text, isKey), text);
   }
 
-  /** The field that {@code name} stands for before a colon: an attribute if it is no other. */
+  /** Resolves a {@code name} before a colon to a built-in field, or else to an attribute. */
   public static Field field(String name) {
     return FieldNames.field(requireNonNull(name, "name"));
   }
 
   /**
-   * The parts of {@code text}, each with its place.
+   * Parses {@code text} into an expression whose parts carry their locations.
    *
-   * @throws SearchBoxException if it isn't in the language
+   * @throws SearchBoxException if the query has a syntax error
    */
   public static Expression parse(String text) throws SearchBoxException {
     return parse(text, name -> true);
@@ -71,7 +72,7 @@ public final class SearchBox {
     return Parser.parse(text, isKey);
   }
 
-  /** The filter that an expression means. */
+  /** Translates an expression to a filter. */
   private static Filter translate(Expression expression, RegexTotal regexes)
       throws SearchBoxException {
     return switch (expression) {

@@ -1,6 +1,6 @@
 package io.heliograph.logindex.searchbox;
 
-/** A query that can't be understood. */
+/** Thrown for an invalid search box query. */
 public final class SearchBoxException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -16,7 +16,7 @@ public final class SearchBoxException extends Exception {
     this.expected = expected;
   }
 
-  /** The piece of the text that is wrong; empty at the end of the text if something is missing. */
+  /** The invalid part of the query; an empty span at the end if input is missing. */
   public Span where() {
     return new Span(start, end);
   }

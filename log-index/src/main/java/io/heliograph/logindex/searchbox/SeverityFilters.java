@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Filters on the severity number. A name stands for its four numbers: {@code >warn} begins behind
- * the last of them, {@code >=warn} at the first.
+ * Filters on the severity number. A name covers four numbers: {@code >warn} starts after the last
+ * of them, {@code >=warn} at the first.
  */
 enum SeverityFilters implements FieldFilters {
   SEVERITY;
@@ -26,7 +26,7 @@ enum SeverityFilters implements FieldFilters {
       Pattern.compile("(trace|debug|info|warn|error|fatal)([1-4])?");
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
-  /** Severity numbers from least to greatest. */
+  /** An inclusive range of severity numbers. */
   private record Interval(long least, long greatest) {}
 
   @Override

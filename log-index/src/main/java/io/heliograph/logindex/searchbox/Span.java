@@ -1,7 +1,7 @@
 package io.heliograph.logindex.searchbox;
 
 /**
- * A piece of the query text, in UTF-16 code units.
+ * A range of the query text, in UTF-16 code units.
  *
  * @param start inclusive
  * @param end exclusive

@@ -1,9 +1,9 @@
 package io.heliograph.logindex.searchbox;
 
 /**
- * A piece of the query text with its meaning.
+ * A token of the query.
  *
- * @param text of words, names, strings and expressions, without quotation marks and escapes
+ * @param text the content of a word, name, string or regex, unquoted and unescaped
  */
 record Token(Kind kind, String text, Span span) {
 
@@ -18,7 +18,7 @@ record Token(Kind kind, String text, Span span) {
     WORD,
     STRING,
     REGEX,
-    /** A field's name; the colon after it belongs to it. */
+    /** A field name, including the colon after it. */
     NAME,
     /** A field's name in quotation marks. */
     QUOTED_NAME,

@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 /**
  * Filters on a field whose values may have any type.
  *
- * <p>A bare word equals the text, and the number or boolean that it looks like; text in quotation
- * marks equals text only. An order is by number if the word is one, else by text.
+ * <p>A bare word matches the equal string, and also the number or boolean that it parses as. A
+ * quoted string matches only strings. Ordering comparisons are numeric if the word is a number, and
+ * otherwise lexicographic.
  */
 record ValueFilters(Field field) implements FieldFilters {
 
@@ -69,7 +70,9 @@ record ValueFilters(Field field) implements FieldFilters {
     return pattern.toString();
   }
 
-  /** The number that {@code word} is: an integer if it is one and fits, else a double. */
+  /**
+   * Parses {@code word} as an integer if it fits, else as a double; empty if it is not a number.
+   */
   private static Optional<Value> number(String word) {
     if (INTEGER.matcher(word).matches()) {
       try {

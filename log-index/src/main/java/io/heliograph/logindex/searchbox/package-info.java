@@ -1,5 +1,5 @@
 /**
- * The language of the search box: what a person types to find log records.
+ * The query language of the log search box.
  *
  * <pre>
  * query     = [ anyOf ] .
@@ -19,9 +19,9 @@
  * slashes, {@code \/} being a slash; {@code GLOB} is a word with stars. Keywords are upper case.
  * The page docs/log-search.md explains the meaning with examples.
  *
- * <p>Starting points: {@link io.heliograph.logindex.searchbox.SearchBox} parses and translates,
- * {@link io.heliograph.logindex.searchbox.Expression} is what it parsed, {@link
- * io.heliograph.logindex.searchbox.SearchBoxException} says what is wrong and where. Everything
+ * <p>Entry points: {@link io.heliograph.logindex.searchbox.SearchBox} parses and translates,
+ * {@link io.heliograph.logindex.searchbox.Expression} is the syntax tree, {@link
+ * io.heliograph.logindex.searchbox.SearchBoxException} reports an error and its location. Everything
  * public is immutable.
  */
 @NullMarked
