@@ -6,14 +6,15 @@ import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
 
 /**
- * The limits of queries.
+ * Query limits.
  *
- * @param limits of one query; when its time, bytes or rows are used up it answers with what it has
- * @param maxMemoryBytes of all queries together
- * @param patience how long queries wait before they begin
+ * @param limits per query; a query that exceeds its time, byte or row limit returns a partial
+ *     result
+ * @param maxMemoryBytes memory limit for all queries together
+ * @param patience how long a query may wait before it starts
  * @param slowThreshold the duration from which a query is recorded as slow
- * @param rates of tenants
- * @param cacheBytes the memory of the result cache; 0 disables it
+ * @param rates per-tenant rate limits
+ * @param cacheBytes the size of the result cache; 0 disables it
  */
 public record QueryConfig(
     SearchBudget.Limits limits,

@@ -70,19 +70,15 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** The whole query API, ready to be put on a server or to be called in process. Thread-safe. */
+/** The complete query API, which can be installed on a server or called in process. Thread-safe. */
 public final class QueryService implements AutoCloseable {
 
-  /**
-   * Subscriptions and plans have this part of the memory at most, so that queries have the rest.
-   */
+  /** Subscriptions and plans may use at most this fraction of query memory. */
   private static final int ASIDE_SHARE = 4;
 
   private static final Duration PLAN_TIME = Duration.ofSeconds(1);
 
-  /**
-   * Which store the answers of a service are of, where they don't tell themselves what they lack.
-   */
+  /** Maps services whose responses do not flag missing data themselves to the store they read. */
   private static final Map<String, String> MARKED =
       Map.of(
           DocumentServiceGrpc.SERVICE_NAME,
@@ -112,7 +108,7 @@ public final class QueryService implements AutoCloseable {
     this.cache = cache;
   }
 
-  /** The stores that are asked. Closed by their opener, after this. */
+  /** The stores to query. The caller closes them after closing this service. */
   public record Stores(
       TraceStore traces, LogIndex logs, MetricStore metrics, DocumentStore documents) {}
 
@@ -130,18 +126,18 @@ public final class QueryService implements AutoCloseable {
       Access access) {}
 
   /**
-   * Who is let in.
+   * Authentication and authorization.
    *
-   * @param gates see each call first, and may set its tenant and principal
-   * @param services about that, served with the others
+   * @param gates intercept each call first, and may set its tenant and principal
+   * @param services access management services, served alongside the others
    */
   public record Access(List<ServerInterceptor> gates, List<BindableService> services) {
 
-    /** Everybody. */
+    /** Allows every caller. */
     public static final Access NONE = new Access(List.of(), List.of());
   }
 
-  /** Makes the services. */
+  /** Creates the services and starts the in-process server. */
   public static QueryService open(
       QueryConfig config, Stores stores, ServerView server, LongSupplier nanoTime) {
     InstantSource clock = InstantSource.system();
@@ -211,7 +207,7 @@ public final class QueryService implements AutoCloseable {
     }
   }
 
-  /** Stores of spans, log records and points say themselves what is not yet found again. */
+  /** The trace, log and metric stores need no interceptor: they flag incomplete results. */
   private static ServerServiceDefinition marked(ServerServiceDefinition api, Watermark watermark) {
     String store = MARKED.get(api.getServiceDescriptor().getName());
     return store == null
@@ -219,7 +215,7 @@ public final class QueryService implements AutoCloseable {
         : ServerInterceptors.intercept(api, new BehindMark(watermark, store));
   }
 
-  /** The plan of a slow query comes to the time that its client waits. */
+  /** Limits planning time, because the client of a slow query also waits for its plan. */
   private static Budgets planned(Budgets budgets) {
     SearchBudget.Limits limits = budgets.limits();
     Duration time = PLAN_TIME.compareTo(limits.time()) < 0 ? PLAN_TIME : limits.time();
@@ -230,12 +226,12 @@ public final class QueryService implements AutoCloseable {
         budgets.threads());
   }
 
-  /** Reaches the API within the process, for callers that translate it. Ends with this. */
+  /** An in-process channel to the API, for the gateway. Closed with this service. */
   public Channel channel() {
     return channel;
   }
 
-  /** How busy it is. */
+  /** The numbers of running, queued and rejected queries. */
   public QueryLoad load() {
     return calls.load();
   }
@@ -245,9 +241,9 @@ public final class QueryService implements AutoCloseable {
   }
 
   /**
-   * Adds gRPC with health and reflection.
+   * Installs the gRPC services, with health checks and reflection.
    *
-   * @param others services beside the API's own
+   * @param others additional services to install
    */
   public void install(ServerBuilder builder, List<BindableService> others) {
     health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
@@ -257,14 +253,14 @@ public final class QueryService implements AutoCloseable {
             .addServices(others)
             .addService(health.getHealthService())
             .addService(ProtoReflectionServiceV1.newInstance())
-            // JSON is the gateway's; a marshaller for every message would double the time to start.
+            // The gateway serves JSON. A JSON marshaller per message would double startup time.
             .supportedSerializationFormats(
                 GrpcSerializationFormats.PROTO,
                 GrpcSerializationFormats.PROTO_WEB,
                 GrpcSerializationFormats.PROTO_WEB_TEXT)
             .build();
     builder.service(grpc);
-    // Armeria takes one reflection for each GrpcService, and shows it the services of all.
+    // Armeria allows one reflection service per GrpcService; each one lists all services.
     builder.service(
         GrpcService.builder()
             .addService(alphaReflection())
@@ -272,12 +268,12 @@ public final class QueryService implements AutoCloseable {
             .build());
   }
 
-  @SuppressWarnings("deprecation") // many clients know no other version
+  @SuppressWarnings("deprecation") // many clients support no other version
   private static BindableService alphaReflection() {
     return io.grpc.protobuf.services.ProtoReflectionService.newInstance();
   }
 
-  /** Ends every call that is under way. */
+  /** Cancels all in-flight calls. */
   @Override
   public void close() {
     health.enterTerminalState();

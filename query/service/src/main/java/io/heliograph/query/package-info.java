@@ -1,10 +1,10 @@
 /**
- * One API over the three stores, as gRPC and as HTTP/JSON, joined by trace ID.
+ * The gRPC query API over traces, logs and metrics.
  *
- * <p>Starting point: {@link io.heliograph.query.QueryService}, which puts everything on a server.
- * {@code trace}, {@code log}, {@code metric}, {@code correlate} and {@code admin} each serve one
- * service of {@code proto/heliograph/v1}; {@code call} is what all calls go through; {@code
- * gateway} makes the same calls available as JSON.
+ * <p>Start at {@link io.heliograph.query.QueryService}, which installs the services on a server.
+ * {@code trace}, {@code log}, {@code metric}, {@code correlate} and {@code admin} each implement
+ * one service of {@code proto/heliograph/v1}. All calls go through {@code call}. The
+ * {@code gateway} module exposes the same calls as HTTP/JSON.
  */
 @NullMarked
 package io.heliograph.query;

@@ -34,7 +34,7 @@ import io.heliograph.storage.filter.Filter;
 import java.time.Duration;
 import java.util.List;
 
-/** {@code AdminService}. Thread-safe. */
+/** Implements {@code AdminService}. Thread-safe. */
 public final class AdminApi implements BindableService {
 
   private static final int DEFAULT_RECENT_EVENTS = 100;
@@ -42,7 +42,7 @@ public final class AdminApi implements BindableService {
   private static final int DEFAULT_SLOW_QUERIES = 100;
   private static final int MAX_SLOW_QUERIES = 1_000;
 
-  /** Bounds how long a subscription takes to notice that its client has gone. */
+  /** Bounds how long a subscription takes to notice that its client has disconnected. */
   private static final Duration POLL = Duration.ofSeconds(1);
 
   private static final Duration FLUSH_PATIENCE = Duration.ofSeconds(60);

@@ -18,7 +18,7 @@ final class DeletionChecks {
 
   private DeletionChecks() {}
 
-  /** The range of a deletion; each bound is unset or plausible as Unix nanoseconds. */
+  /** Validates a deletion's range: each bound must be unset or plausible as Unix nanoseconds. */
   static TimeRange range(io.heliograph.api.v1.TimeRange range) {
     TimeRange checked = Answers.range(range, "range");
     checkUnit("range.start_unix_nano", range.getStartUnixNano());

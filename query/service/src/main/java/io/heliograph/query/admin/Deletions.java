@@ -23,12 +23,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /**
- * Has items deleted, and waits for that. A client that goes away leaves the deletion running.
- * Thread-safe.
+ * Starts deletions and waits for them. A deletion continues if its client disconnects. Thread-safe.
  */
 public final class Deletions {
 
-  /** Bounds how long it takes to notice that the client has gone. */
+  /** Bounds how long it takes to notice that the client has disconnected. */
   private static final long POLL_MILLIS = 1_000;
 
   private final RowDeletions rows;
@@ -41,12 +40,12 @@ public final class Deletions {
     this.derived = derived;
   }
 
-  /** Deletes spans, and the span metrics that would still name them. */
+  /** Deletes spans, and the span metrics with label values that only those spans had. */
   DeleteSpansResponse spans(String tenant, Filter filter, TimeRange range, AnswerStream<?> answers)
       throws InterruptedException {
     check(filter);
     DerivedSeries.Plan plan = derived.plan(tenant, filter, range, answers::isCancelled);
-    // The series go first: after a crash in between, a retry still finds the spans. A point is
+    // Delete the series first: after a crash in between, a retry still finds the spans. A point is
     // later than the start of its spans, so the range has no end.
     TimeRange points = new TimeRange(range.startUnixNanos(), Long.MAX_VALUE);
     CompletableFuture<DeletedSeries> series =
@@ -69,7 +68,7 @@ public final class Deletions {
     return logs.seenKeys(tenant);
   }
 
-  /** The records whose lines a LogQL query keeps. */
+  /** Returns a filter for the records whose lines match a LogQL query. */
   Filter lines(Call call, String logql, TimeRange range) {
     return ExactLineFilter.of(logs, call, logql, range);
   }
@@ -92,7 +91,7 @@ public final class Deletions {
     }
   }
 
-  /** Whether a filter gives the same result for every item, whatever its conditions say. */
+  /** Whether a filter gives {@code result} for every item, regardless of its conditions. */
   private static boolean isAlways(boolean result, Filter filter) {
     return switch (filter) {
       case Filter.All _ -> result;
@@ -103,7 +102,7 @@ public final class Deletions {
       case Filter.And and -> and.parts().stream().anyMatch(part -> isAlways(false, part));
       case Filter.Or or when result -> or.parts().stream().anyMatch(part -> isAlways(true, part));
       case Filter.Or or -> or.parts().stream().allMatch(part -> isAlways(false, part));
-      // The search box reads a lone star as this.
+      // The search box parses a lone asterisk to this filter.
       case Filter.Exists(Field field) -> result && field.equals(LogFields.BODY);
       case Filter.Leaf _ -> false;
     };
@@ -115,7 +114,7 @@ public final class Deletions {
       try {
         return deleted.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
       } catch (TimeoutException e) {
-        // The client may have gone meanwhile.
+        // Check again whether the client has disconnected.
       } catch (CancellationException e) {
         throw stopped();
       } catch (ExecutionException e) {

@@ -28,8 +28,8 @@ public final class DerivedSeries {
   private final Budgets budgets;
 
   /**
-   * @param filter of the series to delete; empty if there are none
-   * @param warnings about names that stay
+   * @param filter selects the series to delete; empty if there are none
+   * @param warnings about names that may remain
    */
   record Plan(Optional<Filter> filter, List<String> warnings) {}
 
@@ -43,7 +43,7 @@ public final class DerivedSeries {
     this.budgets = budgets;
   }
 
-  /** To be called while the spans are still there. */
+  /** Must be called before the spans are deleted. */
   Plan plan(String tenant, Filter spans, TimeRange range, BooleanSupplier isCancelled)
       throws InterruptedException {
     if (!watermark.awaitApplied(patience)) {

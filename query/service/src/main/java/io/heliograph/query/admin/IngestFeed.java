@@ -4,22 +4,19 @@ import io.heliograph.api.v1.IngestEvent;
 import java.time.Duration;
 import java.util.List;
 
-/** The requests that reach the receiver, as they come. Thread-safe. */
+/** A live feed of the requests that reach the OTLP receiver. Thread-safe. */
 public interface IngestFeed {
 
-  /**
-   * Opens a view of one tenant's requests that begins with the last {@code recent} ones, oldest
-   * first.
-   */
+  /** Subscribes to a tenant's requests, starting with the last {@code recent}, oldest first. */
   Subscription subscribe(String tenant, int recent);
 
-  /** One reader's place in the feed. Confined to one thread. */
+  /** One reader's position in the feed. Confined to one thread. */
   interface Subscription extends AutoCloseable {
 
     /**
-     * Waits for events and takes them, oldest first. A reader that is too slow misses the oldest.
+     * Waits for events and returns them, oldest first. A slow reader misses the oldest events.
      *
-     * @return empty when {@code patience} ran out first
+     * @return empty if {@code patience} elapsed first
      */
     List<IngestEvent> next(Duration patience) throws InterruptedException;
 

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps the latest queries of each tenant, as many as fit some memory. Thread-safe. */
+/** Keeps each tenant's latest queries, up to a size limit. Thread-safe. */
 final class RecentQueries {
 
   private static final int TENANTS_MAX = 50;
@@ -24,14 +24,14 @@ final class RecentQueries {
         }
       };
 
-  /** The latest first. */
+  /** One tenant's queries, newest first. */
   private static final class OfTenant {
     final Deque<SlowQuery> queries = new ArrayDeque<>();
     long sizeBytes;
   }
 
   /**
-   * @param sizeBytesMax of each tenant's queries, as they are sent
+   * @param sizeBytesMax limit on the serialized size of each tenant's queries
    */
   RecentQueries(int sizeBytesMax) {
     this.sizeBytesMax = sizeBytesMax;
@@ -48,7 +48,7 @@ final class RecentQueries {
     }
   }
 
-  /** The latest first. */
+  /** Returns a tenant's queries, newest first. */
   synchronized List<SlowQuery> latest(String tenant, int limit) {
     OfTenant kept = byTenant.get(tenant);
     return kept == null ? List.of() : kept.queries.stream().limit(limit).toList();

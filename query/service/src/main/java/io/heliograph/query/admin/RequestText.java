@@ -6,27 +6,27 @@ import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Writes requests for people to read, and to send again. Confined to one thread. */
+/** Formats requests as readable JSON that users can send again. Confined to one thread. */
 final class RequestText implements Appendable {
 
   private static final int LENGTH_MAX = 4 << 10;
 
-  /** Stands for the rest. */
+  /** Marks truncated output. */
   private static final String REST = "…";
 
-  /** The second form is any other, so that what follows a backslash of its own is no escape. */
+  /** Also matches any other escape, so text after an escaped backslash is not unescaped. */
   private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(00(?:26|27|3[cde]))|.)");
 
   private final StringBuilder text = new StringBuilder();
 
   private RequestText() {}
 
-  /** Stops writing text that nobody will read. */
+  /** Aborts printing at the length limit. */
   static final class FullException extends IOException {
     private static final long serialVersionUID = 1L;
   }
 
-  /** A request as JSON, or its begin. */
+  /** Returns a request as JSON, truncated if it is too long. */
   static String of(Message request) {
     RequestText begin = new RequestText();
     try {
@@ -40,7 +40,7 @@ final class RequestText implements Appendable {
     return readable(begin.text);
   }
 
-  /** Protobuf writes signs as escapes that mean something in HTML. */
+  /** Unescapes the HTML special characters that protobuf's JSON printer escapes. */
   private static String readable(CharSequence json) {
     return ESCAPE
         .matcher(json)

@@ -7,12 +7,12 @@ import io.heliograph.storage.search.TimeRange;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Has items deleted that were acknowledged before, on every server that has them. A deletion that
- * was asked for goes on whether somebody waits for it or not. Thread-safe.
+ * Deletes previously acknowledged items on every server that has them. A requested deletion
+ * continues even if no caller waits for it. Thread-safe.
  *
- * <p>Each method's answer completes when no reader finds the items any more, nor any after a crash;
- * with an {@link IllegalArgumentException} if the filter is malformed, with another exception if
- * the disk refuses or a partition is damaged. It is cancelled if the server stops before.
+ * <p>Each future completes once the items are invisible to readers and the deletion is durable. It
+ * fails with an {@link IllegalArgumentException} if the filter is malformed, and with another
+ * exception on a disk error or a corrupt partition. It is cancelled if the server stops first.
  */
 public interface RowDeletions {
 
@@ -26,7 +26,7 @@ public interface RowDeletions {
   /**
    * Deletes the log records that match.
    *
-   * @param range of the time that records are ordered by
+   * @param range applies to the timestamp that records are sorted by
    */
   CompletableFuture<DeletedRows> logRecords(String tenant, Filter filter, TimeRange range);
 

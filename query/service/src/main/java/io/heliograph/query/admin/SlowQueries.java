@@ -22,10 +22,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Remembers queries that took long or came upon a bound, with their plans, and has the log tell of
- * them. Thread-safe.
- */
+/** Records and logs queries that were slow or hit a limit, with their plans. Thread-safe. */
 public final class SlowQueries implements EndedCall.Listener {
 
   private static final int TENANT_BYTES = 512 << 10;
@@ -38,8 +35,8 @@ public final class SlowQueries implements EndedCall.Listener {
   private final RecentQueries recent = new RecentQueries(TENANT_BYTES);
 
   /**
-   * @param threshold from which on a query is slow
-   * @param planBudgets of the plans, which come to the time that a call takes
+   * @param threshold the duration from which a query is slow
+   * @param planBudgets budgets for planning, which adds to the call's latency
    */
   public SlowQueries(
       Duration threshold, QueryPlans plans, Budgets planBudgets, InstantSource clock) {
@@ -78,7 +75,7 @@ public final class SlowQueries implements EndedCall.Listener {
     return status.isOk() ? "ok" : status.getCode() + ": " + status.getDescription();
   }
 
-  /** None where the query makes no sense, or the plan would be slow itself. */
+  /** Returns no steps if the query is invalid or planning exceeds its budget. */
   private List<PlanStep> plan(EndedCall call) {
     try (SearchBudget budget = planBudgets.begin(() -> false)) {
       Optional<GetQueryPlanRequest> query = PlannedRequests.of(call.request());
@@ -94,7 +91,7 @@ public final class SlowQueries implements EndedCall.Listener {
     }
   }
 
-  /** The latest slow queries of a tenant, the latest first. */
+  /** Returns a tenant's latest slow queries, newest first. */
   List<SlowQuery> latest(String tenant, int limit) {
     return recent.latest(tenant, limit);
   }

@@ -9,10 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/**
- * Writes slow queries to the server's log, a line each and at most one a second: those between are
- * counted. Thread-safe.
- */
+/** Logs slow queries, at most one line per second, and counts the skipped ones. Thread-safe. */
 final class SlowQueryLog {
 
   private static final Logger log = LoggerFactory.getLogger(SlowQueryLog.class);
@@ -60,7 +57,7 @@ final class SlowQueryLog {
         : step.getOperation() + " " + step.getUnitsCandidate() + "/" + step.getUnits();
   }
 
-  /** A part of a line of text, whatever was in the query. */
+  /** Sanitizes and truncates query text so that it is safe within a log line. */
   static String harmless(String text) {
     StringBuilder harmless = new StringBuilder();
     text.codePoints()
@@ -72,7 +69,7 @@ final class SlowQueryLog {
         : harmless.toString();
   }
 
-  /** Neither breaks a line nor changes how the rest of it is shown. */
+  /** Whether a character neither breaks the line nor changes how the rest is displayed. */
   private static boolean isHarmless(int letter) {
     return switch (Character.getType(letter)) {
       case Character.CONTROL,

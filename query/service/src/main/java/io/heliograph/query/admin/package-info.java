@@ -1,9 +1,9 @@
 /**
- * The state of the server, as far as people and clients ask for it.
+ * The admin API: server status, the ingest feed, slow queries and deletions.
  *
- * <p>Starting points: {@link io.heliograph.query.admin.AdminApi} serves it; {@link
- * io.heliograph.query.admin.IngestFeed} and {@link io.heliograph.query.admin.ServerStatus} are what
- * the server provides.
+ * <p>Starting points: {@link io.heliograph.query.admin.AdminApi} implements the service. The server
+ * provides {@link io.heliograph.query.admin.IngestFeed} and
+ * {@link io.heliograph.query.admin.ServerStatus}.
  */
 @NullMarked
 package io.heliograph.query.admin;

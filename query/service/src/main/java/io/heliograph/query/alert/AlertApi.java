@@ -17,7 +17,7 @@ import io.heliograph.query.call.Rpcs;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 
-/** {@code AlertService}. Thread-safe. */
+/** Implements {@code AlertService}. Thread-safe. */
 public final class AlertApi implements BindableService {
 
   private static final Duration RANGE_MAX = Duration.ofDays(31);

@@ -8,8 +8,8 @@ import io.heliograph.api.v1.AlertRule;
 import io.heliograph.api.v1.AlertSilence;
 
 /**
- * The JSON of documents about alerts, and the kinds that these have. An unreadable document causes
- * an {@link IllegalArgumentException} that says why.
+ * Defines the kinds of alerting documents and parses their JSON. An invalid document causes an
+ * {@link IllegalArgumentException} with the reason.
  */
 public final class AlertDocuments {
 
@@ -17,7 +17,7 @@ public final class AlertDocuments {
   public static final String RECEIVER = "alert-receiver";
   public static final String SILENCE = "alert-silence";
 
-  /** Read, JSON of many small values takes a hundred times its length. */
+  /** Parsing JSON with many small values takes about 100 times its length in memory. */
   private static final int LENGTH_MAX = 1 << 16;
 
   private AlertDocuments() {}
@@ -43,7 +43,7 @@ public final class AlertDocuments {
       JsonFormat.parser().merge(json, message);
       return message;
     } catch (InvalidProtocolBufferException | RuntimeException e) {
-      // The JSON library's exceptions are not all declared; their classes tell nobody anything.
+      // The JSON library throws undeclared exceptions. Their class names do not help users.
       throw new IllegalArgumentException(
           "%s (expected: the fields of %s)"
               .formatted(

@@ -26,7 +26,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Evaluates what rules look at, at one time or at many. Thread-safe. */
+/** Evaluates rule expressions at one or more steps. Thread-safe. */
 public final class AlertQueries {
 
   /** How long before its window a late span may have ended. Older ones are a backfill. */
@@ -45,9 +45,9 @@ public final class AlertQueries {
   }
 
   /**
-   * The series of a PromQL expression.
+   * Evaluates a PromQL expression.
    *
-   * @param warnings gets what the answer lacks, a sentence each
+   * @param warnings receives one sentence per reason that the result is incomplete
    */
   public List<ValueSeries> promql(
       Call call, String text, Steps steps, Collection<String> warnings) {
@@ -65,24 +65,24 @@ public final class AlertQueries {
     return series(answer.value(), steps);
   }
 
-  /** The same of a metric query in LogQL. */
+  /** Evaluates a LogQL metric query. */
   public List<ValueSeries> logql(Call call, String text, Steps steps, Collection<String> warnings) {
     return series(logs.series(call, text, steps, warnings).value(), steps);
   }
 
   /**
-   * The series of a TraceQL query.
+   * The result of a TraceQL query.
    *
-   * @param logOffset up to where the query saw the ingest log
+   * @param logOffset the ingest log offset up to which the query saw data
    */
   public record SpanSeries(List<ValueSeries> series, long logOffset) {}
 
   /**
-   * The same of a metrics query in TraceQL. Each value covers the spans that ended in the window
-   * before its step.
+   * Evaluates a TraceQL metrics query. Each value covers the spans that ended in the window before
+   * its step.
    *
-   * @param seenLogOffset of an earlier query: spans that have arrived since, too late for their own
-   *     window, count in the first step
+   * @param seenLogOffset from an earlier query; spans that arrived since then, too late for their
+   *     own window, count in the first step
    */
   public SpanSeries traceql(
       Call call,

@@ -7,30 +7,29 @@ import io.heliograph.api.v1.TestReceiverResponse;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.search.TimeRange;
 
-/** The port to what knows rules and receivers, to try them out. Thread-safe. */
+/** Previews rules and tests receivers. Implemented by the server. Thread-safe. */
 public interface AlertTrials {
 
   /**
-   * When a rule would have had alerts.
+   * Returns when a rule would have fired.
    *
-   * @param range has both bounds
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the rule makes no sense
+   * @param range must have both bounds
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the rule is invalid
    */
   PreviewRuleResponse preview(Call call, AlertRule rule, TimeRange range);
 
   /**
-   * Checks the JSON of a document about alerts; of other kinds it takes everything. Rules whose
-   * expressions make no sense are taken, too: their errors are shown where their health is.
+   * Validates the JSON of an alerting document, and accepts all other kinds. A rule with an invalid
+   * expression is also accepted: the error appears in the rule's health.
    *
-   * @throws IllegalArgumentException that says what is wrong
+   * @throws IllegalArgumentException with the reason, if the document is invalid
    */
   void check(String kind, String json);
 
   /**
-   * Sends a message to a receiver, whether it is paused or not, and waits for the answer: at most
-   * 10 s.
+   * Sends a test notification, even to a paused receiver, and waits up to 10 s for the response.
    *
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if it has no address
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the receiver has no address
    */
   TestReceiverResponse test(String tenant, AlertReceiver receiver) throws InterruptedException;
 }

@@ -33,7 +33,7 @@ public record QueryShape(long windowMillis, Kind kind) {
     GROUPED_COUNT,
     /** {@code absent_over_time}: there is a value because lines are missing. */
     ABSENCE,
-    /** A missing value is unknown, as of an average or a ratio. */
+    /** A missing value is unknown, as with an average or a ratio. */
     OTHER;
 
     public boolean isCount() {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Fields of spans as labels that templates, silences and Alertmanagers can name. */
+/** Converts span fields to labels that are valid in templates, silences and Alertmanager. */
 final class SpanLabels {
 
   private static final String SERVICE = "resource.service.name";
@@ -15,8 +15,9 @@ final class SpanLabels {
   private SpanLabels() {}
 
   /**
-   * The fields with their values: {@code span.http.route} becomes {@code http_route}, the service
-   * is {@code service}. A field whose label is taken already keeps its scope in its name.
+   * Converts fields to labels: {@code span.http.route} becomes {@code http_route}, and the service
+   * name becomes {@code service}. If a label name is already taken, the field keeps its scope
+   * prefix.
    */
   static Labels of(List<KeyValue> fields) {
     Map<String, String> labels = new TreeMap<>();

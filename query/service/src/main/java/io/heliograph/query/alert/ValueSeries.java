@@ -7,21 +7,21 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * A series that an expression gives. Its arrays are to be read only.
+ * One series of an expression's result. Callers must not modify the arrays.
  *
- * @param unixMillis the steps at which there is a value, in order
- * @param values as many; 0 where it is a histogram
+ * @param unixMillis the steps that have a value, in order
+ * @param values one per timestamp; 0 for a histogram sample
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record ValueSeries(Labels labels, long[] unixMillis, double[] values) {
 
-  /** The series of one value per step, NaN where there is none. */
+  /** Creates a series from one value per step, where NaN means no value. */
   public static ValueSeries of(Labels labels, Steps steps, double[] values) {
     long[] times = IntStream.range(0, steps.count()).mapToLong(steps::time).toArray();
     return new ValueSeries(labels, times, values).where(step -> !Double.isNaN(values[step]));
   }
 
-  /** The values at some indexes. */
+  /** Keeps the samples whose indexes match. */
   public ValueSeries where(IntPredicate isChosen) {
     int[] chosen = IntStream.range(0, values.length).filter(isChosen).toArray();
     return new ValueSeries(

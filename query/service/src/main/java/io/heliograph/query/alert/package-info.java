@@ -1,10 +1,9 @@
 /**
- * Alerts that people make in the product: their documents, the results of their rules, and trial
- * runs.
+ * User-created alerts: their documents, rule queries, previews and receiver tests.
  *
- * <p>Starting points: {@link io.heliograph.query.alert.AlertApi} serves them; {@link
- * io.heliograph.query.alert.AlertTrials} is provided by the server to try them; {@link
- * io.heliograph.query.alert.AlertQueries} evaluates expressions in all languages.
+ * <p>Starting points: {@link io.heliograph.query.alert.AlertApi} implements the service. The server
+ * provides {@link io.heliograph.query.alert.AlertTrials} for previews and tests.
+ * {@link io.heliograph.query.alert.AlertQueries} evaluates expressions in all query languages.
  */
 @NullMarked
 package io.heliograph.query.alert;

@@ -30,7 +30,7 @@ public final class CachedLogHistogram {
 
   /** The same as {@link LogIndex#histogram}. */
   public LogHistogram histogram(Call call, TimeRange range, Filter filter, int buckets) {
-    // An open end is closed by the data, so the request does not say where the buckets are.
+    // With an open range, bucket boundaries depend on the data and not only on the request.
     if (cache.isBypassed(call)
         || range.startUnixNanos() <= 0
         || range.endUnixNanos() == Long.MAX_VALUE

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Answers LogQL metric queries through the result cache. Thread-safe. */
+/** Evaluates LogQL metric queries through the result cache. Thread-safe. */
 public final class CachedLogql {
 
-  /** The template function that reads the clock. A false match only costs the caching. */
+  /** Matches the template function that reads the clock. A false match only disables caching. */
   private static final Pattern NOW = Pattern.compile("\\bnow\\b");
 
   private final ResultCache cache;

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Answers PromQL queries through the result cache. Thread-safe. */
+/** Evaluates PromQL queries through the result cache. Thread-safe. */
 public final class CachedPromql {
 
   /** The only annotation that carries no counts or times of the range. */

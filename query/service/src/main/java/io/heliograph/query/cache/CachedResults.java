@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Keeps results within a memory limit, and evicts the least recently used. Thread-safe. */
 final class CachedResults {
 
-  /** Users may look at one query over different time ranges. */
+  /** Users may run one query over different time ranges. */
   private static final int RANGES_PER_QUERY = 4;
 
   /** One result may take this fraction of the limit, so that it cannot evict all others. */
@@ -26,7 +26,7 @@ final class CachedResults {
   /**
    * A complete result.
    *
-   * @param version of the tenant's data, taken before it was read
+   * @param version of the tenant's data, taken before the data was read
    */
   record Entry(StepTimes grid, long version, Object result, long sizeBytes) {}
 
@@ -71,7 +71,7 @@ final class CachedResults {
     evictions.add(removal.wasEvicted() ? 1 : 0);
   }
 
-  /** The result that has the most steps of a query; of several, the one with the fewest others. */
+  /** Finds the entry with exactly the query's steps, or else the one with the most overlap. */
   Optional<Entry> find(String tenant, SteppedQuery<?> query) {
     StepTimes grid = query.grid();
     return ranges(Key.of(tenant, query)).stream()
@@ -87,7 +87,9 @@ final class CachedResults {
     return ranges == null ? List.of() : ranges;
   }
 
-  /** Adds a result in place of those that it mostly repeats. A concurrent addition may be lost. */
+  /**
+   * Adds a result, replacing entries that it mostly overlaps. A concurrent addition may be lost.
+   */
   void put(String tenant, SteppedQuery<?> query, Entry added) {
     if (added.sizeBytes > Math.min(maxBytes, Integer.MAX_VALUE) / ENTRY_SHARE) {
       return;

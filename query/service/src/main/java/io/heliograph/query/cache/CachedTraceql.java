@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Answers TraceQL metrics queries through the result cache. It caches the series of each function
- * of spans, and applies arithmetic, thresholds and rankings to them on each call. Thread-safe.
+ * Evaluates TraceQL metrics queries through the result cache. It caches the series of each function
+ * over spans, and applies arithmetic, thresholds and rankings on each call. Thread-safe.
  */
 public final class CachedTraceql {
 

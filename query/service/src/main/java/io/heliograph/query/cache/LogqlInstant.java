@@ -92,7 +92,7 @@ final class LogqlInstant {
     };
   }
 
-  /** Empty if a part has annotations, which only an evaluation of the whole window gets right. */
+  /** Empty if a part has annotations, which are only correct for the whole window. */
   Optional<Result> evaluate(Call call, String text, Evaluator evaluator) {
     List<Result> parts = new ArrayList<>();
     Evaluator recording =

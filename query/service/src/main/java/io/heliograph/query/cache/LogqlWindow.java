@@ -33,7 +33,9 @@ record LogqlWindow(
 
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /** Empty unless a part of a query is such a range aggregation, alone or with its outer one. */
+  /**
+   * Empty unless {@code part} is such a range aggregation, with or without an outer aggregation.
+   */
   static Optional<LogqlWindow> of(MetricExpr query, Expr part, long unixNanos) {
     Optional<Expr.Aggregation> outer =
         part instanceof Expr.Aggregation aggregation ? Optional.of(aggregation) : Optional.empty();

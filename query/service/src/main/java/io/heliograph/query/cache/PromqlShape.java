@@ -43,14 +43,14 @@ final class PromqlShape {
   private boolean isSplittable = true;
 
   /**
-   * @param query its source is not read
+   * @param query the query to analyze; its source is not read
    */
   PromqlShape(Query query) {
     context = new QueryContext(query);
     visit(query.expression(), new Times(query.steps().start(), query.steps().end(), 0));
   }
 
-  /** The selectors, with exactly the ranges that the engine asks the store for. */
+  /** The selectors, with exactly the ranges that the engine requests from the store. */
   List<Selection> selections() {
     return selections;
   }
@@ -87,13 +87,13 @@ final class PromqlShape {
 
   private void check(Expr expression) {
     if (expression instanceof Expr.Call call && call.function().name().equals("info")) {
-      // It selects series by the labels of its argument's result.
+      // info() selects series by the labels of its argument's result.
       isSplittable = false;
       reads.add(Range.closed(Long.MIN_VALUE, Long.MAX_VALUE));
     } else if (expression instanceof Expr.Call call) {
       isSplittable &= !FUNCTIONS_OF_RANGE.contains(call.function().name());
     } else if (expression instanceof Expr.Aggregation aggregation) {
-      // It takes the first series, and their order depends on which ones the range has.
+      // limitk takes the first series, and their order depends on which series are in the range.
       isSplittable &= aggregation.aggregator() != Aggregator.LIMITK;
     }
   }
@@ -120,7 +120,7 @@ final class PromqlShape {
     selections.add(new Selection(selector.matchers(), range));
     long first = saturatedMultiply(saturatedSubtract(from, times.slack), NANOS_PER_MILLI);
     long end = saturatedMultiply(saturatedAdd(to, times.slack + 1), NANOS_PER_MILLI);
-    // Durations of centuries saturate, and then no longer say what a single step reads.
+    // Durations of centuries saturate, so the range that a single step reads is unknown.
     isSplittable &= first > Long.MIN_VALUE / 2 && end < Long.MAX_VALUE / 2 && first < end;
     reads.add(Range.closed(Math.min(first, end), Math.max(first, saturatedSubtract(end, 1))));
   }

@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Joins and weighs the responses of PromQL and LogQL metric queries. */
+/** Joins the responses of PromQL and LogQL metric queries, and estimates their size. */
 final class QueryResponses {
 
   private static final int SERIES_BYTES = 300;

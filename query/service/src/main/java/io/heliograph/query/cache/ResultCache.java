@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
- * Answers queries from earlier results as far as their data is unchanged. Writers never touch it:
- * each lookup validates the entry against the store's {@link ChangeTracker}. Thread-safe.
+ * Reuses earlier query results where their data is unchanged. Writers never touch the cache: each
+ * lookup validates the entry against the store's {@link ChangeTracker}. Thread-safe.
  */
 public final class ResultCache {
 
@@ -27,7 +27,7 @@ public final class ResultCache {
   private final LongAdder misses = new LongAdder();
 
   /**
-   * @param maxBytes of all entries; 0 disables the cache
+   * @param maxBytes size limit for all entries; 0 disables the cache
    */
   public ResultCache(long maxBytes) {
     this.isEnabled = maxBytes > 0;
@@ -46,7 +46,7 @@ public final class ResultCache {
   }
 
   /**
-   * The result of a query.
+   * Returns a query's result, from the cache where possible.
    *
    * @param tracker of the store that the query reads
    */

@@ -15,7 +15,7 @@ final class ReusePlan {
   /** Each evaluation selects series or pages again, so a few long runs beat many short ones. */
   private static final int EVALUATIONS_MAX = 4;
 
-  /** Consecutive steps with one source. */
+  /** Consecutive steps that are either all cached or all evaluated. */
   record Run(StepTimes steps, boolean isCached) {}
 
   private ReusePlan() {}

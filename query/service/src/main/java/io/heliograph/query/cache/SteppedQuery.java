@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One request, as the cache needs to know it. Confined to the thread of the call.
+ * The cache's view of one request. Confined to the thread of the call.
  *
  * @param <R> an immutable result
  */
@@ -16,14 +16,14 @@ interface SteppedQuery<R> {
   /**
    * A part of a result.
    *
-   * @param steps to take from it; it may have more
+   * @param steps the steps to use; the result may contain more
    */
   record Piece<R>(StepTimes steps, R result) {}
 
   /** Equal for requests that differ only in their time range. Includes the query text. */
   Object key();
 
-  /** The steps that the request asks for. */
+  /** The requested steps. */
   StepTimes grid();
 
   /**
@@ -46,7 +46,7 @@ interface SteppedQuery<R> {
   /**
    * The event times at which the query's input may differ from that of a cached result.
    *
-   * @param cached its steps
+   * @param cached the steps of the cached result
    */
   default RangeSet<Long> affectedTimes(DataChanges changes, StepTimes cached) {
     return changes.times();
@@ -74,9 +74,9 @@ interface SteppedQuery<R> {
    */
   Optional<R> join(List<Piece<R>> pieces);
 
-  /** Whether a result has no warnings. Others are not cached. */
+  /** Whether a result has no warnings. Results with warnings are not cached. */
   boolean isComplete(R result);
 
-  /** The heap that a result retains, roughly. */
+  /** The approximate heap size that a result retains. */
   long sizeBytes(R result);
 }

@@ -24,8 +24,8 @@ final class TraceExtents {
   private TraceExtents() {}
 
   /**
-   * Covers some times, and the start of every span of the traces with a matching span at those
-   * times. It is {@link #ALL} if not all spans could be read.
+   * Extends {@code times} to the start of every span in the traces that have a matching span at
+   * those times. Returns {@link #ALL} if not all spans could be read.
    */
   static RangeSet<Long> of(TraceStore store, Call call, RangeSet<Long> times, Filter filter) {
     RangeSet<Long> extents = TreeRangeSet.create(times);

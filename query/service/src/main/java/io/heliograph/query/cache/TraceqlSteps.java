@@ -31,10 +31,10 @@ final class TraceqlSteps implements SteppedQuery<Found> {
   private static final int LABEL_BYTES = 100;
   private static final int EXEMPLAR_BYTES = 110;
 
-  /** Changes that cover more than this fraction of the range are not traced to their traces. */
+  /** Changes that cover more than this fraction of the range invalidate all of it. */
   private static final int CHANGED_SHARE = 4;
 
-  /** Asks for an exemplar in every step, from which any range can then choose. */
+  /** Requests an exemplar for every step, so that any range can choose among them. */
   static final int EXEMPLAR_PER_STEP = Steps.COUNT_MAX;
 
   private record Key(String query, int exemplars, long stepNanos) {}

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 record WindowBuckets(long startUnixNanos, StepTimes ends, long endUnixNanos) {
 
-  /** Shorter windows do not repay the additional evaluations. */
+  /** For shorter windows, the additional evaluations cost more than they save. */
   private static final long WINDOW_NANOS_MIN = Duration.ofMinutes(30).toNanos();
 
   /** A window has this many buckets or up to twice as many. */

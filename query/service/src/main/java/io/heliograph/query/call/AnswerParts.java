@@ -16,17 +16,17 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
 /**
- * Parts of an answer that are found side by side, all within the budget of their call. One whose
- * time, bytes or memory run out does not keep the others from the answer, which names it. Confined
- * to the call's thread; none of the parts goes on after {@link #close}.
+ * Computes the parts of a response concurrently, within the call's budget. If a part exceeds the
+ * time, byte or memory limit, the response contains the other parts and a warning that names it.
+ * Confined to the call's thread; no part is still running after {@link #close}.
  */
 public final class AnswerParts implements AutoCloseable {
 
   /**
    * The result of a part.
    *
-   * @param isComplete whether it searched all data that it should have
-   * @param warnings for people, one sentence each
+   * @param isComplete whether all relevant data was searched
+   * @param warnings for users, one sentence each
    */
   public record Found<T>(T value, boolean isComplete, List<String> warnings) {
 
@@ -34,7 +34,7 @@ public final class AnswerParts implements AutoCloseable {
       warnings = List.copyOf(warnings);
     }
 
-    /** A part that is whole if there is nothing to warn of. */
+    /** Creates a result that is complete if there are no warnings. */
     public static <T> Found<T> of(T value, List<String> warnings) {
       return new Found<>(value, warnings.isEmpty(), warnings);
     }
@@ -44,17 +44,17 @@ public final class AnswerParts implements AutoCloseable {
   private final List<Part<?>> parts = new ArrayList<>();
 
   /**
-   * @param threads for the parts; one that has not begun when it is needed runs on the call's
+   * @param threads run the parts; a part that has not started when needed runs on the call's thread
    */
   public AnswerParts(Executor threads) {
     this.threads = threads;
   }
 
   /**
-   * Begins to look for a part.
+   * Starts computing a part.
    *
-   * @param name for people, such as "log records"
-   * @param otherwise what the part is if there is not time or memory enough to find anything
+   * @param name shown in warnings, such as "log records"
+   * @param otherwise the fallback value if the part runs out of time or memory
    */
   public <T> Part<T> begin(String name, T otherwise, Supplier<Found<T>> search) {
     Part<T> part = new Part<>(name, otherwise, new FutureTask<>(search::get));
@@ -63,7 +63,7 @@ public final class AnswerParts implements AutoCloseable {
     return part;
   }
 
-  /** Adds what was found already, for the sake of its warnings. */
+  /** Adds the warnings of a part that has already been computed. */
   public void add(String name, boolean isComplete, List<String> warnings) {
     FutureTask<Found<String>> done =
         new FutureTask<>(() -> new Found<>(name, isComplete, warnings));
@@ -71,7 +71,7 @@ public final class AnswerParts implements AutoCloseable {
     parts.add(new Part<>(name, name, done));
   }
 
-  /** The cost of the answer, and the warnings of its parts. Waits for all of them. */
+  /** Waits for all parts, and returns the query's cost and their warnings. */
   public QueryStatistics statistics(SearchBudget budget) {
     boolean isComplete = true;
     List<String> warnings = new ArrayList<>();
@@ -86,19 +86,19 @@ public final class AnswerParts implements AutoCloseable {
         .build();
   }
 
-  /** Waits for all parts; their failures are ignored now. */
+  /** Waits for all parts and ignores their failures. */
   @Override
   public void close() {
     for (Part<?> part : parts) {
       try {
         var _ = Uninterruptibles.getUninterruptibly(part.search);
       } catch (ExecutionException e) {
-        // The caller that asked for the part was told.
+        // The failure was already thrown to any caller that needed the part.
       }
     }
   }
 
-  /** A part that is being looked for, or was found. */
+  /** A running or finished part. */
   public static final class Part<T> {
 
     private final String name;
@@ -111,7 +111,7 @@ public final class AnswerParts implements AutoCloseable {
       this.search = search;
     }
 
-    /** Waits for the part; throws what went wrong in it, but for want of time or memory. */
+    /** Waits for the part. Rethrows its failure, unless it ran out of time or memory. */
     public T value() {
       return found().value();
     }

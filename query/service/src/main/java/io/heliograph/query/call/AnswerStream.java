@@ -9,9 +9,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the messages of one answer and waits while the client is slower than the query, so that an
- * answer of any size takes bounded memory. Confined to one thread at a time, but for the callbacks
- * of gRPC.
+ * Sends the messages of one response with backpressure: it blocks while the client is not ready, so
+ * a response of any size uses bounded memory. Confined to one thread at a time, except for gRPC's
+ * callbacks.
  */
 public final class AnswerStream<T> implements Client {
 
@@ -21,7 +21,7 @@ public final class AnswerStream<T> implements Client {
   private volatile @Nullable Runnable onCancel;
   private volatile boolean hasEnded;
 
-  /** Must be made on the thread that gRPC calls the method on: callbacks cannot be set later. */
+  /** Must be created on the thread that gRPC calls the method on: callbacks cannot be set later. */
   AnswerStream(ServerCallStreamObserver<T> observer) {
     this.observer = observer;
     observer.setOnReadyHandler(this::signal);
@@ -48,7 +48,7 @@ public final class AnswerStream<T> implements Client {
   /**
    * Sends {@code message} when the client is ready for it.
    *
-   * @throws io.grpc.StatusRuntimeException CANCELLED when the client has gone
+   * @throws io.grpc.StatusRuntimeException CANCELLED if the client has disconnected
    */
   public void send(T message) throws InterruptedException {
     awaitReady();
@@ -56,10 +56,10 @@ public final class AnswerStream<T> implements Client {
   }
 
   /**
-   * As {@link #send}, from within a store's read, which an interruption ends as a status.
+   * Like {@link #send}, for use inside a store's read: converts an interrupt to a gRPC status.
    *
-   * @throws io.grpc.StatusRuntimeException CANCELLED when the client has gone, UNAVAILABLE when the
-   *     server stops
+   * @throws io.grpc.StatusRuntimeException CANCELLED if the client has disconnected, UNAVAILABLE if
+   *     the server is stopping
    */
   public void sendWhileReading(T message) {
     try {
@@ -70,7 +70,7 @@ public final class AnswerStream<T> implements Client {
     }
   }
 
-  /** Ends the answer, once; a client that has gone is told nothing. */
+  /** Ends the response. Idempotent. A failure is not sent to a disconnected client. */
   void end(Optional<StatusRuntimeException> failure) {
     if (hasEnded) {
       return;

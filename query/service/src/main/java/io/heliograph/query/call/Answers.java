@@ -5,15 +5,15 @@ import io.heliograph.storage.budget.SearchStatistics;
 import io.heliograph.tracestore.read.ReadOutcome;
 import java.util.List;
 
-/** The parts that answers have in common. */
+/** Conversions of the statistics and time ranges that many API methods share. */
 public final class Answers {
 
-  /** Memory of a value of a series with its time, while the message is made. */
+  /** Memory per sample, with its timestamp, while a response is built. */
   public static final long VALUE_BYTES = 32;
 
   private Answers() {}
 
-  /** The cost of an answer, which is complete if there are no warnings. */
+  /** Builds query statistics. The result is complete if there are no warnings. */
   public static QueryStatistics statistics(List<String> warnings, SearchStatistics statistics) {
     return QueryStatistics.newBuilder()
         .setComplete(warnings.isEmpty())
@@ -26,12 +26,12 @@ public final class Answers {
         .build();
   }
 
-  /** The same for a read of the trace store. */
+  /** Builds query statistics for a read of the trace store. */
   public static QueryStatistics statistics(ReadOutcome outcome) {
     return statistics(outcome.warnings(), outcome.statistics());
   }
 
-  /** The API's range as the stores': 0 is no bound. */
+  /** Converts an API time range to a storage range. A bound of 0 means unbounded. */
   public static io.heliograph.storage.search.TimeRange range(
       io.heliograph.api.v1.TimeRange range, String path) {
     long start = range.getStartUnixNano();
@@ -45,7 +45,7 @@ public final class Answers {
     return new io.heliograph.storage.search.TimeRange(start == 0 ? Long.MIN_VALUE : start, end);
   }
 
-  /** The same of a range that needs both bounds and some time between them. */
+  /** Converts a time range that must have both bounds and must not be empty. */
   public static io.heliograph.storage.search.TimeRange boundedRange(
       io.heliograph.api.v1.TimeRange range, String path) {
     if (range.getStartUnixNano() == 0

@@ -10,14 +10,14 @@ import io.heliograph.syntax.SyntaxException;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The errors that a caller can mend, in the API's form: the field and what was expected. */
+/** Creates the API's client errors, which name the field and the expected value. */
 @GatewayApi
 public final class ApiErrors {
 
   private ApiErrors() {}
 
   /**
-   * @param field of the request, or the position in a query text
+   * @param field the request field, or the position in a query string
    * @param description the actual and the expected value
    */
   public static StatusRuntimeException invalid(String field, String description) {
@@ -36,7 +36,7 @@ public final class ApiErrors {
             .build());
   }
 
-  /** What is made of a field; an {@link IllegalArgumentException} makes the field invalid. */
+  /** Parses a field, reporting an {@link IllegalArgumentException} as INVALID_ARGUMENT. */
   public static <T> T checked(String field, Supplier<T> reading) {
     try {
       return reading.get();
@@ -45,7 +45,7 @@ public final class ApiErrors {
     }
   }
 
-  /** The query in a field; an error of syntax makes the field invalid. */
+  /** Parses the query in a field, reporting a syntax error as INVALID_ARGUMENT. */
   public static <T> T parsed(String field, Supplier<T> parser) {
     try {
       return parser.get();
@@ -54,21 +54,22 @@ public final class ApiErrors {
     }
   }
 
-  /** A cursor that the search did not give out. */
+  /** The error for a cursor that this search did not issue. */
   public static StatusRuntimeException cursor() {
     return invalid(
         "cursor", "not of this search (expected: next_cursor of an answer to the same request)");
   }
 
-  /** The requested thing does not exist. */
+  /** The error for a resource that does not exist. */
   public static StatusRuntimeException notFound(String what) {
     return io.grpc.Status.NOT_FOUND.withDescription(what).asRuntimeException();
   }
 
   /**
-   * The same where the answer has no place for what it lacks.
+   * Returns NOT_FOUND, or UNAVAILABLE if the search was incomplete. For responses that cannot carry
+   * warnings.
    *
-   * @param warnings why it may be there all the same; none if everything was looked at
+   * @param warnings why the resource may exist after all; empty if all data was searched
    */
   public static StatusRuntimeException notFound(String what, List<String> warnings) {
     return warnings.isEmpty()
@@ -82,9 +83,9 @@ public final class ApiErrors {
   }
 
   /**
-   * @param value given, 0 for none
-   * @param preset taken when none is given
-   * @param most allowed
+   * @param value the requested limit; 0 if unset
+   * @param preset the default
+   * @param most the maximum
    */
   public static int limit(String field, int value, int preset, int most) {
     if (value == 0) {

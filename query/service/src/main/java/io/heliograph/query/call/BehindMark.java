@@ -17,15 +17,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Marks answers as incomplete while a store that they read is behind where the log ended at the
- * start. It is for stores whose own answers don't tell. Thread-safe.
+ * Flags responses as incomplete until a store has caught up with the end that the ingest log had at
+ * startup. Used for stores that do not flag their own results. Thread-safe.
  *
- * @param watermark tells whether the store is behind
- * @param store its name
+ * @param watermark reports whether the store is lagging
+ * @param store the store's name
  */
 public record BehindMark(Watermark watermark, String store) implements ServerInterceptor {
 
-  /** Warnings of answers that have no {@link QueryStatistics}. */
+  /** The field for warnings in responses that have no {@link QueryStatistics}. */
   private static final String WARNINGS = "warnings";
 
   @Override
@@ -35,7 +35,7 @@ public record BehindMark(Watermark watermark, String store) implements ServerInt
     return next.startCall(warning.isEmpty() ? call : marked(call, warning.get()), headers);
   }
 
-  /** Asked before the store is read. A strong read waits until there is nothing to warn of. */
+  /** Called before the store is read. A strong read waits for the store and needs no warning. */
   private Optional<String> warning() {
     Map<String, String> behind = watermark.behind();
     return CallContext.current().strong()
@@ -53,7 +53,7 @@ public record BehindMark(Watermark watermark, String store) implements ServerInt
     };
   }
 
-  @SuppressWarnings("unchecked") // The same type as the message's.
+  @SuppressWarnings("unchecked") // The result has the message's type.
   private static <T> T marked(MethodDescriptor<?, T> method, T message, String warning) {
     return (T)
         switch (message) {
@@ -74,7 +74,7 @@ public record BehindMark(Watermark watermark, String store) implements ServerInt
     }
   }
 
-  /** Statistics are in the answer itself or in its summary; only the last of a stream has them. */
+  /** Statistics are in the response or its summary. In a stream, only the last message has them. */
   private static Message marked(Message message, String warning) {
     Message.Builder marked = message.toBuilder();
     if (isStatistics(message)) {

@@ -7,24 +7,25 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Gives every query its budget. Thread-safe.
+ * Creates a budget for each query. Thread-safe.
  *
- * @param limits of one query; when its time, bytes or rows are used up it answers with what it has
- * @param memory of all queries together
- * @param threads run parts of queries beside the threads that ask
+ * @param limits per query; a query that exceeds its time, byte or row limit returns a partial
+ *     result
+ * @param memory shared by all queries
+ * @param threads run parts of a query in parallel with the calling thread
  */
 public record Budgets(
     SearchBudget.Limits limits, MemoryBudget memory, LongSupplier nanoTime, Executor threads) {
 
-  /** For queries that together may have only a part of the memory. */
+  /** Returns budgets that share only a part of the memory. */
   public Budgets within(MemoryBudget part) {
     return new Budgets(limits, part, nanoTime, threads);
   }
 
   /**
-   * A budget that begins now. The caller closes it.
+   * Starts a budget. The caller must close it.
    *
-   * @param isAbandoned whether nobody waits for the answer any more
+   * @param isAbandoned whether the client has stopped waiting for the result
    */
   public SearchBudget begin(BooleanSupplier isAbandoned) {
     return new SearchBudget(limits, memory, nanoTime, isAbandoned, threads);

@@ -5,10 +5,10 @@ import io.heliograph.storage.budget.SearchBudget;
 /**
  * The tenant and budget of a call.
  *
- * @param tenant whose data it reads
- * @param budget of everything that it reads; closed when the call ends. It ends early when the
- *     client has gone
- * @param mayUseCache whether it may read and fill the result cache
+ * @param tenant the tenant whose data the call reads
+ * @param budget covers all reads of the call. It is closed when the call ends, and expires early if
+ *     the client disconnects
+ * @param mayUseCache whether the call may read and fill the result cache
  */
 public record Call(String tenant, SearchBudget budget, boolean mayUseCache) {
 

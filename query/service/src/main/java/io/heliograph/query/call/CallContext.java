@@ -4,12 +4,12 @@ import com.google.protobuf.Message;
 import io.grpc.Context;
 
 /**
- * The facts about a call that are known before it runs.
+ * The properties of a call that are known before it runs.
  *
- * @param method as gRPC names it, such as {@code heliograph.v1.TraceService/GetTrace}
- * @param strong whether its metadata asks to wait for everything acknowledged
- * @param mayUseCache false if its metadata asks to bypass the result cache
- * @param request the message, once it has come
+ * @param method the full gRPC name, such as {@code heliograph.v1.TraceService/GetTrace}
+ * @param strong whether the metadata requests a strong read, which waits for all acknowledged data
+ * @param mayUseCache false if the metadata requests bypassing the result cache
+ * @param request the request message, once received
  */
 record CallContext(
     String tenant, boolean strong, boolean mayUseCache, String method, Received request) {
@@ -32,7 +32,7 @@ record CallContext(
     }
   }
 
-  /** Of the call that the current thread serves. */
+  /** Returns the context of the call that the current thread serves. */
   static CallContext current() {
     CallContext context = KEY.get();
     if (context == null) {

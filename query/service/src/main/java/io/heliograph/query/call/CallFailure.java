@@ -14,14 +14,14 @@ import io.heliograph.storage.remote.RemoteReadException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one place where what goes wrong in a call becomes a gRPC status. */
+/** Maps all failures of a call to gRPC statuses. */
 final class CallFailure {
 
   private static final Logger log = LoggerFactory.getLogger(CallFailure.class);
 
   private CallFailure() {}
 
-  /** The status that the client gets for a problem; an unforeseen one is logged. */
+  /** Returns the status for an exception. Logs unexpected exceptions. */
   static StatusRuntimeException of(Throwable problem) {
     return switch (problem) {
       case StatusRuntimeException known -> known;
@@ -36,8 +36,8 @@ final class CallFailure {
         Thread.currentThread().interrupt();
         yield Status.UNAVAILABLE.withDescription("shutting down").asRuntimeException();
       }
-      // The stores' word for a question that makes no sense: a field that does not exist, a cursor
-      // of another search, a malformed expression.
+      // Stores throw this for an invalid query: an unknown field, a cursor from another search, a
+      // malformed expression.
       case IllegalArgumentException e ->
           ApiErrors.invalid("request", String.valueOf(e.getMessage()));
       default -> {

@@ -13,21 +13,21 @@ import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Runs calls. Each waits for its turn on a virtual thread, and then computes on one of the {@link
- * QueryThreads}. Thread-safe.
+ * Runs calls. Each waits for a query slot (a "turn") on a virtual thread, and then executes on one
+ * of the {@link QueryThreads}. Thread-safe.
  */
 public final class CallRunner implements AutoCloseable {
 
-  /** Calls in line; more than a page of panels asks for at once. */
+  /** Queue capacity; more than a dashboard requests at once. */
   private static final int WAITING_MAX = 200;
 
   private static final int SUBSCRIPTIONS_MAX = 400;
   private static final int STORE_WAITS_MAX = 400;
 
-  /** Of an answer in one message: objects, and bytes or JSON that are made of them. */
+  /** Memory per serialized byte of a unary response: its objects and their protobuf or JSON. */
   private static final long MEMORY_PER_BYTE = 3;
 
-  /** The time within which a call notices that its client has gone. */
+  /** The time within which a call notices that its client has disconnected. */
   private static final Duration END_PATIENCE = Duration.ofSeconds(3);
 
   private final Watermark watermark;
@@ -42,17 +42,17 @@ public final class CallRunner implements AutoCloseable {
   private final ThreadFactory threads = Thread.ofVirtual().name("call-", 0).factory();
 
   /**
-   * How long calls wait.
+   * Timeouts before a call starts.
    *
-   * @param stores to catch up, for a strong read
-   * @param turn to come
+   * @param stores how long a strong read waits for the stores to catch up
+   * @param turn how long a call waits for a query slot
    */
   public record Patience(Duration stores, Duration turn) {}
 
   /**
-   * @param budgets of calls that take turns
-   * @param listener is told of those
-   * @param rates admit and count those
+   * @param budgets for calls that take a query slot
+   * @param listener notified when such a call ends
+   * @param rates rate-limits and counts such calls
    */
   public CallRunner(
       Watermark watermark,
@@ -72,33 +72,31 @@ public final class CallRunner implements AutoCloseable {
     this.storeWaits = new Turns("reads that wait", STORE_WAITS_MAX, 0, budgets.memory());
   }
 
-  /** A call that answers with one message. */
+  /** A call with a single response. */
   @FunctionalInterface
   public interface UnaryBody<T> {
     T answer(Call call) throws InterruptedException;
   }
 
-  /** A call that answers with a stream. */
+  /** A call with a streaming response. */
   @FunctionalInterface
   public interface StreamBody<T> {
     void answer(Call call, AnswerStream<T> answers) throws InterruptedException;
   }
 
-  /** A call that answers for as long as its client listens. */
+  /** A call that streams responses until its client disconnects. */
   @FunctionalInterface
   public interface SubscriptionBody<T> {
     void answer(String tenant, AnswerStream<T> answers) throws InterruptedException;
   }
 
-  /** A call that costs next to nothing. */
+  /** A call with negligible cost. */
   @FunctionalInterface
   public interface LightBody<T> {
     T answer(String tenant);
   }
 
-  /**
-   * The load of the calls that take turns; calls that wait for the stores first count as waiting.
-   */
+  /** The load on the query slots. Calls that wait for the stores count as waiting. */
   public QueryLoad load() {
     QueryLoad inTurn = turns.load();
     QueryLoad before = storeWaits.load();
@@ -106,7 +104,7 @@ public final class CallRunner implements AutoCloseable {
         inTurn.running(), inTurn.waiting() + before.running(), inTurn.refused() + before.refused());
   }
 
-  /** Returns when calls whose clients are gone have ended, so that stores can be closed. */
+  /** Waits for cancelled calls to end, so that the stores can be closed. */
   @Override
   public void close() {
     try {
@@ -123,9 +121,7 @@ public final class CallRunner implements AutoCloseable {
     void run(CallContext context, AnswerStream<T> answers) throws InterruptedException;
   }
 
-  /**
-   * Answers a query once {@code precondition} holds, which is waited for as long as a strong read.
-   */
+  /** Runs a unary query once {@code precondition} holds, with the timeout of a strong read. */
   public <T> void unary(StreamObserver<T> observer, Precondition precondition, UnaryBody<T> body) {
     stream(
         observer,
@@ -139,12 +135,12 @@ public final class CallRunner implements AutoCloseable {
         });
   }
 
-  /** Runs {@code body}, which waits for its turn first. */
+  /** Waits for a query slot and runs {@code body}. */
   public <T> void stream(StreamObserver<T> observer, StreamBody<T> body) {
     stream(observer, Precondition.NONE, body);
   }
 
-  /** The same once {@code precondition} holds, which is waited for as long as a strong read. */
+  /** Runs a streaming query once {@code precondition} holds, with the timeout of a strong read. */
   public <T> void stream(
       StreamObserver<T> observer, Precondition precondition, StreamBody<T> body) {
     start(
@@ -161,14 +157,14 @@ public final class CallRunner implements AutoCloseable {
   }
 
   /**
-   * Runs {@code body} at once and for as long as the client listens; it must mostly wait. There may
-   * be a bounded number of them.
+   * Runs {@code body} without a query slot, until the client disconnects. The body must be idle
+   * most of the time. The number of subscriptions is limited.
    */
   public <T> void subscription(StreamObserver<T> observer, SubscriptionBody<T> body) {
     subscription(observer, Precondition.NONE, body);
   }
 
-  /** The same once {@code precondition} holds, which is waited for as long as a strong read. */
+  /** Runs a subscription once {@code precondition} holds, with the timeout of a strong read. */
   public <T> void subscription(
       StreamObserver<T> observer, Precondition precondition, SubscriptionBody<T> body) {
     ServiceRequestContext request = ServiceRequestContext.currentOrNull();
@@ -185,9 +181,7 @@ public final class CallRunner implements AutoCloseable {
         });
   }
 
-  /**
-   * Runs {@code body} without waiting for a turn, so that it is answered whatever else is asked.
-   */
+  /** Runs {@code body} without a query slot, so that it responds regardless of query load. */
   public <T> void light(StreamObserver<T> observer, LightBody<T> body) {
     start(
         observer,
@@ -218,7 +212,7 @@ public final class CallRunner implements AutoCloseable {
       throws InterruptedException {
     long arrivedNanos = budgets.nanoTime().getAsLong();
     if (context.strong() || !precondition.equals(Precondition.NONE)) {
-      // Not in turn: while a shared log is away, these would keep all turns from other reads.
+      // Wait without a query slot: while Kafka is down, these calls would occupy all slots.
       try (Turns.Turn wait = take(storeWaits, context, answers, Duration.ZERO)) {
         awaitStores(context);
         precondition.await(context.tenant(), watermark, patience.stores());
@@ -246,8 +240,8 @@ public final class CallRunner implements AutoCloseable {
   }
 
   /**
-   * Ends the answer while the turn and the memory are still taken: clients within the process make
-   * theirs of it then.
+   * Ends the response while the slot and memory are still held, because in-process clients convert
+   * the response at that point.
    */
   private <T> void compute(
       CallContext context,

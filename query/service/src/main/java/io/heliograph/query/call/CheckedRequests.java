@@ -9,14 +9,14 @@ import java.io.InputStream;
 import java.util.List;
 
 /**
- * Tells clients what is wrong with the bytes of a request, such as messages within each other too
- * deeply. gRPC calls that an internal error.
+ * Reports a malformed request, such as one with too deeply nested messages, as INVALID_ARGUMENT
+ * with the reason. By default, gRPC reports an internal error.
  */
 public final class CheckedRequests {
 
   private CheckedRequests() {}
 
-  /** The same service with requests that are read so. */
+  /** Wraps the request marshallers of a service. */
   public static ServerServiceDefinition of(ServerServiceDefinition service) {
     List<ServerMethodDefinition<?, ?>> calls =
         service.getMethods().stream()

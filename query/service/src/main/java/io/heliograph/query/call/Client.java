@@ -1,10 +1,12 @@
 package io.heliograph.query.call;
 
-/** The caller that waits for an answer, and may go away before it comes. Thread-safe. */
+/** The caller that waits for a response, and may disconnect before it arrives. Thread-safe. */
 interface Client {
 
   boolean isCancelled();
 
-  /** Has {@code action} run when the client goes away, at once if it has; in place of the last. */
+  /**
+   * Runs {@code action} on cancellation, or now if already cancelled. Replaces the previous action.
+   */
   void onCancel(Runnable action);
 }

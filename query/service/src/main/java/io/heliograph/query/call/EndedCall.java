@@ -6,13 +6,13 @@ import io.heliograph.storage.budget.SearchStatistics;
 import java.time.Duration;
 
 /**
- * A call that had a turn and is over.
+ * A finished call that held a query slot.
  *
- * @param method as gRPC names it, such as {@code heliograph.v1.TraceService/GetTrace}
- * @param waited for its turn, and for the stores if it was to be strong
- * @param outcome as the client is told
- * @param exceeded which bound it came upon; empty if none
- * @param cost what it used; its time is without waiting
+ * @param method the full gRPC name, such as {@code heliograph.v1.TraceService/GetTrace}
+ * @param waited time spent waiting for the slot and, in a strong read, for the stores
+ * @param outcome the status sent to the client
+ * @param exceeded the limit that the call hit; empty if none
+ * @param cost the resources used; its time excludes waiting
  */
 public record EndedCall(
     String tenant,
@@ -23,7 +23,7 @@ public record EndedCall(
     String exceeded,
     SearchStatistics cost) {
 
-  /** Is told of calls in the thread that ran them, before their clients know that they are over. */
+  /** Notified on the thread that ran the call, before the client sees the call end. */
   @FunctionalInterface
   public interface Listener {
     void ended(EndedCall call);

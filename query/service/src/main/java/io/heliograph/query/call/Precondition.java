@@ -6,13 +6,13 @@ import java.time.Duration;
 @FunctionalInterface
 public interface Precondition {
 
-  /** Of a call that reads whatever there is. */
+  /** For a call that reads the data currently available. */
   Precondition NONE = (tenant, watermark, patience) -> {};
 
   /**
-   * Returns when the call can be answered.
+   * Blocks until the call can proceed.
    *
-   * @throws io.heliograph.storage.paging.StoreBehindException when {@code patience} ran out first
+   * @throws io.heliograph.storage.paging.StoreBehindException if {@code patience} elapsed first
    */
   void await(String tenant, Watermark watermark, Duration patience) throws InterruptedException;
 }

@@ -9,9 +9,10 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * Who makes a call, as the call's metadata says. Nobody verifies it.
+ * The caller's identity, from the call's metadata. This class does not verify it; with
+ * authentication on, the gate replaces it with the verified identity first.
  *
- * <p>Metadata and HTTP headers are ASCII: other characters come percent-encoded.
+ * <p>Metadata and HTTP headers are ASCII, so other characters are percent-encoded.
  */
 @GatewayApi
 public final class Principal {
@@ -25,7 +26,7 @@ public final class Principal {
 
   private Principal() {}
 
-  /** Of the call that the current thread serves; empty if nobody said. */
+  /** Returns the principal of the current thread's call; empty if none was given. */
   public static String current() {
     return KEY.get();
   }

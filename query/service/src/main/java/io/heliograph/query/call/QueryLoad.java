@@ -1,10 +1,10 @@
 package io.heliograph.query.call;
 
 /**
- * How busy queries are.
+ * The current query load.
  *
- * @param running calls that have a turn
- * @param waiting calls in line
- * @param refused calls since the start that found no place in line, or waited in vain
+ * @param running calls that hold a query slot
+ * @param waiting queued calls
+ * @param refused calls rejected since startup because the queue was full or their wait timed out
  */
 public record QueryLoad(int running, int waiting, long refused) {}

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Counts the queries of each tenant, and refuses those beyond its rate. Thread-safe. */
+/** Counts each tenant's queries and enforces its rate limit. Thread-safe. */
 public final class QueryRates {
 
   /**
-   * How many queries tenants may ask.
+   * Query rate limits.
    *
-   * @param perSecond by tenant; {@code *} stands for each other one
-   * @param burst for how long a tenant can save up what it does not use
+   * @param perSecond by tenant; {@code *} applies to each tenant that is not listed
+   * @param burst how long a tenant can accumulate unused quota
    */
   public record Limits(Map<String, Integer> perSecond, Duration burst) {
 
@@ -28,11 +28,11 @@ public final class QueryRates {
   }
 
   /**
-   * A tenant's query counts since the start.
+   * A tenant's query counts since startup.
    *
-   * @param refused of the queries
-   * @param perSecond admitted queries a second, in about the last minute
-   * @param limit a second; 0 if there is none
+   * @param refused how many of the queries were rejected
+   * @param perSecond admitted queries per second, over about the last minute
+   * @param limit queries per second; 0 if unlimited
    */
   public record Asked(long queries, long refused, double perSecond, long limit) {}
 
@@ -60,7 +60,7 @@ public final class QueryRates {
   /**
    * Counts a query.
    *
-   * @throws Refusal if the tenant has to wait
+   * @throws Refusal if the tenant exceeds its rate limit
    */
   void admit(String tenant) {
     Optional<TokenBucket> bucket = buckets.of(tenant);
@@ -79,7 +79,7 @@ public final class QueryRates {
     }
   }
 
-  /** Counts that a query was told to come again. */
+  /** Counts a query that was rejected with a retryable error. */
   void refused(String tenant) {
     counts.count(tenant, own -> own.refused++);
   }

@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that queries compute on. A query takes seconds of a processor without a pause, so
- * each has a platform thread: the system divides the processors among them, and gives them little
- * while the ingest threads need them, and least to queries that take long. Thread-safe.
+ * The threads that execute queries. A query can use a CPU for seconds without blocking, so each
+ * runs on a platform thread and the operating system schedules it. Query threads have lower
+ * priority than ingest threads, and long-running queries have the lowest. Thread-safe.
  */
 public final class QueryThreads implements AutoCloseable {
 
-  /** More at a time would only take more memory, above all from spans just received. */
+  /** More concurrency would only use more memory, mainly at the expense of recent spans. */
   private static final int CALLS_PER_CORE = 2;
 
   private static final int IDLE_SECONDS = 30;
@@ -35,7 +35,7 @@ public final class QueryThreads implements AutoCloseable {
     this.parts = parts;
   }
 
-  /** Begins without threads; they come and go with the work. */
+  /** Creates the pools. Threads start on demand and stop when idle. */
   public static QueryThreads open() {
     int cores = Runtime.getRuntime().availableProcessors();
     int callsAtOnce = CALLS_PER_CORE * cores;
@@ -81,7 +81,7 @@ public final class QueryThreads implements AutoCloseable {
     void run() throws InterruptedException;
   }
 
-  /** Does a call's work on a thread of its own, and returns or fails as that does. */
+  /** Runs the work on a query thread, waits for it and rethrows its failure. */
   void run(Work work) throws InterruptedException {
     Future<?> done =
         calls.submit(() -> {
@@ -98,12 +98,12 @@ public final class QueryThreads implements AutoCloseable {
     }
   }
 
-  /** Runs a part of a search beside its call, as one of as many parts as there are cores. */
+  /** Runs part of a search in parallel with its call, on a pool with one thread per core. */
   public void part(Runnable part) {
     parts.execute(part);
   }
 
-  /** Takes no more; running work ends by itself. */
+  /** Stops accepting work. Running work is not interrupted. */
   @Override
   public void close() {
     calls.shutdown();

@@ -19,8 +19,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The methods of a gRPC service, each with the body that answers it and the way in which the {@link
- * CallRunner} runs that. Confined to the thread that sets the service up.
+ * Builds a gRPC service: binds each method to a body and to the way that the {@link CallRunner}
+ * runs it. Confined to the thread that sets up the service.
  */
 public final class Rpcs {
 
@@ -41,13 +41,13 @@ public final class Rpcs {
         }
       };
 
-  /** Answers with one message. */
+  /** Returns a single response. */
   @FunctionalInterface
   public interface Unary<C, Q, A> {
     A answer(C caller, Q request) throws InterruptedException;
   }
 
-  /** Answers with a stream. */
+  /** Streams responses. */
   @FunctionalInterface
   public interface Streaming<C, Q, A> {
     void answer(C caller, Q request, AnswerStream<A> answers) throws InterruptedException;
@@ -63,19 +63,19 @@ public final class Rpcs {
   }
 
   /**
-   * A method that is answered with the bytes of its messages, as a store gives them out. Clients
+   * Adapts a method to respond with already serialized messages, as a store returns them. Clients
    * see no difference.
    */
   public static <Q> MethodDescriptor<Q, ByteString> encoded(MethodDescriptor<Q, ?> method) {
     return method.toBuilder(method.getRequestMarshaller(), BYTES).build();
   }
 
-  /** A query that waits for its turn, and answers with one message. */
+  /** Adds a unary query, which waits for a query slot. */
   public <Q, A> Rpcs unary(MethodDescriptor<Q, A> method, Unary<Call, Q, A> body) {
     return unary(method, request -> Precondition.NONE, body);
   }
 
-  /** The same once a precondition holds, which is waited for as long as a strong read. */
+  /** Adds a unary query that first waits for a precondition, with the timeout of a strong read. */
   public <Q, A> Rpcs unary(
       MethodDescriptor<Q, A> method, Function<Q, Precondition> first, Unary<Call, Q, A> body) {
     return add(
@@ -84,12 +84,12 @@ public final class Rpcs {
             calls.unary(observer, first.apply(request), call -> body.answer(call, request)));
   }
 
-  /** A query that waits for its turn, and answers with a stream. */
+  /** Adds a streaming query, which waits for a query slot. */
   public <Q, A> Rpcs stream(MethodDescriptor<Q, A> method, Streaming<Call, Q, A> body) {
     return stream(method, request -> Precondition.NONE, body);
   }
 
-  /** The same once a precondition holds. */
+  /** Adds a streaming query that first waits for a precondition. */
   public <Q, A> Rpcs stream(
       MethodDescriptor<Q, A> method, Function<Q, Precondition> first, Streaming<Call, Q, A> body) {
     return add(
@@ -102,14 +102,14 @@ public final class Rpcs {
   }
 
   /**
-   * A call of a tenant that takes no turn and lasts as long as its client listens; it must mostly
-   * wait.
+   * Adds a subscription, which takes no query slot and lasts until its client disconnects. The body
+   * must be idle most of the time.
    */
   public <Q, A> Rpcs subscription(MethodDescriptor<Q, A> method, Streaming<String, Q, A> body) {
     return subscription(method, request -> Precondition.NONE, body);
   }
 
-  /** The same once a precondition holds. */
+  /** Adds a subscription that first waits for a precondition. */
   public <Q, A> Rpcs subscription(
       MethodDescriptor<Q, A> method,
       Function<Q, Precondition> first,
@@ -123,20 +123,20 @@ public final class Rpcs {
                 (tenant, answers) -> body.answer(tenant, request, answers)));
   }
 
-  /** A subscription with one answer: a change, or something else that is waited for. */
+  /** Adds a subscription with a single response, for updates and other calls that mostly wait. */
   public <Q, A> Rpcs awaited(MethodDescriptor<Q, A> method, Unary<String, Q, A> body) {
     return subscription(
         method, (tenant, request, answers) -> answers.send(body.answer(tenant, request)));
   }
 
-  /** A call of a tenant that costs next to nothing, and so takes no turn. */
+  /** Adds a call with negligible cost, which takes no query slot. */
   public <Q, A> Rpcs light(MethodDescriptor<Q, A> method, BiFunction<String, Q, A> body) {
     return add(
         method,
         (request, observer) -> calls.light(observer, tenant -> body.apply(tenant, request)));
   }
 
-  /** A method whose handler chooses for each request how it is run. */
+  /** Adds a method whose handler chooses how to run each request. */
   public <Q, A> Rpcs add(MethodDescriptor<Q, A> method, BiConsumer<Q, StreamObserver<A>> handler) {
     methods.add(
         ServerMethodDefinition.create(
@@ -148,7 +148,7 @@ public final class Rpcs {
   }
 
   /**
-   * The service.
+   * Builds the service.
    *
    * @throws IllegalStateException if a method has no body
    */

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Has requests wait that name a place in the log, which they may have from a server that is further
- * than this one. Only the store that is asked counts: trouble of another one holds up no paging.
- * Thread-safe.
+ * Delays requests that refer to an ingest log position, which may come from a server that is ahead
+ * of this one. Only the queried store matters, so a failure in another store does not block
+ * pagination. Thread-safe.
  */
 public final class StoreWaits {
 
@@ -23,18 +23,19 @@ public final class StoreWaits {
   }
 
   /**
-   * The store shows the frames that a search has pinned.
+   * Waits until the frames that a cursor pins are searchable.
    *
-   * @param cursor as the request has it; empty for none
+   * @param cursor from the request; empty for none
    */
   public Precondition ofCursor(String cursor) {
     return ofCursor(cursor, text -> Cursor.decode(text).pinned());
   }
 
   /**
-   * The same for another kind of cursor.
+   * Waits for the frames of a cursor in another format.
    *
-   * @param frames tells which it needs, or throws {@link IllegalArgumentException}
+   * @param frames returns the frames that a cursor needs, or throws
+   *     {@link IllegalArgumentException}
    */
   public Precondition ofCursor(String cursor, Function<String, LogEnds> frames) {
     if (cursor.isEmpty()) {
@@ -57,7 +58,8 @@ public final class StoreWaits {
   }
 
   /**
-   * The store shows a frame, or the log has no such frame: unlike a cursor, an ID may be made up.
+   * Waits until a frame is searchable or is known not to exist: unlike a cursor, an ID may be made
+   * up.
    */
   public Precondition ofFrame(LogPosition frame) {
     LogEnds needed = new LogEnds(List.of(new LogPosition(frame.partition(), frame.offset() + 1)));

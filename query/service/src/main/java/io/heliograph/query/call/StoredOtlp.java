@@ -5,9 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 
-/**
- * Decodes OTLP messages that a store gave out. They were validated, so malformed bytes are a bug.
- */
+/** Decodes OTLP messages from a store. They were validated, so malformed bytes are a bug. */
 public final class StoredOtlp {
 
   private StoredOtlp() {}

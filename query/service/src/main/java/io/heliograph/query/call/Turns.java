@@ -12,26 +12,27 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Lets calls run, a bounded number at a time, while others wait in line. Thread-safe.
+ * Limits the number of concurrent calls and queues the rest. A "turn" is one slot. Thread-safe.
  *
- * <p>Tenants don't hold up each other. Each has a line of its own, and turns go round. A tenant
- * gets another turn only while it has less than three times as many as are free: alone it has three
- * quarters of them, so that the next tenant finds one, however long the first one's calls take. The
- * same holds for places in the lines, and a tenant can have three quarters of the memory.
+ * <p>Queueing is fair: each tenant has its own queue, and slots are granted round-robin. A tenant
+ * gets another slot only while it holds fewer than three times as many as are free. A single tenant
+ * can thus hold three quarters of the slots, and the next tenant finds a free one however long
+ * those calls take. The same rule applies to queue capacity, and a tenant can use three quarters of
+ * the memory.
  */
 final class Turns {
 
   private static final int SHARE = 3;
 
-  /** Of a request that was read, for each byte that was sent; small messages grow most. */
+  /** Memory of a parsed request per serialized byte. Small messages expand the most. */
   private static final int MEMORY_PER_BYTE = 20;
 
-  /** Nobody knows when a turn ends; most take less. */
+  /** The time until a slot is free is unknown; most calls are shorter than this. */
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
   private static final String REQUESTS = "requests";
 
-  /** The state that a tenant's calls share while there are any. */
+  /** The state shared by a tenant's running and queued calls. */
   private static final class Tenant {
 
     final String name;
@@ -45,7 +46,7 @@ final class Turns {
     }
   }
 
-  /** A place in a line. */
+  /** A queued call. */
   private static final class Place {
 
     final Condition changed;
@@ -63,7 +64,7 @@ final class Turns {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition idle = lock.newCondition();
 
-  /** In the order in which they get turns. */
+  /** In the order in which tenants get slots. */
   private final Map<String, Tenant> tenants = new LinkedHashMap<>();
 
   private int running;
@@ -71,10 +72,10 @@ final class Turns {
   private long refused;
 
   /**
-   * @param what takes turns, for people
-   * @param count of turns
-   * @param waitingMax calls that may wait at a time
-   * @param memory of all calls
+   * @param what the kind of call, for error messages
+   * @param count the number of slots
+   * @param waitingMax the queue capacity
+   * @param memory shared by all calls
    */
   Turns(String what, int count, int waitingMax, MemoryBudget memory) {
     this.what = what;
@@ -83,7 +84,7 @@ final class Turns {
     this.memory = memory;
   }
 
-  /** The right to run, until it is closed. */
+  /** A slot, held until closed. */
   final class Turn implements AutoCloseable {
 
     private final Tenant tenant;
@@ -94,7 +95,7 @@ final class Turns {
       this.requestBytes = requestBytes;
     }
 
-    /** The memory that the tenant's calls can have together. */
+    /** The memory budget shared by the tenant's calls. */
     MemoryBudget memory() {
       return tenant.memory;
     }
@@ -113,11 +114,11 @@ final class Turns {
   }
 
   /**
-   * Takes a turn, or waits for one.
+   * Acquires a slot, waiting if necessary.
    *
-   * @param sizeBytes of the request, as it was sent
-   * @throws io.grpc.StatusRuntimeException RESOURCE_EXHAUSTED if too many wait, or none ends in
-   *     time; CANCELLED if the client goes away
+   * @param sizeBytes the serialized size of the request
+   * @throws io.grpc.StatusRuntimeException RESOURCE_EXHAUSTED if the queue is full or the wait
+   *     times out; CANCELLED if the client disconnects
    * @throws io.heliograph.storage.file.CapacityExceededException if there is no memory for the
    *     request
    */
@@ -169,7 +170,7 @@ final class Turns {
     }
   }
 
-  /** Waits until nobody has a turn, but not for ever. */
+  /** Waits until all slots are free or the timeout elapses. */
   void awaitIdle(Duration patience) throws InterruptedException {
     lock.lock();
     try {
@@ -182,7 +183,7 @@ final class Turns {
     }
   }
 
-  /** Returns when the tenant has a turn more. */
+  /** Queues a call and blocks until it is granted a slot. */
   private void await(Tenant tenant, Client client, Duration patience) throws InterruptedException {
     if (tenant.line.size() >= SHARE * (waitingMax - waiting)) {
       throw exhausted("too many at a time");
@@ -202,7 +203,7 @@ final class Turns {
       }
       throw e;
     } finally {
-      // Who has reached a turn has left the line.
+      // A call that was granted a slot has already been dequeued.
       if (!place.isReached) {
         tenant.line.remove(place);
         waiting--;
@@ -241,7 +242,7 @@ final class Turns {
     }
   }
 
-  /** Gives free turns to waiting tenants; one that gets a turn is the last to get the next. */
+  /** Grants free slots to waiting tenants. A tenant that gets one moves to the back. */
   private void grant() {
     for (Optional<Tenant> next = next(); next.isPresent(); next = next()) {
       Tenant tenant = next.get();

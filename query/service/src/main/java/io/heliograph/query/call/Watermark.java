@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** How far the stores are behind what has been acknowledged. Thread-safe. */
+/** Tracks how far the stores lag behind acknowledged data. Thread-safe. */
 public interface Watermark {
 
   /**
@@ -23,30 +23,30 @@ public interface Watermark {
   List<StoreProgress> stores();
 
   /**
-   * The stores that do not yet show everything that had been acknowledged when the server started,
-   * and what answers lack for that reason; empty for good once all have caught up.
+   * Maps each store that has not yet applied everything acknowledged before startup to a warning
+   * about the missing data. Stays empty once all stores have caught up.
    */
   Map<String, String> behind();
 
   /**
-   * Waits until every store shows to searches what was acknowledged when the call began.
+   * Waits until all data acknowledged before this call is searchable in every store.
    *
-   * @return false when {@code patience} ran out first
+   * @return false if {@code patience} elapsed first
    */
   boolean awaitApplied(Duration patience) throws InterruptedException;
 
   /**
-   * Waits until every store shows to searches the frames below {@code ends}, which another server
-   * on the same log may have reached before this one.
+   * Waits until the frames below {@code ends} are searchable in every store. Another server on the
+   * same log may have applied them earlier.
    *
-   * @return false when {@code patience} ran out first
+   * @return false if {@code patience} elapsed first
    */
   boolean awaitApplied(LogEnds ends, Duration patience) throws InterruptedException;
 
   /**
-   * Makes every store durable up to what was acknowledged when the call began.
+   * Makes all data acknowledged before this call durable in every store.
    *
-   * @return false when {@code patience} ran out first
+   * @return false if {@code patience} elapsed first
    */
   boolean flush(Duration patience) throws InterruptedException;
 }

@@ -1,9 +1,9 @@
 /**
- * The steps common to every call of the API: its tenant, how fresh its data must be, its thread,
- * and the statuses of its failures.
+ * Handling common to all API calls: tenant, read consistency, concurrency limits, threads and error
+ * statuses.
  *
- * <p>Starting points: {@link io.heliograph.query.call.ReadInterceptor} prepares a call, {@link
- * io.heliograph.query.call.CallRunner} runs it on a virtual thread.
+ * <p>Starting points: {@link io.heliograph.query.call.ReadInterceptor} reads a call's metadata, and
+ * {@link io.heliograph.query.call.CallRunner} runs the call.
  */
 @NullMarked
 package io.heliograph.query.call;

@@ -39,13 +39,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One correlation from its spans to its summary. Log records and exemplars are looked for while the
- * spans are sent. Parts that are not wanted are still looked at as far as the metrics' window and
- * participants depend on them. Confined to its call.
+ * Streams one trace's correlated data, from its spans to the summary. Log records and exemplars are
+ * searched while the spans are sent. Parts that the request excludes are still read, because they
+ * determine the time window and participants for the metrics. Confined to its call.
  */
 final class Correlation {
 
-  /** One usual export interval of metrics. */
+  /** A typical metric export interval. */
   private static final long DEFAULT_WINDOW_NANOS = 60_000_000_000L;
 
   /** Records read, and sent, at a time. */
@@ -54,7 +54,7 @@ final class Correlation {
   private static final int MAX_EXEMPLARS = 10_000;
   private static final int EXEMPLARS_PER_MESSAGE = 1_000;
 
-  /** A trace through more services than this says so instead of reading all their metrics. */
+  /** Metrics are read for at most this many participants; more cause a warning. */
   private static final int MAX_PARTICIPANTS = 50;
 
   private static final int SPANS_TAG =
@@ -98,7 +98,7 @@ final class Correlation {
   }
 
   /**
-   * @param seriesPerResource most series of one participant
+   * @param seriesPerResource the maximum number of series per participant
    */
   void run(int seriesPerResource) {
     try (AnswerParts parts = new AnswerParts(call.budget()::fork)) {
@@ -140,7 +140,7 @@ final class Correlation {
     parts.add(SPANS, read.outcome().isComplete(), read.outcome().warnings());
   }
 
-  /** Sends spans as the store wrote them: they are in the same field here as there. */
+  /** Sends spans as the store encoded them, without decoding the messages. */
   private void spans(byte[] source, int offset, int length) {
     extent.addSpans(source, offset, length);
     if (!request.getWithoutSpans()) {
@@ -213,7 +213,7 @@ final class Correlation {
     }
   }
 
-  /** Sends the metrics; returns how many series they are. */
+  /** Sends the metrics and returns the number of series. */
   private long metrics(TimeRange window, int seriesPerResource, AnswerParts parts) {
     List<Participant> all = List.copyOf(extent.participants());
     List<Participant> participants = all.subList(0, Math.min(MAX_PARTICIPANTS, all.size()));

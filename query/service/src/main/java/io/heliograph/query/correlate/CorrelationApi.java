@@ -24,7 +24,7 @@ import io.heliograph.query.trace.TraceIdText;
 import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.span.TraceId;
 
-/** {@code CorrelationService}. Thread-safe. */
+/** Implements {@code CorrelationService}. Thread-safe. */
 public final class CorrelationApi implements BindableService {
 
   private static final int DEFAULT_SERIES = 20;

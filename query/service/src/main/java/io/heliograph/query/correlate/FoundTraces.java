@@ -16,7 +16,7 @@ import io.heliograph.tracestore.span.TraceId;
 import java.util.Comparator;
 import java.util.List;
 
-/** Traces as lists show them. */
+/** Looks up trace summaries for result lists. */
 final class FoundTraces {
 
   private FoundTraces() {}

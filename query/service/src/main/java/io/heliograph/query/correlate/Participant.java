@@ -19,16 +19,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A resource that took part in a trace or sent a series, as far as it identifies whose telemetry
- * belongs to it.
+ * The identity of a resource that took part in a trace or sent a series. Telemetry with the same
+ * identity is joined.
  *
- * <p>The identity is the service's triplet (service.namespace, service.name, service.instance.id)
- * where there is an instance ID, else the pod, else the container, else the service that has no
- * instances. A part of the triplet that is missing must be missing on the other side too: nothing
- * is guessed. Immutable.
+ * <p>The identity is the service triplet (service.namespace, service.name, service.instance.id) if
+ * there is an instance ID. Otherwise it is the pod, then the container, then the service without an
+ * instance ID. A missing part of the triplet matches only resources that also lack it. Immutable.
  *
- * @param joinedBy what the identity is made of, for people
- * @param attributes that make it, by key; an empty text is one that must be missing
+ * @param joinedBy the kind of identity, shown to users
+ * @param attributes the identifying attributes by key; an empty value means that the attribute must
+ *     be missing
  */
 record Participant(String joinedBy, Map<String, String> attributes) {
 
@@ -38,7 +38,7 @@ record Participant(String joinedBy, Map<String, String> attributes) {
   private static final String POD = "k8s.pod.uid";
   private static final String CONTAINER = "container.id";
 
-  /** The participant that {@code resource} is; empty when nothing identifies it. */
+  /** Returns the identity of {@code resource}; empty if it has no identifying attributes. */
   static Optional<Participant> of(Resource resource) {
     if (!attribute(resource, NAME).isEmpty() && !attribute(resource, INSTANCE).isEmpty()) {
       return Optional.of(service(resource));
@@ -52,9 +52,9 @@ record Participant(String joinedBy, Map<String, String> attributes) {
   }
 
   /**
-   * The participants among some resources, each identity once, in their order.
+   * Returns the distinct participants among the resources, in order.
    *
-   * @param resources encoded, as the stores give them out
+   * @param resources serialized, as the stores return them
    */
   static Set<Participant> of(Collection<ByteString> resources) {
     Set<Participant> participants = new LinkedHashSet<>();
@@ -72,7 +72,7 @@ record Participant(String joinedBy, Map<String, String> attributes) {
     return new Participant("service", triplet);
   }
 
-  /** Empty where there is none: an empty text says as little. */
+  /** Returns an empty string for a missing attribute, which is equivalent to an empty value. */
   private static String attribute(Resource resource, String key) {
     return resource.getAttributesList().stream()
         .filter(attribute -> attribute.getKey().equals(key))

@@ -14,8 +14,8 @@ import io.heliograph.wire.WireWriter;
 import java.util.List;
 
 /**
- * Sends the metrics of each participant that has any, as the bytes that clients get: there may be a
- * thousand series, which share what they have in common. Confined to its call.
+ * Sends the metrics of each participant that has any. It writes protobuf directly, because there
+ * may be a thousand series with shared resources and scopes. Confined to its call.
  */
 final class ParticipantMetrics implements ResourceSeriesVisitor {
 
@@ -40,7 +40,7 @@ final class ParticipantMetrics implements ResourceSeriesVisitor {
     return field << WireType.BITS | WireType.LENGTH_DELIMITED;
   }
 
-  /** How many series were shown, of all participants. */
+  /** The number of series sent, over all participants. */
   long seriesCount() {
     return seriesCount;
   }

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** From a log record to its neighbours, its trace and its span. Thread-safe. */
+/** Finds a log record's neighbouring records, trace and span. Thread-safe. */
 final class RecordCorrelation {
 
   private final TraceStore traces;
@@ -57,7 +57,7 @@ final class RecordCorrelation {
     }
   }
 
-  /** One, or none. */
+  /** Returns at most one summary. */
   private Found<List<TraceSummary>> trace(Call call, String traceId) {
     return FoundTraces.byId(
         traces, call, traceId.isEmpty() ? List.of() : List.of(TraceId.ofHex(traceId)));

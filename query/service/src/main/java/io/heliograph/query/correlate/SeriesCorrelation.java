@@ -38,7 +38,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** From series to their exemplars, and to what else their resources sent. Thread-safe. */
+/** Finds the exemplars of series, and the traces and logs of their resources. Thread-safe. */
 final class SeriesCorrelation {
 
   private static final int DEFAULT_LIMIT = 10;
@@ -57,11 +57,11 @@ final class SeriesCorrelation {
   /**
    * A resolved selector.
    *
-   * @param filter holds for the series, and for few others
+   * @param filter matches all selected series, and possibly a few others
    */
   private record Selected(Filter filter, Set<SeriesId> series, List<Participant> resources) {}
 
-  /** Exemplars, and the traces that they name. */
+  /** Exemplars and the traces that they refer to. */
   private record Exemplars(List<SeriesExemplar> exemplars, List<TraceSummary> traces) {
     static final Exemplars NONE = new Exemplars(List.of(), List.of());
   }
@@ -115,7 +115,7 @@ final class SeriesCorrelation {
     }
   }
 
-  /** The resources that sent the series, as far as they are looked at. */
+  /** Returns the resources that sent the series, up to a limit. */
   private static List<Participant> resources(List<SelectedSeries> series, AnswerParts parts) {
     Set<ByteString> messages =
         series.stream()

@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * When a trace was and who took part, gathered from the bytes of its signals while they go by.
- * Confined to one call.
+ * Collects a trace's time range and participants from its signals as they are streamed. Confined to
+ * one call.
  */
 final class TraceExtent {
 
-  /** Encoded, as the stores give them out. */
+  /** Serialized, as the stores return them. */
   private final Set<ByteString> resources = new LinkedHashSet<>();
 
   private final RequestWalker walker = new RequestWalker();
@@ -34,7 +34,7 @@ final class TraceExtent {
   private long logCount;
   private long exemplarCount;
 
-  /** Takes the spans of the TracesData in the given bytes. */
+  /** Adds the spans of a serialized TracesData message. */
   void addSpans(byte[] source, int offset, int length) {
     walker.walk(source, offset, length, new Spans());
   }

@@ -3,8 +3,8 @@ package io.heliograph.query.count;
 import java.time.Duration;
 
 /**
- * How much there was a second in about the last minute: all of the minute under way, and so much of
- * the one before as is within a minute of now. Not thread-safe.
+ * A per-second rate over a sliding window of about one minute: the current minute's count plus a
+ * proportional part of the previous minute's. Not thread-safe.
  */
 public final class RecentRate {
 

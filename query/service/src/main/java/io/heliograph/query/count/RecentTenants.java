@@ -7,17 +7,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Counts of each tenant. Anybody may make up names, so only the most recently counted tenants are
- * kept. Thread-safe: counts are touched under one lock.
+ * Per-tenant counts. Clients can make up tenant names, so only the most recently counted tenants
+ * are kept. Thread-safe: one lock guards all counts.
  */
 public final class RecentTenants<T> {
 
-  /** A hundred times the tenants that data is taken from by default; some megabytes. */
+  /** 100 times the default tenant limit for ingestion; a few megabytes. */
   static final int TENANTS_MAX = 10_000;
 
   private final Supplier<T> fresh;
 
-  /** The one that was counted longest ago comes first. Guarded by itself. */
+  /** Least recently counted first. Guarded by itself. */
   private final LinkedHashMap<String, T> counts = new LinkedHashMap<>();
 
   public RecentTenants(Supplier<T> fresh) {

@@ -1,4 +1,4 @@
-/** Counts per tenant since the start, in bounded memory. */
+/** Per-tenant counts since startup, in bounded memory. */
 @NullMarked
 package io.heliograph.query.count;
 

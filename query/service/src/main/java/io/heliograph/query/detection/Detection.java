@@ -11,37 +11,37 @@ import io.heliograph.query.call.Call;
 import java.util.List;
 import java.util.Optional;
 
-/** The server's incidents and usual values. Thread-safe. */
+/** The server's anomaly detection: incidents, baselines and models. Thread-safe. */
 public interface Detection {
 
-  /** All incidents of a tenant that are kept, with their history, in no order. */
+  /** Returns all retained incidents of a tenant with their history, unordered. */
   List<GetIncidentResponse> incidents(String tenant);
 
-  /** Empty if there is none, or none any more. */
+  /** Empty if the incident does not exist or has expired. */
   Optional<GetIncidentResponse> incident(String tenant, String id);
 
   /**
-   * Keeps what somebody says that an incident was, and learns from it.
+   * Stores a user's feedback on an incident and adjusts detection to it.
    *
-   * @param label one without a verdict takes an earlier label back
+   * @param label without a verdict, removes an earlier label
    * @return empty if there is no such incident
-   * @throws io.grpc.StatusRuntimeException UNAVAILABLE if it can't be kept now
+   * @throws io.grpc.StatusRuntimeException UNAVAILABLE if the label cannot be stored now
    */
   Optional<LabelIncidentResponse> label(String tenant, String id, IncidentLabel label)
       throws InterruptedException;
 
-  /** The observed and the usual values. */
+  /** Returns the observed and baseline values. */
   GetExpectationResponse expectation(Call call, ExpectationQuery query);
 
-  /** How well the detection does for a tenant. */
+  /** Returns the quality of anomaly detection for a tenant. */
   GetDetectionHealthResponse health(String tenant);
 
   /**
-   * Puts another model on trial, or ends a trial one way or the other.
+   * Starts a trial of a candidate model, or promotes or discards the candidate.
    *
-   * @param request with an action, and with settings that there are if it needs them
-   * @throws io.grpc.StatusRuntimeException FAILED_PRECONDITION with the figures if that would be
-   *     worse; UNAVAILABLE if it can't be kept now
+   * @param request has an action, and valid settings if the action needs them
+   * @throws io.grpc.StatusRuntimeException FAILED_PRECONDITION, with the figures, if detection
+   *     would get worse; UNAVAILABLE if the change cannot be stored now
    */
   ChangeModelResponse changeModel(String tenant, ChangeModelRequest request, String principal)
       throws InterruptedException;

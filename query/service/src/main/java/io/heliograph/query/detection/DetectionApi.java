@@ -20,7 +20,7 @@ import io.heliograph.query.usual.SeriesExpectations;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code DetectionService}. Thread-safe. */
+/** Implements {@code DetectionService}. Thread-safe. */
 public final class DetectionApi implements BindableService {
 
   private static final int DEFAULT_INCIDENTS = 100;
@@ -34,7 +34,7 @@ public final class DetectionApi implements BindableService {
   private final Watermark watermark;
 
   /**
-   * @param series gives usual values for series that the detection does not watch
+   * @param series computes baselines for series that anomaly detection does not monitor
    */
   public DetectionApi(
       Detection detection, SeriesExpectations series, CallRunner calls, Watermark watermark) {
@@ -90,7 +90,7 @@ public final class DetectionApi implements BindableService {
         .build();
   }
 
-  /** Why there may be others: incidents are documents. */
+  /** A warning if incidents may be missing because the document store is lagging. */
   private List<String> missing() {
     return Optional.ofNullable(watermark.behind().get(DocumentStore.NAME)).stream().toList();
   }

@@ -8,13 +8,13 @@ import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.math.RoundingMode;
 
 /**
- * Asks for the usual values of a service or operation in some steps.
+ * A query for the baseline of a service or operation at each step.
  *
- * @param operation empty for the service as a whole
- * @param kind {@link SpanKind#SPAN_KIND_UNSPECIFIED} for whichever has the name
- * @param startUnixSeconds of the first step, a multiple of a step's length
- * @param steps how many there are
- * @param stepSeconds length of each, a multiple of {@link #LEAST_SECONDS}
+ * @param operation empty for the whole service
+ * @param kind {@link SpanKind#SPAN_KIND_UNSPECIFIED} for any kind with that name
+ * @param startUnixSeconds the start of the first step, a multiple of the step length
+ * @param steps the number of steps
+ * @param stepSeconds the step length, a multiple of {@link #LEAST_SECONDS}
  */
 public record ExpectationQuery(
     String service,
@@ -24,7 +24,7 @@ public record ExpectationQuery(
     int steps,
     int stepSeconds) {
 
-  /** The length of the steps that are learned from. */
+  /** The step length that the model is trained on. */
   public static final int LEAST_SECONDS = 10;
 
   private static final int STEPS_MAX = 11_000;
@@ -32,7 +32,7 @@ public record ExpectationQuery(
   private static final long NANOS_PER_SECOND = 1_000_000_000;
   private static final long LEAST_NANOS = LEAST_SECONDS * NANOS_PER_SECOND;
 
-  /** Reads a request; INVALID_ARGUMENT with the field if it makes no sense. */
+  /** Parses a request. Throws INVALID_ARGUMENT, naming the field, if it is invalid. */
   static ExpectationQuery of(GetExpectationRequest request) {
     if (request.getService().isEmpty()) {
       throw ApiErrors.invalid("service", "none (expected: a service's name)");

@@ -7,12 +7,12 @@ import io.heliograph.query.call.ApiErrors;
 import java.util.Comparator;
 
 /**
- * Which incidents a request asks for.
+ * The filter of a request for incidents.
  *
- * @param startUnixNanos of the range in which they were open; 0 for no begin
- * @param endUnixNanos exclusive; 0 for no end
+ * @param startUnixNanos of the range in which they were open; 0 for unbounded
+ * @param endUnixNanos exclusive; 0 for unbounded
  * @param service empty for any
- * @param isOpen whether only incidents that are open now
+ * @param isOpen whether to match only incidents that are open now
  */
 record IncidentChoice(long startUnixNanos, long endUnixNanos, String service, boolean isOpen) {
 
@@ -22,7 +22,7 @@ record IncidentChoice(long startUnixNanos, long endUnixNanos, String service, bo
           .reversed()
           .thenComparing(Incident::getId);
 
-  /** The label by which rules say whose an alert is. */
+  /** The rule label that names an alert's service. */
   private static final String SERVICE_LABEL = "service";
 
   static IncidentChoice of(ListIncidentsRequest request) {

@@ -1,8 +1,8 @@
 /**
- * Incidents, and what is usual.
+ * The anomaly detection API: incidents, baselines and models.
  *
- * <p>Starting points: {@link io.heliograph.query.detection.DetectionApi} serves them; {@link
- * io.heliograph.query.detection.Detection} is what the server provides for it.
+ * <p>Starting points: {@link io.heliograph.query.detection.DetectionApi} implements the service,
+ * and the server provides {@link io.heliograph.query.detection.Detection}.
  */
 @NullMarked
 package io.heliograph.query.detection;

@@ -8,7 +8,7 @@ import io.heliograph.query.call.ApiErrors;
 import java.time.Instant;
 import java.util.UUID;
 
-/** Has documents changed and tells clients why one was not. Thread-safe. */
+/** Submits document changes and maps rejections to gRPC statuses. Thread-safe. */
 final class Changes {
 
   private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -20,9 +20,9 @@ final class Changes {
   }
 
   /**
-   * Makes a change.
+   * Applies a change.
    *
-   * @throws io.grpc.StatusRuntimeException ABORTED if somebody was faster
+   * @throws io.grpc.StatusRuntimeException ABORTED on a version conflict
    */
   DocumentVersion make(String tenant, DocumentChange change, UUID requestId)
       throws InterruptedException {

@@ -32,13 +32,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** {@code DocumentService}. Thread-safe. */
+/** Implements {@code DocumentService}. Thread-safe. */
 public final class DocumentApi implements BindableService {
 
   private static final int DEFAULT_DOCUMENTS = 100;
   private static final int MAX_DOCUMENTS = 10_000;
 
-  /** Bounds how long a subscription takes to notice that its client has gone. */
+  /** Bounds how long a subscription takes to notice that its client has disconnected. */
   private static final Duration POLL = Duration.ofSeconds(1);
 
   private final DocumentStore store;
@@ -48,7 +48,7 @@ public final class DocumentApi implements BindableService {
   private final AlertTrials alerts;
 
   /**
-   * @param alerts checks what is used as soon as it is put
+   * @param alerts validates alerting documents, which take effect as soon as they are saved
    */
   public DocumentApi(
       DocumentStore store,
@@ -96,7 +96,7 @@ public final class DocumentApi implements BindableService {
         .flatMap(newest -> store.read(tenant, key, newest.version()));
   }
 
-  /** It may be there all the same while the store still reads what it had missed. */
+  /** While the store is catching up, a document that was not found may still exist. */
   private RuntimeException missing(DocumentKey key) {
     return ApiErrors.notFound(
         "document: " + key,

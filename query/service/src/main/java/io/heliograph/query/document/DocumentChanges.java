@@ -4,16 +4,17 @@ import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.Verdict;
 import java.util.UUID;
 
-/** Has documents changed. Thread-safe. */
+/** Submits changes to documents. Thread-safe. */
 @FunctionalInterface
 public interface DocumentChanges {
 
   /**
-   * Asks for a change and waits until readers see it, or it is refused.
+   * Submits a change and waits until it is visible to readers or rejected.
    *
-   * @param requestId of the change; one that comes again gets the same answer and changes nothing
-   * @throws io.grpc.StatusRuntimeException UNAVAILABLE if nobody can tell yet; the change may have
-   *     been made, or may still be
+   * @param requestId an idempotency key: a repeated request gets the same result and changes
+   *     nothing
+   * @throws io.grpc.StatusRuntimeException UNAVAILABLE if the outcome is not yet known; the change
+   *     may have been applied, or may be applied later
    */
   Verdict change(String tenant, DocumentChange change, UUID requestId) throws InterruptedException;
 }

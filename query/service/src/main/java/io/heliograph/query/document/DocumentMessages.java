@@ -4,7 +4,7 @@ import io.heliograph.api.v1.DocumentInfo;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentVersion;
 
-/** The store's documents in the API's terms. */
+/** Converts the store's documents to API messages. */
 final class DocumentMessages {
 
   private DocumentMessages() {}

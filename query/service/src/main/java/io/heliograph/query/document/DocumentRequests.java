@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * Checks requests before anything of them reaches the log. An error is an INVALID_ARGUMENT that
- * names the field.
+ * Validates requests before they reach the ingest log. Errors are INVALID_ARGUMENT and name the
+ * field.
  */
 final class DocumentRequests {
 
@@ -61,7 +61,7 @@ final class DocumentRequests {
     return value.length() > 80 ? value.substring(0, 80) + "…" : value;
   }
 
-  /** Refuses the tenants that are the server's own. */
+  /** Rejects the tenants that are reserved for the server. */
   static void checkWritable(String tenant) {
     if (tenant.startsWith("_")) {
       throw ApiErrors.invalid(
@@ -83,7 +83,7 @@ final class DocumentRequests {
         });
   }
 
-  /** The ID that the client has drawn, or else a new one. */
+  /** Returns the client's request ID, or a random one if it sent none. */
   static UUID requestId(String given) {
     if (given.isEmpty()) {
       return UUID.randomUUID();

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Which documents a list has. Immutable.
+ * The filter for a list of documents. Immutable.
  *
  * @param kind empty for all kinds
- * @param owner whose documents there are beside the tenant's
- * @param words each in the title, the folder or the name; in lower case
+ * @param owner the user whose documents are listed in addition to the tenant's
+ * @param words lower-case words that must each occur in the title, folder or name
  */
 record DocumentSearch(String kind, String owner, List<String> words) {
 
-  /** By folder, title and name, as people sort. */
+  /** By folder and title, ignoring case, then by key. */
   static final Comparator<DocumentVersion> ORDER =
       Comparator.comparing(DocumentVersion::folder, String.CASE_INSENSITIVE_ORDER)
           .thenComparing(DocumentVersion::title, String.CASE_INSENSITIVE_ORDER)

@@ -23,14 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Documents of one kind whose JSON is a message of the API. They are read once for each version; a
- * document that can't be read is left out and named in the log. Thread-safe.
+ * Documents of one kind whose JSON is an API message. Each version is parsed once. An unreadable
+ * document is logged and skipped. Thread-safe.
  */
 public final class MessageDocuments<T extends Message> {
 
   private static final Logger log = LoggerFactory.getLogger(MessageDocuments.class);
 
-  /** People may change the same document meanwhile. */
+  /** Attempts per update, because of concurrent changes to the same document. */
   private static final int ATTEMPTS = 5;
 
   private static final JsonFormat.Printer PRINTER =
@@ -42,7 +42,7 @@ public final class MessageDocuments<T extends Message> {
   private final DocumentChanges changes;
   private final Map<String, Map<DocumentKey, Read<T>>> read = new ConcurrentHashMap<>();
 
-  /** A version as it was read; null if it can't be. */
+  /** A parsed version. The message is null if the version is unreadable. */
   private record Read<T>(long version, @Nullable T message) {}
 
   /**
@@ -56,12 +56,12 @@ public final class MessageDocuments<T extends Message> {
     this.changes = changes;
   }
 
-  /** Names of the tenants that may have some. */
+  /** The tenants that may have such documents. */
   public Iterable<String> tenants() {
     return documents.tenants();
   }
 
-  /** All of a tenant's, by name. */
+  /** Returns all of a tenant's documents of this kind, by name. */
   public Map<String, T> all(String tenant) {
     List<DocumentVersion> newest =
         documents.all(tenant).filter(document -> isOfKind(document.key())).toList();
@@ -125,11 +125,11 @@ public final class MessageDocuments<T extends Message> {
   }
 
   /**
-   * Changes a document, which is made if there is none. Returns its new value.
+   * Updates or creates a document, and returns its new value.
    *
-   * @param principal who changes it; empty for the server
-   * @param change of its present value; nothing is written if that gives the same
-   * @throws io.grpc.StatusRuntimeException if it can't be changed now
+   * @param principal the author; empty for the server
+   * @param change maps the current value to the new one; nothing is written if they are equal
+   * @throws io.grpc.StatusRuntimeException if the document cannot be changed now
    */
   public T change(String tenant, String name, String principal, UnaryOperator<T> change)
       throws InterruptedException {
@@ -156,7 +156,7 @@ public final class MessageDocuments<T extends Message> {
     }
   }
 
-  /** Deletes a document; nothing happens if somebody has just changed it. */
+  /** Deletes a document, unless it is changed concurrently. */
   public void delete(String tenant, String name) throws InterruptedException {
     Optional<DocumentVersion> newest = newest(tenant, name).filter(it -> !it.isDeleted());
     if (newest.isPresent()) {
@@ -164,7 +164,7 @@ public final class MessageDocuments<T extends Message> {
     }
   }
 
-  /** Returns false if somebody was faster, and may be. */
+  /** On a version conflict, returns false if {@code mayBeLate} and throws otherwise. */
   private boolean put(
       String tenant,
       String name,

@@ -26,10 +26,10 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** {@code NoteService}. Notes are documents of a kind of their own. Thread-safe. */
+/** Implements {@code NoteService}. Notes are stored as a separate kind of document. Thread-safe. */
 public final class NoteApi implements BindableService {
 
-  /** Others may change the same note meanwhile. */
+  /** Attempts per update, because of concurrent changes to the same note. */
   private static final int ATTEMPTS = 5;
 
   private final DocumentStore store;
@@ -90,8 +90,8 @@ public final class NoteApi implements BindableService {
   }
 
   /**
-   * @param baseVersion 0 for whichever is the newest
-   * @param json what the newest version becomes; null to delete it
+   * @param baseVersion 0 for the newest version
+   * @param json computes the new JSON from the newest version; returns null to delete the note
    */
   private DocumentVersion change(
       String tenant,

@@ -5,15 +5,15 @@ import io.heliograph.api.v1.Note;
 import io.heliograph.api.v1.UpdateNoteRequest;
 import io.heliograph.query.call.ApiErrors;
 
-/** The notes that requests ask for. An error is an INVALID_ARGUMENT that names the field. */
+/** Builds and validates notes from requests. Errors are INVALID_ARGUMENT and name the field. */
 final class NoteRequests {
 
   private static final int TEXT_LENGTH_MAX = 2_000;
 
-  /** As much of a title as the document store keeps in memory. */
+  /** The title length that the document store keeps in memory. */
   private static final int SERVICE_LENGTH_MAX = 200;
 
-  /** In 1973. Less is a time in seconds, milliseconds or microseconds. */
+  /** In 1973. A smaller value is a time in seconds, milliseconds or microseconds. */
   private static final long UNIX_NANOS_MIN = 100_000_000_000_000_000L;
 
   private NoteRequests() {}

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds notes. They are chosen in memory; only the notes in the answer are read. Thread-safe. */
+/** Finds notes. Filtering happens in memory; only the returned notes are read. Thread-safe. */
 public final class Notes {
 
   private static final int DEFAULT_NOTES = 200;
@@ -29,7 +29,7 @@ public final class Notes {
     this.store = store;
   }
 
-  /** The answer of {@code ListNotes}. A damaged note is left out and named in a warning. */
+  /** Handles {@code ListNotes}. A corrupt note is skipped and named in a warning. */
   public ListNotesResponse list(String tenant, ListNotesRequest request) {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_NOTES, MAX_NOTES);
     List<StoredNote> found = find(tenant, request);
@@ -59,7 +59,7 @@ public final class Notes {
         .toList();
   }
 
-  /** Empty if it has given way to newer ones in this moment. */
+  /** Empty if the version has just been replaced by newer ones. */
   Optional<Note> read(String tenant, StoredNote note) {
     return store
         .read(tenant, note.version().key(), note.version().version())

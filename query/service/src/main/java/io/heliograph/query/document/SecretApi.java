@@ -22,14 +22,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code SecretService}. Secrets are documents of a kind of their own, whose JSON has the value
- * encrypted. Thread-safe.
+ * Implements {@code SecretService}. Secrets are stored as a separate kind of document, whose JSON
+ * holds the encrypted value. Thread-safe.
  */
 public final class SecretApi implements BindableService {
 
   private static final int VALUE_LENGTH_MAX = 64 << 10;
 
-  /** Others may change the same secret meanwhile; the last one wins. */
+  /** Attempts per update, because of concurrent changes. The last write wins. */
   private static final int ATTEMPTS = 5;
 
   private final DocumentStore store;
@@ -75,7 +75,7 @@ public final class SecretApi implements BindableService {
     return DeleteSecretResponse.getDefaultInstance();
   }
 
-  /** A line break at the end is the editor's, or the shell's. */
+  /** Strips the trailing line break that editors and shells add. */
   private static String value(String given) {
     String value = given.replaceFirst("\\r?\\n$", "");
     if (value.isEmpty() || value.length() > VALUE_LENGTH_MAX) {

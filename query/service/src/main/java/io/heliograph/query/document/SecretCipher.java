@@ -5,11 +5,11 @@ package io.heliograph.query.document;
 public interface SecretCipher {
 
   /**
-   * A value as it is stored.
+   * Encrypts a value for storage.
    *
-   * @param name of the secret, which the value can't be moved from
+   * @param name the secret's name; the result cannot be used under another name
    * @return a JSON object
-   * @throws io.grpc.StatusRuntimeException FAILED_PRECONDITION if there is no key for it
+   * @throws io.grpc.StatusRuntimeException FAILED_PRECONDITION if there is no encryption key
    */
   String encrypt(String tenant, String name, String value);
 }

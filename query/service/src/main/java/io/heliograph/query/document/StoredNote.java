@@ -12,10 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A note as the document store has it in memory. Its service is the document's title and its times
- * are the folder, so that notes are chosen without reading any JSON. Immutable.
+ * The part of a note that the document store keeps in memory. The service is stored as the
+ * document's title and the times as its folder, so notes can be filtered without reading JSON.
+ * Immutable.
  *
- * @param endUnixNanos 0 for a note on one time
+ * @param endUnixNanos 0 for a note on a single point in time
  */
 record StoredNote(DocumentVersion version, long startUnixNanos, long endUnixNanos) {
 
@@ -53,7 +54,7 @@ record StoredNote(DocumentVersion version, long startUnixNanos, long endUnixNano
     return version.title();
   }
 
-  /** Whether it is about one of these services or about all; none stands for any. */
+  /** Whether the note applies to one of the services, or to all. An empty set matches any note. */
   boolean concerns(Set<String> services) {
     return services.isEmpty() || service().isEmpty() || services.contains(service());
   }

@@ -15,15 +15,15 @@ import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.ArrayValue;
 import io.opentelemetry.proto.common.v1.KeyValueList;
 
-/** Compared fields as messages of the API, with values in the form that a condition takes. */
+/** Converts compared fields to API messages, with values that can be used in filter conditions. */
 final class ExplainMessages {
 
   private ExplainMessages() {}
 
   /**
-   * A field with its first values.
+   * Converts a field and its top values.
    *
-   * @param valuesMax how many
+   * @param valuesMax the maximum number of values
    */
   static AttributeDifference field(ComparedField compared, int valuesMax) {
     AttributeDifference.Builder message =

@@ -12,7 +12,7 @@ import io.heliograph.query.explain.compare.TwoCounts;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.tracestore.TraceStore;
 
-/** Answers by which attributes and other fields two sets of items differ. Thread-safe. */
+/** Finds the attributes and other fields in which two sets of items differ. Thread-safe. */
 public final class Explanations {
 
   private static final int DEFAULT_FIELDS = 20;

@@ -8,29 +8,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the items of both sets and has something counted of them.
+ * Reads the items of both sets and passes them to a counter.
  *
- * <p>Up to a million items are all read. Of more, a fair part is: pages come in an order that has
- * nothing to do with what is in them, and from a million items on a set is read only until it has
- * enough. This depends on the items alone and not on threads, so reading again gives the same ones.
- * Confined to the thread of the call, except for {@link #evaluate}.
+ * <p>Up to a million items are read in full; larger sets are sampled. Pages come in an order that
+ * is independent of their content, and after a million items a set is read only until its sample is
+ * large enough. The sample depends only on the data, not on thread scheduling, so a second pass
+ * reads the same items. Confined to the thread of the call, except for {@link #evaluate}.
  *
  * @param <P> a page of the store
- * @param <T> what is counted of one
+ * @param <T> the counts of one page
  */
 final class ItemReading<P extends ItemPage, T>
     implements PagesAhead.Taker<ItemReading.Counted<P, T>> {
 
   private static final long ITEMS_MAX = 1_000_000;
 
-  /** Of so many, each share is known to 3 %. */
+  /** This sample size gives each proportion to within 3 percentage points. */
   private static final long ENOUGH = 1_000;
 
   /**
    * The counts of a page.
    *
    * @param wanted the mask of the sets whose items were counted
-   * @param all how many there are
+   * @param all the number of those items
    */
   record Counted<P, T>(P page, long wanted, long all, T counts) {}
 
@@ -38,7 +38,7 @@ final class ItemReading<P extends ItemPage, T>
   private final List<ItemSets.Scan> scans;
   private final ItemCount<T> count;
 
-  /** The mask of the sets that have not enough items. Written by the thread of the call. */
+  /** The mask of the sets that need more items. Written by the thread of the call. */
   private volatile long wanted = TwoCounts.BOTH;
 
   private long items;
@@ -51,7 +51,7 @@ final class ItemReading<P extends ItemPage, T>
     this.count = count;
   }
 
-  /** Reads what is wanted; false if the budget ended it. */
+  /** Reads the sample. Returns false if the budget was exhausted first. */
   boolean read(ItemSource<P> source) {
     boolean isWhole = source.read(scans, page -> evaluate(page, wanted), this);
     if (isWhole) {
@@ -82,7 +82,7 @@ final class ItemReading<P extends ItemPage, T>
     if (page.wanted() == wanted) {
       add(page);
     } else {
-      // It was evaluated before one of the sets had enough.
+      // The page was evaluated before one of the sets had enough items.
       evaluate(page.page(), wanted).ifPresent(this::add);
     }
     noteShare(scans.get(scan).sets() & wanted, share);
@@ -103,7 +103,7 @@ final class ItemReading<P extends ItemPage, T>
     }
   }
 
-  /** The mask of the sets that have not enough items. */
+  /** The mask of the sets that need more items. */
   private long incomplete() {
     long selection = TwoCounts.selection(items);
     long baseline = TwoCounts.baseline(items);
@@ -119,7 +119,7 @@ final class ItemReading<P extends ItemPage, T>
     return items;
   }
 
-  /** The part of both sets' items that was read, above 0 to 1; about, if it isn't all. */
+  /** The fraction of both sets' items that was read, in (0, 1]. An estimate if below 1. */
   double share() {
     double selection = TwoCounts.selection(items);
     double baseline = TwoCounts.baseline(items);

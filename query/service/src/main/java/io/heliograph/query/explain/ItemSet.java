@@ -8,18 +8,19 @@ import io.heliograph.storage.search.TimeRange;
 import java.util.function.Function;
 
 /**
- * Items that a request chooses: one of the two sets. Thread-safe.
+ * One of the two sets of items that a request compares. Thread-safe.
  *
- * @param candidates holds for all of them, for the store to find their pages by
- * @param matching the rows of a page that match, whatever their time; to be read only
+ * @param candidates matches all items of the set; the store uses it to find pages
+ * @param matching returns a page's matching rows, regardless of time; the result must not be
+ *     modified
  */
 record ItemSet<P extends ItemPage>(
     TimeRange range, Filter candidates, Function<P, RowSet> matching) {
 
   /**
-   * The items of a page that are in the set; the caller's.
+   * Returns a page's items that are in the set. The caller may modify the result.
    *
-   * @param areInRange whether all that are read are in the set's range
+   * @param areInRange whether all scanned items are known to be in the set's range
    */
   RowSet among(P page, boolean areInRange) {
     RowSet items = RowSet.none(page.rows().size());

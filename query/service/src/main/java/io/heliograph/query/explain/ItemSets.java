@@ -11,19 +11,19 @@ import java.util.Optional;
 /**
  * The two sets that are compared. Thread-safe.
  *
- * @param baseline absent: the rest of the selection's range
+ * @param baseline if absent, all other items in the selection's range
  */
 record ItemSets<P extends ItemPage>(ItemSet<P> selection, Optional<ItemSet<P>> baseline) {
 
   /**
-   * A range to be read.
+   * A range to scan.
    *
-   * @param candidates holds for the items that are wanted
-   * @param sets the mask of the sets that have items in it
+   * @param candidates matches the wanted items
+   * @param sets the mask of the sets that have items in the range
    */
   record Scan(TimeRange range, Filter candidates, long sets) {}
 
-  /** The ranges to read; where they meet, everything is read once. */
+  /** The ranges to scan. Overlapping ranges are merged, so nothing is read twice. */
   List<Scan> scans() {
     if (baseline.isEmpty()) {
       return List.of(new Scan(selection.range(), Filter.ALL, TwoCounts.BOTH));
@@ -45,10 +45,10 @@ record ItemSets<P extends ItemPage>(ItemSet<P> selection, Optional<ItemSet<P>> b
   }
 
   /**
-   * To which sets the items of a page belong.
+   * Determines which sets each item of a page belongs to.
    *
-   * @param wanted the mask of the sets that are asked for
-   * @return {@link TwoCounts} of each row, and one that is 0
+   * @param wanted the mask of the sets to consider
+   * @return {@link TwoCounts} for each row, followed by one 0
    */
   long[] weights(P page, long wanted) {
     long[] weights = new long[page.rows().size() + 1];

@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The items of a store as they were at one moment. Every reading shows the same pages in the same
- * order. Confined to the thread of the call.
+ * A snapshot of a store's items. Every pass returns the same pages in the same order. Confined to
+ * the thread of the call.
  */
 interface ItemSource<P extends ItemPage> {
 
   /**
-   * Reads pages of some ranges in turn until enough was taken of each.
+   * Reads pages of the ranges alternately, until the taker has enough of each.
    *
-   * @param evaluation called by several threads at once; empty if nothing of the page matters
+   * @param evaluation called concurrently; returns empty if the page has no relevant items
    * @param taker called on this thread
-   * @return whether everything was read that was wanted; else {@link #statistics} says why not
+   * @return whether all wanted pages were read; if not, {@link #statistics} gives the reason
    */
   <T> boolean read(
       List<ItemSets.Scan> scans, Function<P, Optional<T>> evaluation, PagesAhead.Taker<T> taker);

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Log records of a page. Bodies are none of their fields: hardly two are the same. Confined to the
- * thread that evaluates it.
+ * The log records of a page. Bodies are not compared, because nearly all are distinct. Confined to
+ * the thread that evaluates the page.
  */
 record RecordItems(MatchedPage records) implements ItemPage {
 

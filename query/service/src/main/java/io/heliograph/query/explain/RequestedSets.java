@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The sets that a request names. An error in it is named by its path, such as {@code
- * spans.baseline.range}.
+ * Parses the sets of a request. Errors name the field by its path, such as
+ * {@code spans.baseline.range}.
  */
 final class RequestedSets {
 
@@ -64,7 +64,7 @@ final class RequestedSets {
   /**
    * Sets of log records.
    *
-   * @param isKey whether a name before a colon is an attribute's
+   * @param isKey whether a name before a colon is an attribute key
    */
   static ItemSets<RecordItems> of(
       LogRecordSets sets, Predicate<String> isKey, SearchBudget budget) {

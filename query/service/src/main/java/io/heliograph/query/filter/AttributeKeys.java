@@ -6,7 +6,7 @@ import io.heliograph.storage.attribute.Level;
 import java.util.List;
 import java.util.Locale;
 
-/** The stores' attribute keys as messages of the API. */
+/** Converts the stores' attribute keys to API messages. */
 public final class AttributeKeys {
 
   private AttributeKeys() {}

@@ -19,12 +19,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Translates the API's filter to the stores'. An error in it is named by its path in the request,
- * such as {@code filter.all_of[1].condition.value}.
+ * Translates API filters to storage filters. Errors name the field by its path in the request, such
+ * as {@code filter.all_of[1].condition.value}.
  */
 public final class FilterTranslator {
 
-  /** Deeper filters come from no person and would only exhaust the stack. */
+  /** Deeper filters have no practical use and could overflow the stack. */
   private static final int MAX_DEPTH = 64;
 
   private static final int MAX_CONDITIONS = 1_000;
@@ -40,10 +40,11 @@ public final class FilterTranslator {
   }
 
   /**
-   * Translates {@code filter}; one that is empty matches everything.
+   * Translates {@code filter}. An empty filter matches everything.
    *
    * @param path of the filter in the request, for errors
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT when it is not a filter of such items
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the filter is invalid for this kind
+   *     of item
    */
   public static Filter translate(
       io.heliograph.api.v1.Filter filter, FilteredItem item, String path) {
@@ -114,7 +115,7 @@ public final class FilterTranslator {
     };
   }
 
-  /** The same filter, which the store will take. */
+  /** Checks that the store can evaluate a filter, and returns it. */
   private Filter checked(Filter filter, String path) {
     try {
       item.check(filter);
@@ -175,7 +176,7 @@ public final class FilterTranslator {
     };
   }
 
-  /** IDs are text here and bytes in the stores. */
+  /** IDs are hexadecimal strings in the API and bytes in the stores. */
   private static Value text(Condition condition, String text, String path) {
     return switch (condition.getIntrinsic()) {
       case "trace_id" -> id(text, TRACE_ID_DIGITS, path);

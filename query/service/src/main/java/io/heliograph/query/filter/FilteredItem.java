@@ -14,7 +14,7 @@ public enum FilteredItem {
   SPAN {
     @Override
     void check(Filter filter) {
-      // First as it is: binding takes it for granted that expressions are well-formed.
+      // Compile the unbound filter first: binding assumes well-formed expressions.
       PageFilter.compile(filter);
       PageFilter.compile(SpanFilter.bind(filter));
     }

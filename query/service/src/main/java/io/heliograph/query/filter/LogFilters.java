@@ -8,23 +8,23 @@ import io.heliograph.storage.filter.Filter;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The selection of a call about log records: a filter, a query as typed, or both. */
+/** Builds the filter of a log request from a structured filter, a search box query, or both. */
 public final class LogFilters {
 
   private LogFilters() {}
 
   /**
-   * The records that match both; one that is empty matches everything.
+   * Matches the records that satisfy both. An empty filter or query matches everything.
    *
-   * @param isKey whether a name before a colon is an attribute's, see {@code LogIndex.seenKeys}
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT when one of them makes no sense
+   * @param isKey whether a name before a colon is an attribute key; see {@code LogIndex.seenKeys}
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the filter or the query is invalid
    */
   public static Filter of(
       io.heliograph.api.v1.Filter filter, String query, Predicate<String> isKey) {
     return of(filter, query, isKey, "");
   }
 
-  /** How a query was read that has another meaning, too; it was understood before. */
+  /** Returns how an ambiguous query was interpreted. The query has already been parsed once. */
   public static Optional<Reading> reading(String query, Predicate<String> isKey) {
     try {
       return SearchBox.reading(query, isKey);
@@ -34,9 +34,9 @@ public final class LogFilters {
   }
 
   /**
-   * The same where both are in a part of the request.
+   * Builds the filter from a nested message of the request.
    *
-   * @param path of the part, for errors, with a dot at its end
+   * @param path of that message, for errors, with a trailing dot
    */
   public static Filter of(
       io.heliograph.api.v1.Filter filter, String query, Predicate<String> isKey, String path) {

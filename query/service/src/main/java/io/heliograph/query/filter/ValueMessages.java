@@ -9,12 +9,12 @@ import io.heliograph.traceql.syntax.SpanStatus;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import java.util.Optional;
 
-/** Values of fields as messages of the API, in the form that a condition takes. */
+/** Converts field values to API messages that can be used in filter conditions. */
 public final class ValueMessages {
 
   private ValueMessages() {}
 
-  /** A span's kind or status becomes its word, unless the number is unknown. */
+  /** A span kind or status becomes its name, unless the number is unknown. */
   public static AnyValue of(Field field, Value value) {
     AnyValue.Builder message = AnyValue.newBuilder();
     switch (value) {

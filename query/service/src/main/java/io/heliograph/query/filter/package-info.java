@@ -1,5 +1,5 @@
 /**
- * The API's structured filter, translated to the stores'.
+ * Translates the API's structured filters to storage filters.
  *
  * <p>Starting point: {@link io.heliograph.query.filter.FilterTranslator}. Immutable.
  */

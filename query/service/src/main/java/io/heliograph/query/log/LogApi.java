@@ -49,7 +49,7 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import java.time.InstantSource;
 
-/** {@code LogService}. Thread-safe. */
+/** Implements {@code LogService}. Thread-safe. */
 public final class LogApi implements BindableService {
 
   private static final int DEFAULT_RECORDS = 100;
@@ -89,8 +89,7 @@ public final class LogApi implements BindableService {
             .unary(LogServiceGrpc.getListLogStreamsMethod(), logql::streams)
             .stream(
                 LogServiceGrpc.getSearchLogsMethod(),
-                // Before the query is read: what order:17 means depends on the keys that the index
-                // has.
+                // Wait before parsing: the meaning of order:17 depends on the keys in the index.
                 request -> waits.ofCursor(request.getCursor()),
                 this::search)
             .unary(
@@ -151,7 +150,7 @@ public final class LogApi implements BindableService {
     return LogFilters.of(filter, query, index.seenKeys(tenant));
   }
 
-  /** How a query was read that has found nothing. */
+  /** Reports how a query with no results was interpreted, if it is ambiguous. */
   private void addReading(Call call, String query, SearchLogsResponse.Builder response) {
     LogFilters.reading(query, index.seenKeys(call.tenant()))
         .ifPresent(reading ->
@@ -167,7 +166,7 @@ public final class LogApi implements BindableService {
     try {
       return index.search(call.tenant(), search, call.budget());
     } catch (IllegalArgumentException e) {
-      // Everything else in the search has been checked.
+      // Everything except the cursor has already been validated.
       throw search.cursor().isEmpty() ? e : ApiErrors.cursor();
     }
   }

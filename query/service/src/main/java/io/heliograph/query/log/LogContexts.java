@@ -18,13 +18,14 @@ public final class LogContexts {
   private LogContexts() {}
 
   /**
-   * The record and its neighbours.
+   * Returns the record and its neighbours.
    *
-   * @param id as the request has it
-   * @param before neighbours wanted, as the request has them, as {@code after}
-   * @throws io.grpc.StatusRuntimeException NOT_FOUND when there is no such record
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget ends before
-   *     the record itself is found
+   * @param id from the request
+   * @param before the requested number of earlier records, as {@code after} is for later ones; 0
+   *     for the default
+   * @throws io.grpc.StatusRuntimeException NOT_FOUND if there is no such record
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
+   *     before the record itself is found
    */
   public static LogContext find(LogIndex index, Call call, String id, int before, int after) {
     LogRecordId record = id(id);
@@ -36,7 +37,8 @@ public final class LogContexts {
   }
 
   /**
-   * The index has come to the record's frame, if there is one; another server may have named it.
+   * Waits until the index has applied the record's frame, if it exists. The ID may come from
+   * another server.
    */
   public static Precondition hasArrived(LogIndex index, String id) {
     return (tenant, watermark, patience) -> {

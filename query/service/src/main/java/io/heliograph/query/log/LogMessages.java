@@ -23,7 +23,7 @@ import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.HexFormat;
 
-/** The log index's results as messages of the API. */
+/** Converts the log index's results to API messages. */
 public final class LogMessages {
 
   private static final int TRACE_ID_BYTES = 16;
@@ -78,7 +78,7 @@ public final class LogMessages {
     return message.build();
   }
 
-  /** Empty for an ID that is none: of another length, or zero. */
+  /** Returns an empty string for an invalid ID: wrong length or all zeros. */
   private static String hex(ByteString id, int length) {
     boolean isZero = true;
     for (int i = 0; i < id.size(); i++) {
@@ -87,14 +87,13 @@ public final class LogMessages {
     return id.size() == length && !isZero ? HexFormat.of().formatHex(id.toByteArray()) : "";
   }
 
-  /** The cost of an answer. */
   public static QueryStatistics statistics(AnswerStatistics statistics) {
     return Answers.statistics(statistics.warnings(), statistics.cost()).toBuilder()
         .setComplete(statistics.complete())
         .build();
   }
 
-  /** A facet, with its values in the form that a condition takes. */
+  /** Converts a facet, with values that can be used in filter conditions. */
   static LogFacet facet(FieldFacet facet) {
     LogFacet.Builder message =
         LogFacet.newBuilder()

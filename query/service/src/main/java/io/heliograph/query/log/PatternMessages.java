@@ -7,7 +7,7 @@ import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.logindex.search.RecordKey;
 
-/** Patterns as messages of the API. */
+/** Converts log patterns to API messages. */
 public final class PatternMessages {
 
   private PatternMessages() {}

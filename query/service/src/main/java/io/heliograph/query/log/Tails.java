@@ -15,15 +15,15 @@ import io.heliograph.storage.filter.Filter;
 import java.time.Duration;
 import java.util.function.Predicate;
 
-/** Sends records and lines as they arrive, until the client leaves. Thread-safe. */
+/** Live tails: streams new records and lines until the client disconnects. Thread-safe. */
 final class Tails {
 
-  /** Records that one message of a tail holds; a client that is slower misses the oldest. */
+  /** The maximum number of records per message. A slower client misses the oldest. */
   private static final int CAPACITY = 1_000;
 
   private static final Duration POLL = Duration.ofMillis(500);
 
-  /** Keeps a quiet tail's cursor fresh, and lets its client tell it from a server that is gone. */
+  /** Keeps an idle tail's cursor current, and lets the client detect a dead server. */
   private static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
   private final LogIndex index;

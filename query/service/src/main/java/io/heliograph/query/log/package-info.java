@@ -1,5 +1,5 @@
 /**
- * {@code LogService}: log records by search, in context and live.
+ * {@code LogService}: log search, context and live tail.
  *
  * <p>Starting point: {@link io.heliograph.query.log.LogApi}. Thread-safe.
  */

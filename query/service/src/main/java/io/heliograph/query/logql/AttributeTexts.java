@@ -15,10 +15,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Makes labels of the attributes of a page's records. Confined to one thread. */
+/** Converts the attributes of a page's records to labels. Confined to one thread. */
 final class AttributeTexts implements AttributeVisitor {
 
-  /** By where the key is in the page, which has each once. */
+  /** Label names by the key's offset in the page, which stores each key once. */
   private final Map<Integer, String> names = new HashMap<>();
 
   private Map<String, String> labels = new HashMap<>();
@@ -26,13 +26,13 @@ final class AttributeTexts implements AttributeVisitor {
   /** The maps among the attributes, by key. */
   private final Map<String, AnyValue> maps = new LinkedHashMap<>();
 
-  /** The same object, which puts what it is shown into {@code target}. */
+  /** Sets the map that receives the labels of visited attributes, and returns this visitor. */
   AttributeTexts into(Map<String, String> target) {
     labels = target;
     return this;
   }
 
-  /** Adds what is inside the maps that were shown; other attributes come before it. */
+  /** Adds the entries of the visited map attributes. Other attributes take precedence. */
   void addMaps() {
     maps.forEach((key, map) -> MapLabels.add(key, map, labels));
     maps.clear();

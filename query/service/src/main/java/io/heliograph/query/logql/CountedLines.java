@@ -16,15 +16,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * In place of the log index: gives no lines, but notes which pages a query would read. Confined to
- * one thread.
+ * A log source for query plans: returns no lines, but counts the pages that a query would read.
+ * Confined to one thread.
  */
 public final class CountedLines implements LogSource {
 
   /**
    * The filter and page counts of one selector.
    *
-   * @param filter that the index is given
+   * @param filter the filter passed to the index
    */
   public record Reading(Filter filter, PageCounts pages) {
 
@@ -60,9 +60,7 @@ public final class CountedLines implements LogSource {
     readings.merge(request.matchers(), new Reading(filter, pages), Reading::wider);
   }
 
-  /**
-   * The reading of a selector with these matchers, in its widest range; empty if it wasn't needed.
-   */
+  /** Returns the counts for a selector's widest range; empty if the selector was not evaluated. */
   public Optional<Reading> reading(List<LabelMatcher> matchers) {
     return Optional.ofNullable(readings.get(matchers));
   }

@@ -43,7 +43,7 @@ enum DetectedLevel {
   }
 
   /**
-   * @param severityNumber that was sent or found, 0 if there is none
+   * @param severityNumber as sent or detected; 0 if there is none
    */
   static String of(long severityNumber, String severityText) {
     int index = index(severityNumber);
@@ -57,7 +57,7 @@ enum DetectedLevel {
     return hasLevel ? (int) (severityNumber - 1) / NUMBERS_PER_LEVEL : UNKNOWN_INDEX;
   }
 
-  /** The same of a severity text. Pages of older versions store no number for a named level. */
+  /** The index of a severity text's level. Older pages store no number for a named level. */
   static int index(String severityText) {
     byte[] name = severityText.getBytes(UTF_8);
     return index(LevelNames.severity(name, 0, name.length));

@@ -25,16 +25,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The filter that holds for just the records which a LogQL query keeps. A deletion is a filter in
- * the log, with no pipeline behind it to look again, so what has no exact filter is refused.
- * Confined to one thread.
+ * Translates a LogQL query to a filter that matches exactly the same records. A deletion is stored
+ * in the ingest log as a filter, with no pipeline to recheck matches, so a query without an exact
+ * filter is rejected. Confined to one thread.
  */
 public final class ExactLineFilter {
 
   private static final String FIELD = "logql";
   private static final Field BODY = Field.intrinsic("body");
 
-  /** Of several attributes that become one label the first counts that isn't empty. */
+  /** If several attributes map to one label, the first non-empty one wins. */
   private static final List<Level> PRECEDENCE = List.of(Level.RESOURCE, Level.ITEM, Level.SCOPE);
 
   private static final Set<ValueType> TEXTS =
@@ -48,8 +48,8 @@ public final class ExactLineFilter {
 
   /**
    * @param range of the records that the filter is for
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if there is no such filter, UNAVAILABLE
-   *     if not all records could be looked at
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if there is no exact filter,
+   *     UNAVAILABLE if not all records could be checked
    */
   public static Filter of(LogIndex index, Call call, String text, TimeRange range) {
     LogQuery query = LogqlQueries.selection(FIELD, text);
@@ -131,7 +131,7 @@ public final class ExactLineFilter {
         || name.endsWith("_extracted")) {
       throw refusal("the label " + name, "a label that is an attribute");
     }
-    // Every stream has a service, so no attribute of a record takes its place.
+    // Every stream has a service label, so no record attribute can override it.
     boolean isService = name.equals(RecordLabels.SERVICE);
     String absent = isService ? RecordLabels.UNKNOWN_SERVICE : "";
     Filter filter = matcher.condition().test(absent) ? Filter.ALL : Filter.NONE;

@@ -112,8 +112,8 @@ final class LabelColumnBuilder {
   }
 
   /**
-   * Sets the rows that have an attribute that becomes a label. Of several such attributes the last
-   * one with a non-empty value counts.
+   * Sets the rows that have an attribute that maps to the label. If there are several, the last
+   * non-empty value wins.
    *
    * @param attributes with as many rows as this column
    */

@@ -22,14 +22,14 @@ public final class LineChoice implements RecordPredicate {
   private final Queue<Worker> idle = new ConcurrentLinkedQueue<>();
 
   /**
-   * @param candidates holds for all records that the query selects
+   * @param candidates matches all records that the query selects
    */
   LineChoice(Filter candidates, Supplier<LineSelector> selectors) {
     this.candidates = candidates;
     this.selectors = selectors;
   }
 
-  /** Holds for all records that are chosen, and for few others. */
+  /** Matches all selected records, and possibly a few others. */
   public Filter candidates() {
     return candidates;
   }

@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The index filters of a query: they hold for every record that the query keeps, and for few
+ * Builds a query's index filters, which match every record that the query keeps and possibly a few
  * others. Thread-safe.
  */
 final class LineFilters {
@@ -38,7 +38,7 @@ final class LineFilters {
   private static final Field SERVICE = Field.intrinsic("service");
   static final Filter UNTEXTUAL = Filter.exists(Field.intrinsic("untextual_body"));
 
-  /** Types whose values are easily found by their texts. */
+  /** Types whose values can be looked up from their string form. */
   private static final Set<ValueType> SIMPLE =
       Set.of(
           ValueType.STRING,
@@ -48,7 +48,7 @@ final class LineFilters {
           ValueType.EMPTY,
           ValueType.ABSENT);
 
-  /** Texts of doubles that equal nothing or are written in other ways, too. */
+  /** String forms of doubles that an equality filter cannot find reliably. */
   private static final Set<String> NO_NUMBERS = Set.of("NaN", "+Inf", "-Inf");
 
   /** Looked up on first use; empty if they are unknown. */
@@ -72,8 +72,8 @@ final class LineFilters {
   }
 
   /**
-   * The same for records yet to come: their attributes are unknown, so the service is the only
-   * label that excludes any.
+   * The filter for a live tail. The attribute keys of future records are unknown, so the service is
+   * the only label that it uses.
    */
   static Filter ofArriving(LogSource.Request request) {
     List<Filter> filters = new ArrayList<>();
@@ -91,7 +91,7 @@ final class LineFilters {
     return all(filters);
   }
 
-  /** The label may be made of another attribute where there is no service. */
+  /** Also matches records without a service, whose label may come from another attribute. */
   private static Filter service(Set<String> names) {
     return any(
         List.of(
@@ -120,7 +120,7 @@ final class LineFilters {
     };
   }
 
-  /** The index has no words of the lines that bodies other than strings become. */
+  /** Non-string bodies always match, because the words of their rendered lines are not indexed. */
   private static Filter line(Stage.LineFilter filter) {
     if (filter.match().isNegative()) {
       return Filter.ALL;
@@ -151,7 +151,7 @@ final class LineFilters {
     return any(texts.get().stream().map(text -> label(matcher.name(), text)).toList());
   }
 
-  /** The records whose label has that text, which isn't empty. */
+  /** Matches the records whose label has the given non-empty value. */
   private Filter label(String name, String text) {
     return switch (name) {
       case RecordLabels.SERVICE ->
@@ -163,7 +163,7 @@ final class LineFilters {
     };
   }
 
-  /** An attribute of that name takes the place of the field. */
+  /** An attribute with the same name overrides the field. */
   private Filter either(String name, String text, Filter field) {
     return any(List.of(field, attribute(name, text)));
   }
@@ -177,8 +177,8 @@ final class LineFilters {
   }
 
   /**
-   * Records that have an attribute with this text, under any key that becomes the label, or a map
-   * that may have it.
+   * Matches records that have this value under any key that maps to the label, or a map attribute
+   * that may contain it.
    */
   private Filter attribute(String name, String text) {
     if (keys.get().isEmpty()) {
@@ -202,7 +202,7 @@ final class LineFilters {
         : Filter.exists(field);
   }
 
-  /** The simple values that become this text. */
+  /** The scalar values that have this string form. */
   private static List<Value> values(String text) {
     List<Value> values = new ArrayList<>();
     values.add(Value.of(text));

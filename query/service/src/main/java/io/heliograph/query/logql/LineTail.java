@@ -23,10 +23,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The lines of a query as they arrive. Serves one call, on its thread. */
+/** A live tail of a LogQL query. Serves one call, on its thread. */
 public final class LineTail {
 
-  /** Lines from which on no more are waited for. */
+  /** A batch with this many lines is sent without waiting for more. */
   private static final int LINES_ENOUGH = 1_000;
 
   private final LogTail tail;
@@ -35,7 +35,7 @@ public final class LineTail {
   private final InstantSource clock;
 
   /**
-   * @param gathering how long more lines are waited for when there are some
+   * @param gathering how long to wait for more lines after the first
    */
   LineTail(LogTail tail, LogQuery query, Duration gathering, InstantSource clock) {
     this.tail = tail;
@@ -71,7 +71,7 @@ public final class LineTail {
   }
 
   /**
-   * Waits for lines; there may be none.
+   * Waits for new lines. The response may be empty.
    *
    * @param budget for this call
    */
@@ -93,7 +93,7 @@ public final class LineTail {
         .build();
   }
 
-  /** Where the tail is: behind all lines that it has given. */
+  /** The position after all lines returned so far. */
   public String cursor() {
     return tail.cursor();
   }
@@ -104,7 +104,7 @@ public final class LineTail {
     while (left > 0 && found.lines.size() < LINES_ENOUGH && budget.exceeded().isEmpty()) {
       LogTail.Arrived arrived = tail.next(Duration.ofNanos(left), budget);
       found.add(arrived);
-      // Without records it has waited to the end.
+      // An empty batch means that the wait timed out.
       left = arrived.batch().entries().isEmpty() ? 0 : end - budget.statistics().nanos();
     }
   }

@@ -45,7 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Answers LogQL queries from the log index. Thread-safe. */
+/** Evaluates LogQL queries on the log index. Thread-safe. */
 public final class LogqlQueries {
 
   private static final String FIELD = "query";
@@ -62,14 +62,14 @@ public final class LogqlQueries {
   private final InstantSource clock;
 
   /**
-   * @param clock tells templates what now is
+   * @param clock provides the current time to templates
    */
   public LogqlQueries(LogIndex index, InstantSource clock) {
     this.index = index;
     this.clock = clock;
   }
 
-  /** Answers a query for lines or for series. */
+  /** Runs a log query or a metric query. */
   public void answer(Call call, QueryLogsRequest request, AnswerStream<QueryLogsResponse> answers)
       throws InterruptedException {
     switch (parse(FIELD, request.getQuery())) {
@@ -84,7 +84,7 @@ public final class LogqlQueries {
   }
 
   /**
-   * Answers a metric query.
+   * Runs a metric query.
    *
    * @param metric parsed from the request
    */
@@ -100,7 +100,7 @@ public final class LogqlQueries {
   /**
    * Evaluates a metric query.
    *
-   * @param warnings gets what the answer lacks, a sentence each
+   * @param warnings receives one sentence per reason that the result is incomplete
    */
   public Answer series(Call call, String text, Steps steps, Collection<String> warnings) {
     MetricExpr metric = metric(text);
@@ -112,7 +112,7 @@ public final class LogqlQueries {
     return answer;
   }
 
-  /** Reads a metric query; any other text is an INVALID_ARGUMENT. */
+  /** Parses a metric query. Throws INVALID_ARGUMENT for any other input. */
   public static MetricExpr metric(String text) {
     if (!(parse(FIELD, text) instanceof MetricExpr metric)) {
       throw ApiErrors.invalid(
@@ -122,9 +122,9 @@ public final class LogqlQueries {
   }
 
   /**
-   * Reads a query; a syntax error is an INVALID_ARGUMENT that has the place.
+   * Parses a query. Throws INVALID_ARGUMENT with the position on a syntax error.
    *
-   * @param field of the request that has the text
+   * @param field the request field that holds the query
    */
   public static Expr parse(String field, String text) {
     return ApiErrors.parsed(field, () -> Parser.parse(text));
@@ -197,7 +197,7 @@ public final class LogqlQueries {
         .build();
   }
 
-  /** The checked steps of a metric query. */
+  /** Validates and returns the steps of a metric query. */
   public static Steps steps(QueryLogsRequest request) {
     long start = request.getRange().getStartUnixNano() / NANOS_PER_MILLI;
     long end = request.getRange().getEndUnixNano() / NANOS_PER_MILLI;
@@ -218,9 +218,9 @@ public final class LogqlQueries {
   }
 
   /**
-   * Follows a query for lines from now on.
+   * Starts a live tail of a log query.
    *
-   * @param capacity records that are read at a time at most
+   * @param capacity the maximum number of records read at a time
    */
   public LineTail tail(String tenant, TailLogLinesRequest request, int capacity) {
     LogQuery query = selection(FIELD, request.getQuery());
@@ -276,9 +276,9 @@ public final class LogqlQueries {
   }
 
   /**
-   * The records that a selector chooses, perhaps with filters behind it; all if there is none.
+   * Selects records by a stream selector with optional filters. A blank query selects all.
    *
-   * @param field of the request that has the text
+   * @param field the request field that holds the query
    * @param range of the records
    */
   public LineChoice choice(Call call, String field, String text, TimeRange range) {
@@ -303,7 +303,7 @@ public final class LogqlQueries {
     };
   }
 
-  /** A label that the stream hasn't may be one of its lines'; those were chosen by the index. */
+  /** A label that the stream lacks may be a label of its lines, which the index has filtered. */
   private static boolean isMet(LabelMatcher matcher, Labels stream) {
     String text = stream.get(matcher.name());
     return text.isEmpty() || matcher.condition().test(text);

@@ -11,7 +11,7 @@ import java.util.Map;
  */
 final class MapLabels {
 
-  /** The longest key, including its path; labels of longer ones are no use to anybody. */
+  /** The maximum key length, including its path. Longer keys get no label. */
   private static final int KEY_LENGTH_MAX = 1_000;
 
   private MapLabels() {}

@@ -20,12 +20,12 @@ import java.util.TreeMap;
 import java.util.WeakHashMap;
 
 /**
- * The labels of records: their resource's attributes identify their stream, all else is their own.
- * Attributes have the names that Prometheus's labels would have. Confined to one thread.
+ * The labels of log records. Resource attributes identify the stream; all other labels belong to
+ * the record. Attribute names are converted to Prometheus label names. Confined to one thread.
  */
 final class RecordLabels {
 
-  /** Every stream has it: Grafana's drill-down begins with it. */
+  /** Every stream has this label, because Grafana's Logs Drilldown starts from it. */
   static final String SERVICE = "service_name";
 
   static final String UNKNOWN_SERVICE = "unknown_service";
@@ -132,8 +132,8 @@ final class RecordLabels {
   }
 
   /**
-   * @param severity the number that was sent or found
-   * @param number the one that was sent
+   * @param severity the severity number as sent or detected
+   * @param number the severity number as sent
    */
   private static void addLevel(
       Map<String, String> labels, long severity, long number, String text) {
@@ -143,9 +143,9 @@ final class RecordLabels {
   }
 
   /**
-   * The labels of a record that is in no page.
+   * The labels of a record that is not in a page.
    *
-   * @param foundSeverity of a record without a severity number
+   * @param foundSeverity the detected severity, used if the record has no severity number
    * @param scope encoded OTLP InstrumentationScope
    */
   static Labels own(LogRecord record, int foundSeverity, Bytes scope) {

@@ -9,7 +9,7 @@ import io.heliograph.query.call.StoredOtlp;
 import io.heliograph.query.filter.AttributeKeys;
 import io.opentelemetry.proto.common.v1.AnyValue;
 
-/** The metric store's report on its series as a message of the API. */
+/** Converts the metric store's cardinality report to an API message. */
 final class CardinalityMessages {
 
   private CardinalityMessages() {}

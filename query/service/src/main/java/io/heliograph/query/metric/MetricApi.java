@@ -47,7 +47,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code MetricService}. Thread-safe. */
+/** Implements {@code MetricService}. Thread-safe. */
 public final class MetricApi implements BindableService {
 
   private static final int DEFAULT_METRICS = 1_000;
@@ -63,7 +63,7 @@ public final class MetricApi implements BindableService {
   private final ExemplarQueries exemplars;
 
   /**
-   * @param clock tells queries without a time what now is
+   * @param clock provides the default time of queries
    */
   public MetricApi(MetricStore store, CallRunner calls, InstantSource clock, ResultCache cache) {
     this.store = store;

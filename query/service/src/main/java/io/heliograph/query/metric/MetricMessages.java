@@ -22,12 +22,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 
-/** The metric store's results as messages of the API. */
+/** Converts the metric store's results to API messages. */
 public final class MetricMessages {
 
   private MetricMessages() {}
 
-  /** The cost of an answer. */
   public static QueryStatistics statistics(ReadStatistics statistics) {
     return QueryStatistics.newBuilder()
         .setComplete(statistics.complete())
@@ -39,7 +38,7 @@ public final class MetricMessages {
         .build();
   }
 
-  /** The same for a list that leaves out {@code leftOut} of the results. */
+  /** Converts statistics, with a warning if {@code leftOut} results were omitted. */
   static QueryStatistics statistics(ReadStatistics statistics, long leftOut, String what) {
     QueryStatistics.Builder message = statistics(statistics).toBuilder();
     if (leftOut > 0) {

@@ -10,10 +10,10 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Writes a store's filter for people. */
+/** Formats a storage filter for display. */
 final class FilterText {
 
-  /** Of many parts or values so many are written out. */
+  /** The maximum number of parts or values shown. */
   private static final int SHOWN = 10;
 
   private static final int LENGTH_MAX = 1_000;
@@ -100,7 +100,7 @@ final class FilterText {
     return '"' + shortened(text) + '"';
   }
 
-  /** The same text, or its begin. */
+  /** Truncates a long string. */
   static String shortened(String text) {
     return text.length() <= LENGTH_MAX ? text : text.substring(0, LENGTH_MAX) + "…";
   }

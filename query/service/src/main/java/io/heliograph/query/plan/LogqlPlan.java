@@ -23,7 +23,7 @@ final class LogqlPlan {
   }
 
   /**
-   * @param lines on which the query was evaluated
+   * @param lines the source that the query was evaluated on
    */
   static StepList of(io.heliograph.logql.syntax.Expr query, CountedLines lines) {
     LogqlPlan plan = new LogqlPlan(lines);
@@ -104,7 +104,7 @@ final class LogqlPlan {
     };
   }
 
-  /** As it is written in the query. */
+  /** Formats a stage in LogQL syntax. */
   private static String text(Stage stage) {
     return Printer.print(new LogQuery(List.of(), List.of(stage))).substring(3);
   }

@@ -17,14 +17,14 @@ import io.heliograph.logql.syntax.MetricExpr;
 import io.heliograph.query.logql.LogqlQueries;
 import java.util.Optional;
 
-/** Finds the queries in requests of other calls. */
+/** Extracts the query from the request of another API method. */
 public final class PlannedRequests {
 
   private PlannedRequests() {}
 
   /**
-   * The request to {@link QueryPlans} for the plan of a call; empty unless a query in one of the
-   * languages is the call's only condition.
+   * Returns the {@link QueryPlans} request for a call; empty unless the call's only condition is a
+   * query string.
    */
   public static Optional<GetQueryPlanRequest> of(Message request) {
     return switch (request) {
@@ -62,7 +62,7 @@ public final class PlannedRequests {
                 .build());
   }
 
-  /** Series without steps have values for the end alone. */
+  /** An instant metric query is evaluated only at the end of the range. */
   private static TimeRange range(QueryLogsRequest request) {
     boolean isInstant =
         request.getStepNanos() == 0

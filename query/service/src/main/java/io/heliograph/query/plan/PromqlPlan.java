@@ -28,7 +28,7 @@ final class PromqlPlan {
   }
 
   /**
-   * @param series on which the expression was evaluated
+   * @param series the source that the expression was evaluated on
    */
   static StepList of(Expr expression, CountedSeries series) {
     PromqlPlan plan = new PromqlPlan(series);

@@ -33,12 +33,12 @@ import io.heliograph.traceql.syntax.Query;
 import io.heliograph.tracestore.TraceStore;
 import java.time.InstantSource;
 
-/** Tells how queries would be answered. Thread-safe. */
+/** Explains how queries would be executed. Thread-safe. */
 public final class QueryPlans {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** A metrics query reads the same from the store whatever its steps are. */
+  /** A metrics query reads the same data regardless of its steps. */
   private static final io.heliograph.traceql.metrics.Steps ANY_STEPS =
       io.heliograph.traceql.metrics.Steps.instant(0, 1);
 
@@ -48,7 +48,7 @@ public final class QueryPlans {
   private final InstantSource clock;
 
   /**
-   * @param clock tells what now is
+   * @param clock provides the current time
    */
   public QueryPlans(TraceStore traces, LogIndex logs, MetricStore metrics, InstantSource clock) {
     this.traces = traces;
@@ -57,7 +57,7 @@ public final class QueryPlans {
     this.clock = clock;
   }
 
-  /** Makes the plan of a query; a range without an end ends now where the query needs one. */
+  /** Plans a query. If the query needs an end time and the range has none, it ends now. */
   public GetQueryPlanResponse plan(Call call, GetQueryPlanRequest request) {
     return switch (request.getLanguage()) {
       case QUERY_LANGUAGE_SEARCH -> search(call, request);
@@ -155,7 +155,7 @@ public final class QueryPlans {
     return response(Printer.print(expression), PromqlPlan.of(expression, series));
   }
 
-  /** The first time and the last: they need the same range of data as all steps between them. */
+  /** Only the first and last step, which need the same range of data as all steps together. */
   private Steps steps(GetQueryPlanRequest request) {
     TimeRange range = range(request);
     boolean isOpen = request.getRange().getEndUnixNano() == 0;

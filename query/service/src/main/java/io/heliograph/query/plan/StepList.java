@@ -4,18 +4,18 @@ import io.heliograph.api.v1.PlanStep;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects the steps of a plan, each before the steps whose results it takes. */
+/** Collects the steps of a plan, each before the steps that produce its input. */
 final class StepList {
 
-  /** More than anybody reads; a step that reads a store is shown all the same. */
+  /** The maximum number of steps shown. Steps that read a store are always shown. */
   private static final int MOST = 100;
 
   private final List<PlanStep> steps = new ArrayList<>();
 
   /**
-   * Adds work on results.
+   * Adds a step that processes results.
    *
-   * @param depth of how many steps it is a part
+   * @param depth the nesting level
    */
   void add(int depth, String operation, String detail) {
     if (steps.size() < MOST) {
@@ -24,10 +24,10 @@ final class StepList {
   }
 
   /**
-   * Adds the reading of a store.
+   * Adds a step that reads a store.
    *
-   * @param units pages or series that there are in the range
-   * @param candidates the units that the index doesn't rule out
+   * @param units the number of pages or series in the range
+   * @param candidates the units that the index does not rule out
    */
   void read(int depth, String operation, String detail, int units, int candidates) {
     steps.add(step(depth, operation, detail).setUnits(units).setUnitsCandidate(candidates).build());

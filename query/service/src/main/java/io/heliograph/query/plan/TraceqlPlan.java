@@ -7,9 +7,7 @@ import io.heliograph.traceql.syntax.SpansetExpr;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * The steps of a TraceQL query but for the reading of spans, which it does once for all of them.
- */
+/** The plan steps of a TraceQL query, except the single span scan that all of them share. */
 final class TraceqlPlan {
 
   private final StepList steps;
@@ -26,7 +24,7 @@ final class TraceqlPlan {
     return plan.deepest;
   }
 
-  /** The same for a query that makes series. */
+  /** Adds the steps of a metrics query; returns the depth of their source. */
   static int add(MetricExpr expression, StepList steps) {
     TraceqlPlan plan = new TraceqlPlan(steps);
     plan.add(expression, 0);

@@ -1,10 +1,10 @@
 /**
- * Query plans: how a query is parsed, what the stores are asked for, and how much of it the indexes
- * rule out.
+ * Query plans: how a query is parsed, which filters the stores receive, and how much data the
+ * indexes rule out.
  *
- * <p>Starting point: {@link io.heliograph.query.plan.QueryPlans}. Queries are evaluated as always,
- * but on stores that give nothing and count what they are asked for, so that a plan can't differ
- * from the real evaluation.
+ * <p>Starting point: {@link io.heliograph.query.plan.QueryPlans}. Queries run through the normal
+ * engines, on sources that return no data and only count the requested pages or series. A plan
+ * therefore cannot differ from the real evaluation.
  */
 @NullMarked
 package io.heliograph.query.plan;

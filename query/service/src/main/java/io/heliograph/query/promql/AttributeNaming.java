@@ -17,10 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * OTLP attributes as texts, by their own keys and by the labels that Prometheus makes of those.
- * Immutable.
- */
+/** OTLP attribute values as strings, by original key and by Prometheus label name. Immutable. */
 @GatewayApi
 public record AttributeNaming(Map<String, String> values, Map<String, String> labels) {
 
@@ -35,21 +32,21 @@ public record AttributeNaming(Map<String, String> values, Map<String, String> la
     return new AttributeNaming(values, labels(values));
   }
 
-  /** The attributes of data points: labels as they are if they were labels in Prometheus. */
+  /** Converts data point attributes. Labels that came from Prometheus keep their names. */
   static AttributeNaming ofPoints(OtlpBytes list, PrometheusOrigin origin) {
     AttributeNaming naming =
         of(StoredOtlp.parse(KeyValueList.parser(), list.array()).getValuesList());
     return origin.isNamed() ? new AttributeNaming(naming.values, naming.values) : naming;
   }
 
-  /** Name, version, schema URL and attributes of a scope by their labels. */
+  /** Converts a scope's name, version, schema URL and attributes to labels. */
   static Map<String, String> ofScope(OtlpBytes bytes, String schemaUrl) {
     InstrumentationScope scope = StoredOtlp.parse(InstrumentationScope.parser(), bytes.array());
     Map<String, String> labels = new TreeMap<>();
     labels.put("otel_scope_name", scope.getName());
     labels.put("otel_scope_version", scope.getVersion());
     labels.put("otel_scope_schema_url", schemaUrl);
-    // An attribute with one of these names is no label.
+    // A scope attribute with one of these names is dropped.
     of(scope.getAttributesList())
         .values
         .forEach((key, value) -> labels.putIfAbsent("otel_scope_" + label(key), value));
@@ -84,7 +81,7 @@ public record AttributeNaming(Map<String, String> values, Map<String, String> la
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || MetricNames.isDigit(c) || c == '_';
   }
 
-  /** A value as text: lists and maps as JSON, bytes in base 64. */
+  /** Formats a value as a string: lists and maps as JSON, bytes as Base64. */
   public static String text(AnyValue value) {
     return value.hasStringValue() ? value.getStringValue() : json(value);
   }

@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * In place of a tenant's metrics: gives no series, but notes which ones an evaluation would read.
- * Confined to one thread.
+ * A series source for query plans: returns no series, but counts those that an evaluation would
+ * read. Confined to one thread.
  */
 public final class CountedSeries implements SeriesSource {
 
   /**
    * The filter and series counts of one selector.
    *
-   * @param filter that the store is given
-   * @param inRange series that there are in its range of time
-   * @param candidates the series among these that the store's indexes don't rule out
+   * @param filter the filter passed to the store
+   * @param inRange the number of series in the selector's time range
+   * @param candidates how many of those the store's indexes do not rule out
    */
   public record Selection(Filter filter, int inRange, int candidates) {
 
@@ -59,10 +59,7 @@ public final class CountedSeries implements SeriesSource {
     }
   }
 
-  /**
-   * The selection of a selector with these matchers, in its widest range; empty if it wasn't
-   * needed.
-   */
+  /** Returns the counts for a selector's widest range; empty if the selector was not evaluated. */
   public Optional<Selection> selection(List<LabelMatcher> matchers) {
     return Optional.ofNullable(selections.get(matchers));
   }

@@ -16,19 +16,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Labels of series that Prometheus would take for one, though they are sent side by side: those
- * attributes of their resources and scopes that tell them apart. All series of a metric and a
- * target have the same ones over a whole range of time, whichever of them come and go in it. Series
- * that follow each other, as after a deployment, need none. Immutable.
+ * Extra labels for concurrent series that would otherwise collide in Prometheus: the resource and
+ * scope attributes that distinguish them. All series of a metric and target get the same label
+ * names over a whole time range, even if series start or end within it. Series that replace each
+ * other, as after a deployment, need none. Immutable.
  */
 final class DistinguishingLabels {
 
   static final DistinguishingLabels NONE = new DistinguishingLabels(Map.of());
 
   /**
-   * A metric and a target, whose series have the same labels.
+   * A metric and target, whose series get the same extra labels.
    *
-   * @param metric names of its parts by suffix
+   * @param metric the names of its parts, by suffix
    * @param target job and instance
    */
   record Owner(Map<String, String> metric, Labels target) {
@@ -45,9 +45,9 @@ final class DistinguishingLabels {
   }
 
   /**
-   * The series that would be one: those of the same metric and target in one group.
+   * Finds colliding series: those of the same metric and target within one group.
    *
-   * @param groups of series that show the same labels, names of metrics aside
+   * @param groups of series with the same labels, ignoring the metric name
    */
   static Map<Owner, List<List<Member>>> rivals(Collection<List<Member>> groups) {
     Map<Owner, List<List<Member>>> rivals = new LinkedHashMap<>();
@@ -90,10 +90,10 @@ final class DistinguishingLabels {
   }
 
   /**
-   * The distinguishing labels of all series that a selector selects. Only indexes are asked for
-   * them, unless a metric has several senders with one target.
+   * Finds the distinguishing labels of all series that a selector matches. Reads only indexes,
+   * unless a metric has several senders for one target.
    *
-   * @param withResources whether resources matter, and not only the scopes of one
+   * @param withResources whether to distinguish resources, and not only the scopes of one resource
    */
   static DistinguishingLabels find(
       SeriesScan scan,
@@ -131,12 +131,12 @@ final class DistinguishingLabels {
     return names.isEmpty();
   }
 
-  /** Whether some series of a metric have any. */
+  /** Whether any series of a metric has distinguishing labels. */
   boolean areOf(MetricMatch metric) {
     return names.keySet().stream().anyMatch(owner -> owner.metric.equals(metric.names()));
   }
 
-  /** The labels that a series shows, these included; without a metric's name. */
+  /** Returns a series' labels, including the distinguishing ones but not the metric name. */
   Labels shown(MetricMatch metric, SeriesNaming naming) {
     Labels shown = naming.shown();
     if (!names.isEmpty()) {

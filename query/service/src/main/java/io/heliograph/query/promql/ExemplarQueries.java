@@ -35,15 +35,15 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Finds exemplars of the series that an expression selects, and attaches them to the same series as
- * Prometheus does: a histogram's go to the bucket that they fall into. Thread-safe.
+ * Finds the exemplars of the series that an expression selects. As in Prometheus, a histogram's
+ * exemplar is attached to the bucket series that contains its value. Thread-safe.
  */
 public final class ExemplarQueries {
 
   private static final int DEFAULT_EXEMPLARS = 1_000;
   private static final int MOST_EXEMPLARS = 10_000;
 
-  /** The parts of metrics that exemplars belong to: neither a count nor a sum. */
+  /** The suffixes of series that have exemplars. Count and sum series have none. */
   private static final Set<String> SUFFIXES = Set.of("", "_bucket");
 
   private final MetricStore store;
@@ -89,7 +89,7 @@ public final class ExemplarQueries {
     return response.build();
   }
 
-  /** A selector with the labels that queries show. */
+  /** A selector with the distinguishing labels of its series. */
   private record Selected(StoreSelector selector, DistinguishingLabels distinguishing) {}
 
   private List<Selected> selected(Call call, TimeRange range, List<StoreSelector> selectors) {
@@ -150,9 +150,9 @@ public final class ExemplarQueries {
   }
 
   /**
-   * The labels of the series that an exemplar belongs to, if a selector selects them.
+   * The labels of the series that an exemplar belongs to, if the selector matches them.
    *
-   * @param bound of the bucket that it falls into
+   * @param bound the upper bound of the exemplar's bucket
    */
   private static Stream<Labels> series(
       Metric sent, SeriesNaming naming, double bound, Selected selected) {
@@ -180,7 +180,7 @@ public final class ExemplarQueries {
     return labeled.build();
   }
 
-  /** An ID of zeros is none. */
+  /** An all-zero ID is omitted. */
   private static void putId(LabeledExemplar.Builder labeled, String label, ByteString id) {
     String digits = HexFormat.of().formatHex(id.toByteArray());
     if (digits.chars().anyMatch(digit -> digit != '0')) {

@@ -9,19 +9,17 @@ import io.heliograph.query.call.GatewayApi;
 import io.heliograph.syntax.RegexBudget;
 import java.util.List;
 
-/**
- * Reads the PromQL in requests. An invalid expression is an INVALID_ARGUMENT that has the place.
- */
+/** Parses PromQL in requests. An invalid expression causes INVALID_ARGUMENT with the position. */
 @GatewayApi
 public final class Expressions {
 
-  /** As long as queries of the other languages can be, in UTF-16 code units. */
+  /** The same limit as for the other query languages, in UTF-16 code units. */
   private static final int LENGTH_MAX = 1 << 17;
 
   private Expressions() {}
 
   /**
-   * @param field of the request that has the text
+   * @param field the request field that holds the expression
    */
   public static Expr parse(String field, String text) {
     checkLength(field, text);
@@ -35,14 +33,14 @@ public final class Expressions {
     }
   }
 
-  /** The selectors in an expression, in the order they are written in. */
+  /** The selectors of an expression, in source order. */
   public static List<VectorSelector> selectors(Expr expression) {
     return expression instanceof VectorSelector selector
         ? List.of(selector)
         : expression.parts().stream().flatMap(part -> selectors(part).stream()).toList();
   }
 
-  /** The conditions of each selector; one without any where there is no selector. */
+  /** Parses the matchers of each selector. No selectors give one empty list of matchers. */
   static List<List<LabelMatcher>> conditions(List<String> selectors) {
     RegexBudget regexes = new RegexBudget();
     return selectors.isEmpty()

@@ -27,9 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/**
- * Reads groups of series as the series that Prometheus has in their place. Confined to one thread.
- */
+/** Reads groups of OTLP series as Prometheus series. Confined to one thread. */
 final class GroupReader implements AutoCloseable {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -40,8 +38,8 @@ final class GroupReader implements AutoCloseable {
   private final NumberBuffer numbers = new NumberBuffer(Staleness.MARKER);
 
   /**
-   * @param onParts conditions on labels that only parts of a series may have
-   * @param summaries that will do in place of numbers
+   * @param onParts matchers on the le and quantile labels
+   * @param summaries the summaries that the query accepts instead of float samples
    */
   GroupReader(SeriesScan.Reader reader, SeriesMatcher onParts, Optional<Summaries> summaries) {
     this.reader = reader;
@@ -55,9 +53,9 @@ final class GroupReader implements AutoCloseable {
   }
 
   /**
-   * Reads the series of groups, those of each ordered by their labels.
+   * Reads the series of the groups, ordered by labels within each group.
    *
-   * @param sink may use the samples of a series only while it is called
+   * @param sink may use a series' samples only during the call
    */
   void read(List<SeriesGroup> groups, Consumer<StoredSeries> sink) {
     for (SeriesGroup group : groups) {
@@ -94,7 +92,7 @@ final class GroupReader implements AutoCloseable {
     return samples.series(labels);
   }
 
-  /** Whether they are of counters that only their samples tell apart. */
+  /** Whether the summaries mix several counters, which only raw samples can separate. */
   private static boolean areMixed(List<SampleSummary> summaries) {
     for (int i = 1; i < summaries.size(); i++) {
       SampleSummary before = summaries.get(i - 1);
@@ -108,11 +106,11 @@ final class GroupReader implements AutoCloseable {
     return false;
   }
 
-  /** The summaries of a series of numbers; none if it must be read. */
+  /** The summaries of a float series; empty if its samples must be read. */
   private List<SampleSummary> summaries(Member member, SummaryNeed need) {
     List<SampleSummary> found = new ArrayList<>();
     for (PointSummary summary : reader.summaries(member.series(), need)) {
-      // Numbers whose sum is too large for a double have a mean all the same.
+      // The sum overflowed, but the raw samples may still have a finite mean.
       if (!Double.isFinite(summary.sum())) {
         return List.of();
       }
@@ -134,7 +132,7 @@ final class GroupReader implements AutoCloseable {
 
   private List<StoredSeries> parts(SeriesGroup group) {
     Map<Labels, SampleCollector> found = new TreeMap<>();
-    // Series of one part that differ by labels that only the query asks for.
+    // Series of one part that differ only in labels that the query requests.
     Map<Labels, Map<Labels, SampleCollector>> successors = new HashMap<>();
     boolean areSuccessors =
         group.members().stream().anyMatch(member -> !member.labels().equals(group.labels()));
@@ -168,7 +166,7 @@ final class GroupReader implements AutoCloseable {
     return series;
   }
 
-  /** Ends each series where another one takes its place. */
+  /** Ends each series with a staleness marker where another one replaces it. */
   private static void endReplaced(List<SampleCollector> series) {
     List<long[]> times = series.stream().map(SampleCollector::times).toList();
     Succession succession = Succession.of(times);

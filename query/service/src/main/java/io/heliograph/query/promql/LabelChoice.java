@@ -16,14 +16,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Chooses the labels that tell apart what several senders of one metric and target send side by
- * side: few, and none for senders that follow each other. Confined to one thread.
+ * Chooses a small set of labels that distinguishes concurrent senders of one metric and target.
+ * Senders that replace each other get none. Confined to one thread.
  */
 final class LabelChoice {
 
-  /**
-   * The labels that people know a scope or process by come first, so that choices seldom change.
-   */
+  /** Familiar scope and process labels are preferred, so that the choice rarely changes. */
   private static final List<String> KNOWN =
       List.of(
           "otel_scope_name",
@@ -38,7 +36,7 @@ final class LabelChoice {
   private final boolean areOneProcess;
   private final List<String> chosen = new ArrayList<>();
 
-  /** Resources and scopes of which it is known whether they need another label. */
+  /** The sets of resources and scopes that have already been checked. */
   private final Set<Set<Object>> settled = new HashSet<>();
 
   /**
@@ -51,9 +49,9 @@ final class LabelChoice {
   }
 
   /**
-   * The names of the labels.
+   * Returns the chosen label names.
    *
-   * @param groups of series that show the same labels otherwise
+   * @param groups of series whose labels are otherwise equal
    */
   List<String> of(List<List<Member>> groups) {
     groups.forEach(members -> byChosen(members).forEach(this::tellApart));
@@ -79,7 +77,7 @@ final class LabelChoice {
     }
   }
 
-  /** Neighbours share the objects of their resources and scopes. */
+  /** Compares by identity, because series share their resource and scope objects. */
   private static Set<Object> senders(List<Member> members) {
     Set<Object> senders = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Member member : members) {
@@ -101,7 +99,7 @@ final class LabelChoice {
         .isSideBySide(areOneProcess);
   }
 
-  /** The first known label by which some differ, or else that with the most values; or none. */
+  /** The first preferred label that differs, else the one with the most values, else empty. */
   private static String next(List<Member> members) {
     for (String name : KNOWN) {
       if (values(members, name) > 1) {

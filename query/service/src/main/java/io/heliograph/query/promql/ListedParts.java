@@ -14,15 +14,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Converts OTLP series to their Prometheus series, as far as a selector asks for them. Confined to
- * one thread.
+ * Converts OTLP series to the Prometheus series that a selector matches. Confined to one thread.
  */
 final class ListedParts {
 
-  /** Stands for the boundaries that there are, where their values don't matter. */
+  /** A placeholder for bucket bounds or quantiles whose values do not matter. */
   private static final Set<Double> ANY = Set.of(Double.POSITIVE_INFINITY);
 
-  /** Series after which what is known of their parts is forgotten, which bounds its memory. */
+  /** The name cache is reset after this many series, to bound its memory. */
   private static final int NAMED_TOGETHER = 10_000;
 
   private static final int ORIGIN_BYTES = 100;
@@ -33,14 +32,14 @@ final class ListedParts {
   /**
    * The inputs to the labels of a metric's series, besides their attributes.
    *
-   * @param boundaryLabel by which the parts of a series differ
-   * @param isNamed whether Prometheus gave the attributes their names
+   * @param boundaryLabel the label in which the parts of a series differ
+   * @param isNamed whether the attribute names came from Prometheus
    * @param names of the metric, if some of its series have distinguishing labels
    */
   private record Kind(String boundaryLabel, boolean isNamed, Map<String, String> names) {}
 
-  /** Where the labels of a series are from, the metric's name aside. */
-  @SuppressWarnings("ArrayRecordComponent") // equal parts are the same arrays, in one place
+  /** The sources of a series' labels, other than the metric name. */
+  @SuppressWarnings("ArrayRecordComponent") // equal parts share one array instance
   private record Origin(byte[] resource, byte[] scope, byte[] attributes, Kind kind) {}
 
   private final StoreSelector selector;
@@ -65,18 +64,18 @@ final class ListedParts {
     this.sink = sink;
   }
 
-  /** Shows the parts of a series. */
+  /** Emits the Prometheus series of an OTLP series. */
   void show(SelectedSeries series, NewestBoundaries boundaries) {
     MetricMatch metric = metric(series.parts());
     show(series.parts(), metric, boundaries.of(series.id(), metric.metric()));
   }
 
-  /** Shows them with some bound or quantile in place of all. */
+  /** Emits them with one placeholder instead of the real bounds or quantiles. */
   void show(SeriesParts series) {
     show(series, metric(series), ANY);
   }
 
-  /** The same, unless a series was shown whose labels differ by the metric's name alone. */
+  /** Emits them unless an earlier series differed only in the metric name. */
   void showUnlessKnown(SeriesParts series) {
     MetricMatch metric = metric(series);
     Kind kind = kinds.computeIfAbsent(series.metric(), part -> kind(metric));

@@ -39,7 +39,7 @@ final class MemberMatcher {
     return metrics.computeIfAbsent(series.metric(), _ -> selector.match(series.metricMessage()));
   }
 
-  /** Whether the labels of a series match, its metric's name aside. */
+  /** Whether a series' labels match, ignoring the metric name. */
   boolean matchesLabels(SeriesParts series) {
     return matches(metric(series), names.of(series));
   }

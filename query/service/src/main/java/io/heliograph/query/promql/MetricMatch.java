@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The parts of a metric that a selector asks for.
+ * The parts of a metric that a selector matches.
  *
- * @param names under which the parts are asked for, by suffix; parts that are not are missing
+ * @param names the matched name of each part, by suffix; unmatched parts are absent
  */
 record MetricMatch(Metric metric, Map<String, String> names) {
 
@@ -25,8 +25,8 @@ record MetricMatch(Metric metric, Map<String, String> names) {
   }
 
   /**
-   * A part is asked for by its name in Prometheus or by the metric's own with the suffix. A metric
-   * that came from Prometheus is one series there, under its own name.
+   * A part matches by its Prometheus name, or by the OTLP name plus the suffix. A metric that came
+   * from Prometheus has a single part, with its original name.
    */
   static MetricMatch of(Metric metric, SeriesMatcher names) {
     boolean isNamed = PrometheusOrigin.of(metric).isNamed();
@@ -61,7 +61,7 @@ record MetricMatch(Metric metric, Map<String, String> names) {
     return metric.type() == MetricType.GAUGE || metric.type() == MetricType.SUM;
   }
 
-  /** The name under which a part is asked for that is. */
+  /** The name under which a part matched. */
   String name(String suffix) {
     return names.getOrDefault(suffix, "");
   }
@@ -80,7 +80,7 @@ record MetricMatch(Metric metric, Map<String, String> names) {
   /**
    * The labels that the parts with a suffix add to the OTLP series' labels.
    *
-   * @param boundaries bounds of buckets or quantiles, which only some parts differ by
+   * @param boundaries bucket bounds or quantiles; ignored for parts that have neither
    */
   List<Labels> labels(String suffix, Collection<Double> boundaries) {
     Labels named = Labels.EMPTY.with(Labels.METRIC_NAME, name(suffix));

@@ -55,11 +55,11 @@ public final class MetricNames {
   private MetricNames() {}
 
   /**
-   * The name in Prometheus, without the suffixes of a histogram's parts.
+   * Returns the Prometheus name, without histogram suffixes.
    *
    * @param unit as sent, such as By or m/s
-   * @param isCounter whether it is a monotonic sum
-   * @param isGauge whether it is a gauge, not a sum that can fall
+   * @param isCounter whether the metric is a monotonic sum
+   * @param isGauge whether the metric is a gauge; false for a non-monotonic sum
    */
   public static String of(String name, String unit, boolean isCounter, boolean isGauge) {
     List<String> words = new ArrayList<>(words(name));
@@ -81,7 +81,7 @@ public final class MetricNames {
     return joined.isEmpty() || !isDigit(joined.charAt(0)) ? joined : "_" + joined;
   }
 
-  /** The same of a metric as the API tells it. */
+  /** Returns the Prometheus name of a metric from the API. */
   public static String of(Metric metric) {
     return PrometheusOrigin.of(metric.getMetadataList()).isNamed()
         ? metric.getName()
@@ -92,7 +92,7 @@ public final class MetricNames {
             metric.getType().equals("gauge"));
   }
 
-  /** A unit in words, such as meters_per_second; empty if it only counts or describes. */
+  /** A unit in words, such as meters_per_second; empty if dimensionless or only an annotation. */
   public static String unit(String code) {
     String[] units = code.split("/", 2);
     List<String> words = new ArrayList<>(words(unit(units[0], UNITS)));

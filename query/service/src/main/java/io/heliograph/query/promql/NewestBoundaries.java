@@ -27,21 +27,21 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The upper bounds of histograms' buckets, and the quantiles of summaries.
+ * The bucket bounds of histograms and the quantiles of summaries.
  *
- * <p>No index has them, so they are read from the points of the last minutes in which a metric had
- * any. A series that had none then is taken to have the same as the other series of its metric.
- * That keeps lists of series from reading everything. Confined to one thread.
+ * <p>They are not indexed. So that listing series need not read all points, they are read from the
+ * last minutes in which a metric has data. A series without points in that time is assumed to have
+ * the same boundaries as the other series of its metric. Confined to one thread.
  */
 final class NewestBoundaries {
 
   private static final long FIRST_STRETCH_NANOS = Duration.ofMinutes(5).toNanos();
   private static final int NO_RECORDED_VALUE = 1;
 
-  /** The bound of a histogram's last bucket, which isn't sent. */
+  /** The bound of a histogram's last bucket, which OTLP leaves implicit. */
   private static final long[] INFINITY = {Double.doubleToRawLongBits(Double.POSITIVE_INFINITY)};
 
-  /** The memory of a series here: its bounds are mostly shared. */
+  /** Memory per series. Bounds are mostly shared. */
   private static final int SERIES_BYTES = 100;
 
   private final MetricStore store;
@@ -126,7 +126,10 @@ final class NewestBoundaries {
     return Collections.unmodifiableNavigableSet(boundaries);
   }
 
-  /** In ascending order; a histogram's end with infinity. Empty if there was no point. */
+  /**
+   * Returns the boundaries in ascending order, ending with infinity for a histogram. Empty if there
+   * was no point.
+   */
   NavigableSet<Double> of(SeriesId series, Metric metric) {
     NavigableSet<Double> own = ofSeries.get(series);
     return own == null ? ofMetrics.getOrDefault(metric, Collections.emptyNavigableSet()) : own;

@@ -11,9 +11,9 @@ import java.util.List;
 /**
  * The Prometheus series that a metric came from, according to its metadata. Immutable.
  *
- * @param series what its points were there, see {@link PrometheusMetadata#SERIES}; empty if it came
- *     from elsewhere
- * @param type that it had there, such as counter; empty if nothing is said of it
+ * @param series the kind of series in Prometheus, see {@link PrometheusMetadata#SERIES}; empty if
+ *     the metric has another source
+ * @param type the Prometheus type, such as counter; empty if unknown
  */
 @GatewayApi
 public record PrometheusOrigin(String series, String type) {
@@ -35,14 +35,14 @@ public record PrometheusOrigin(String series, String type) {
     return of(StoredOtlp.parse(KeyValueList.parser(), metric.metadata().array()).getValuesList());
   }
 
-  /** Whether Prometheus gave the metric its name and the points their attributes. */
+  /** Whether the metric name and attribute names came from Prometheus. */
   public boolean isNamed() {
     return !series.isEmpty();
   }
 
   /**
-   * The name that Prometheus describes a metric under: classic histograms and summaries have more
-   * series than one, each with a suffix.
+   * Returns the metric family name: the name without the suffix of a classic histogram's or
+   * summary's series.
    */
   public String family(String name) {
     List<String> suffixes =
@@ -59,7 +59,7 @@ public record PrometheusOrigin(String series, String type) {
         .orElse(name);
   }
 
-  /** Whether the points are samples, and not only carry exemplars. */
+  /** Whether the points are samples, rather than only carriers of exemplars. */
   public boolean hasSamples() {
     return !series.equals(PrometheusMetadata.EXEMPLARS);
   }

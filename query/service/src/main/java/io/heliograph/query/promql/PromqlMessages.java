@@ -18,7 +18,7 @@ import io.heliograph.query.call.Answers;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.List;
 
-/** Answers of the PromQL engine as messages of the API. */
+/** Converts results of the PromQL engine to API messages. */
 public final class PromqlMessages {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -26,7 +26,7 @@ public final class PromqlMessages {
   private PromqlMessages() {}
 
   /**
-   * @param budget of the message, which may have more values than there is room for
+   * @param budget charged for the message, which may exceed the memory limit
    */
   public static QueryResponse.Builder response(Answer answer, Steps steps, SearchBudget budget) {
     budget.reserve(Answers.VALUE_BYTES * valueCount(answer.value(), steps));
@@ -55,7 +55,7 @@ public final class PromqlMessages {
     };
   }
 
-  /** At most. */
+  /** An upper bound on the number of values. */
   private static long valueCount(Answer.Value value, Steps steps) {
     return switch (value) {
       case Answer.Value.Text text -> 1;
@@ -69,7 +69,7 @@ public final class PromqlMessages {
   }
 
   /**
-   * @param nanos that the evaluation took
+   * @param nanos the duration of the evaluation
    */
   public static EvaluationStatistics statistics(Answer answer, Steps steps, long nanos) {
     QueryStatistics statistics = answer.statistics();

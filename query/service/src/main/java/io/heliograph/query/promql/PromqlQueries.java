@@ -16,7 +16,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.InstantSource;
 
-/** Answers PromQL queries from the metric store. Thread-safe. */
+/** Evaluates PromQL queries on the metric store. Thread-safe. */
 public final class PromqlQueries {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -26,7 +26,7 @@ public final class PromqlQueries {
   private final InstantSource clock;
 
   /**
-   * @param clock tells what now is
+   * @param clock provides the default evaluation time
    */
   public PromqlQueries(MetricStore store, InstantSource clock) {
     this.store = store;
@@ -38,9 +38,7 @@ public final class PromqlQueries {
     return evaluate(call, query, query.steps(), RangeDecisions.ofReadRange());
   }
 
-  /**
-   * Checks and parses a request. The query has no series until it is given to {@link #evaluate}.
-   */
+  /** Validates and parses a request. The series source is added by {@link #evaluate}. */
   public Query prepare(Call call, QueryRequest request) {
     Steps steps = steps(request);
     SeriesSource none = (matchers, from, to, sink) -> {};
@@ -68,7 +66,7 @@ public final class PromqlQueries {
         .build();
   }
 
-  /** An evaluation has the budget of its whole call. */
+  /** An evaluation shares the budget of its call. */
   public static EvaluationBudget budget(Call call) {
     return new CallBudget(call.budget());
   }

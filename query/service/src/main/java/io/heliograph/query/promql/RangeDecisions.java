@@ -29,14 +29,14 @@ public final class RangeDecisions {
     return Optional.ofNullable(labels.get(matchers));
   }
 
-  /** To be called with each series that is read. */
+  /** Must be called with each series that is read. */
   void observe(StoredSeries series) {
     if (!series.counters().isEmpty()) {
       hasMixedCounters = true;
     }
   }
 
-  /** Whether a series was split into counters, which takes all samples of the range. */
+  /** Whether a series was split into several counters, which needs all samples of the range. */
   public boolean hasMixedCounters() {
     return hasMixedCounters;
   }

@@ -73,9 +73,10 @@ public final class RangeNaming {
   }
 
   /**
-   * The naming of the same query over another range; empty unless it has the same labels.
+   * Returns the naming of the same query over another range; empty if its labels differ.
    *
-   * @param changedTimes in Unix nanoseconds, since this naming was made
+   * @param changedTimes the times whose data changed since this naming was made, in Unix
+   *     nanoseconds
    */
   public Optional<RangeNaming> moveTo(
       MetricStore store, Call call, List<Selection> moved, RangeSet<Long> changedTimes) {
@@ -132,7 +133,7 @@ public final class RangeNaming {
     }
   }
 
-  /** Empty if the query asks for a label by which senders that follow each other differ. */
+  /** Empty if the query requests a label that differs between successive senders. */
   private static Optional<DistinguishingLabels> labels(
       SeriesScan scan, StoreSelector selector, SampleRange range, Call call) {
     List<Member> members =
@@ -163,7 +164,7 @@ public final class RangeNaming {
     return new RangeDecisions(labels);
   }
 
-  /** The heap that it retains, roughly. */
+  /** The approximate retained heap size. */
   public long sizeBytes() {
     // A target with labels of its own takes several times the memory of its hashes.
     return selections.stream()

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /**
  * The labels that an OTLP resource gives to its series. Immutable.
  *
- * @param attributes all of them
+ * @param attributes all resource attributes
  * @param target the labels job and instance
  */
 record ResourceNaming(AttributeNaming attributes, Labels target) {
@@ -29,7 +29,7 @@ record ResourceNaming(AttributeNaming attributes, Labels target) {
     return new ResourceNaming(attributes, target(attributes.values()));
   }
 
-  /** Labels of target_info; none if the resource has no other attributes, or is no target. */
+  /** The labels of target_info; empty without a job or instance, or without other attributes. */
   Labels info() {
     Map<String, String> describing = new TreeMap<>(attributes.values());
     describing.keySet().removeAll(IDENTIFYING);

@@ -26,13 +26,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Reads the samples of series without evaluating anything. Thread-safe. */
+/** Reads raw samples, without PromQL evaluation. Thread-safe. */
 public final class SampleReads {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final int MOST_SELECTORS = 1_000;
 
-  /** Memory of a series in an answer besides its samples, roughly. */
+  /** Approximate memory per series in a response, excluding its samples. */
   private static final int SERIES_BYTES = 1_000;
 
   private final MetricStore store;
@@ -102,7 +102,7 @@ public final class SampleReads {
       if (histograms.time(i) >= fromMillis) {
         FloatHistogram histogram = histograms.value(i);
         NativeBuckets buckets = buckets(histogram);
-        // Once as a message, and once more in the form that it is sent in.
+        // Once for the message, and once for its serialized form.
         budget.reserve(
             2 * (histogram.sizeBytes() + (long) Double.BYTES * buckets.getCustomBoundsCount()));
         message.addHistograms(

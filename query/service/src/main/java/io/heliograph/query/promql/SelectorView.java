@@ -38,7 +38,7 @@ final class SelectorView implements SeriesView<SelectorView.Named> {
   /** The cached value. Thread-safe. */
   static final class Named {
 
-    /** The own names of the metrics that match by name. */
+    /** The OTLP names of the metrics that match by name. */
     private final Set<String> metrics;
 
     private final List<Member> members;
@@ -65,9 +65,9 @@ final class SelectorView implements SeriesView<SelectorView.Named> {
   }
 
   /**
-   * The groups that the query reads. Its metrics count as read even if no series matches.
+   * Returns the groups that the query reads. Its metrics count as read even if no series matches.
    *
-   * @param given the labels of a longer range that this one is a part of
+   * @param given the labels chosen for a longer range that contains this one
    */
   SeriesGroups groups(Optional<DistinguishingLabels> given) {
     InRange<Named> view = scan.view(this);

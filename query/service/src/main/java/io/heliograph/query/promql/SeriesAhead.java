@@ -17,18 +17,18 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Evaluates the next parts of a query on other threads while the calling one takes what came of
- * those before, in their order. Confined to the calling thread.
+ * Evaluates the parts of a query ahead on other threads, while the calling thread consumes the
+ * results in order. Confined to the calling thread.
  *
  * @param <P> a part
- * @param <R> what it is evaluated to
+ * @param <R> the result of a part
  */
 public final class SeriesAhead<P, R> {
 
-  /** So many parts per thread may be begun before the oldest is taken, so that no thread idles. */
+  /** How many parts per thread may be in flight, so that no thread idles. */
   private static final int PARTS_PER_THREAD = 3;
 
-  /** A worker gives its thread back after so many parts, so that other queries get their turn. */
+  /** A worker releases its thread after this many parts, for fairness to other queries. */
   private static final int PARTS_PER_WORKER = 32;
 
   private final Function<P, R> evaluation;
@@ -36,7 +36,7 @@ public final class SeriesAhead<P, R> {
   private final Executor threads;
   private final Deque<FutureTask<R>> begun = new ArrayDeque<>();
 
-  /** The begun parts that no thread has taken yet, oldest first. */
+  /** The submitted parts that no thread has claimed yet, oldest first. */
   private final Queue<FutureTask<R>> unclaimed = new ConcurrentLinkedQueue<>();
 
   private final AtomicInteger workers = new AtomicInteger();
@@ -47,9 +47,9 @@ public final class SeriesAhead<P, R> {
   private volatile boolean isOver;
 
   /**
-   * @param evaluation called by several threads at once
-   * @param threadCount most threads at once, the calling one included
-   * @param threads the others
+   * @param evaluation called concurrently
+   * @param threadCount the maximum parallelism, including the calling thread
+   * @param threads the other threads
    */
   public SeriesAhead(Function<P, R> evaluation, int threadCount, Executor threads) {
     this.evaluation = evaluation;
@@ -57,7 +57,7 @@ public final class SeriesAhead<P, R> {
     this.threads = threads;
   }
 
-  /** Evaluates all parts. When it returns or throws, no other thread is at it any more. */
+  /** Evaluates all parts. No evaluation is still running when this method returns or throws. */
   public void forEach(Iterable<P> parts, Consumer<R> sink) {
     Iterator<P> next = parts.iterator();
     try {
@@ -116,7 +116,7 @@ public final class SeriesAhead<P, R> {
     return task != null;
   }
 
-  /** Evaluates the part here unless another thread has begun with it. */
+  /** Evaluates the part on this thread unless another thread has started it. */
   private static <R> R result(FutureTask<R> task) {
     task.run();
     try {
@@ -133,7 +133,7 @@ public final class SeriesAhead<P, R> {
     try {
       Uninterruptibles.getUninterruptibly(task);
     } catch (ExecutionException e) {
-      // Nobody wants its result any more.
+      // The result is no longer needed.
     }
   }
 }

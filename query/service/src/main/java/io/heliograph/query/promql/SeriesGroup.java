@@ -5,10 +5,10 @@ import io.heliograph.promql.series.Labels;
 import java.util.List;
 
 /**
- * OTLP series that have the same labels in Prometheus, names of metrics aside; mostly one.
+ * OTLP series with the same Prometheus labels, ignoring the metric name. Usually one series.
  *
- * @param labels without a metric's name and without labels that only the query asks for
- * @param numberLabels all labels, if the group is a single series of numbers; else empty
+ * @param labels without the metric name and without labels that only the query requests
+ * @param numberLabels all labels if the group is a single gauge or sum series; otherwise empty
  */
 record SeriesGroup(Labels labels, List<Member> members, Labels numberLabels) {
 
@@ -16,7 +16,7 @@ record SeriesGroup(Labels labels, List<Member> members, Labels numberLabels) {
     members = List.copyOf(members);
   }
 
-  /** A group of one series of numbers. */
+  /** A group of one gauge or sum series. */
   static SeriesGroup ofNumbers(Labels labels, Member member) {
     Labels all = member.labels().with(Labels.METRIC_NAME, member.metric().name(""));
     return new SeriesGroup(labels, List.of(member), all);
@@ -27,9 +27,9 @@ record SeriesGroup(Labels labels, List<Member> members, Labels numberLabels) {
   }
 
   /**
-   * One of them.
+   * One series of a group.
    *
-   * @param labels of the group, and the labels that the query asks for
+   * @param labels the group's labels, plus those that the query requests
    */
   record Member(SelectedSeries series, MetricMatch metric, SeriesNaming naming, Labels labels) {
 

@@ -15,28 +15,27 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The series that a selector selects, grouped by the labels that they have in Prometheus.
- * Immutable.
+ * The series that a selector matches, grouped by their Prometheus labels. Immutable.
  *
- * @param areNumbers whether each group is a single series of numbers
- * @param dependOnSamples whether sample times decided about {@link DistinguishingLabels}, so that
- *     the same series may form other groups in another query
+ * @param areNumbers whether each group is a single gauge or sum series
+ * @param dependOnSamples whether {@link DistinguishingLabels} depended on sample times, so that the
+ *     same series may form other groups in another query
  */
 record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnSamples) {
 
-  /** Labels that no asking changes: every series shows them, or the parts of a histogram do. */
+  /** Labels that series have whether or not a query requests them. */
   private static final Set<String> ALWAYS_SHOWN =
       Set.of(Labels.METRIC_NAME, "job", "instance", "le", "quantile");
 
-  /** The labels that a query asks for and that series may not show by themselves, sorted. */
+  /** The labels that a query requests and that series may not have by default, sorted. */
   static List<String> asked(SampleRange range) {
     return range.labels().stream().filter(name -> !ALWAYS_SHOWN.contains(name)).sorted().toList();
   }
 
   /**
-   * The groups that a query reads.
+   * Returns the groups that a query reads.
    *
-   * @param given the labels of a longer range that this one is a part of
+   * @param given the labels chosen for a longer range that contains this one
    */
   static SeriesGroups of(
       SeriesScan scan,
@@ -62,7 +61,7 @@ record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnS
         !rivals.isEmpty() || !distinguishing.isEmpty());
   }
 
-  /** Series by the labels that they show by themselves. */
+  /** Groups series by their default labels. */
   static Map<Labels, List<Member>> byLabels(List<Member> members) {
     Map<Labels, List<Member>> groups = LinkedHashMap.newLinkedHashMap(members.size());
     for (Member member : members) {
@@ -71,7 +70,7 @@ record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnS
     return groups;
   }
 
-  /** Series of numbers with different names never become one, so each is a group of its own. */
+  /** Gauges and sums with different names are never merged, so each gets its own group. */
   private static void add(Labels labels, List<Member> members, List<SeriesGroup> groups) {
     if (members.size() == 1 && members.getFirst().metric().isOfNumbers()) {
       groups.add(SeriesGroup.ofNumbers(labels, members.getFirst()));

@@ -19,9 +19,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Lists the series that Prometheus makes of a tenant's metrics in a range of time. Indexes tell
- * them, all but the bounds of histograms and the quantiles of summaries: see {@link
- * NewestBoundaries}. Confined to one thread.
+ * Lists the Prometheus series of a tenant's metrics in a time range. It reads only indexes, except
+ * for histogram bounds and summary quantiles: see {@link NewestBoundaries}. Confined to one thread.
  */
 final class SeriesLister {
 
@@ -41,11 +40,12 @@ final class SeriesLister {
   }
 
   /**
-   * One of the series that Prometheus makes of an OTLP series.
+   * One of the Prometheus series derived from an OTLP series.
    *
-   * @param part the metric's name and the label that only this one of them has
+   * @param part the metric name, and the le or quantile label if any
    * @param shown the other labels
-   * @param known values of all others that selectors can ask for, empty for those it has not
+   * @param known looks up any further label that selectors can match; returns an empty string if it
+   *     is absent
    */
   record Listed(Labels part, Labels shown, UnaryOperator<String> known) {
 
@@ -59,17 +59,17 @@ final class SeriesLister {
     }
   }
 
-  /** Why lists lack something; empty while they are whole. */
+  /** Why the lists are incomplete; empty if they are complete. */
   Set<String> warnings() {
     return warnings;
   }
 
   /**
-   * Shows each series that meets all conditions; some may come more than once.
+   * Visits each series that satisfies all matchers, possibly more than once.
    *
-   * @param exact the labels among __name__, le and quantile whose values matter: series that differ
-   *     by the others alone need not all be shown
-   * @param isWhole whether all labels of a series matter, and not only single ones
+   * @param exact the labels among __name__, le and quantile whose values matter; series that differ
+   *     only in the others may be skipped
+   * @param isWhole whether the complete label set matters, rather than single labels
    */
   void forEach(
       List<LabelMatcher> conditions, Set<String> exact, boolean isWhole, Consumer<Listed> sink) {
@@ -97,7 +97,7 @@ final class SeriesLister {
     });
   }
 
-  /** None if there is no budget for them: the list then has a warning anyway. */
+  /** Returns none if the budget is exhausted, and adds a warning. */
   private DistinguishingLabels distinguishing(
       SeriesScan scan, StoreSelector selector, Set<String> exact) {
     // Where only names of labels matter, target_info supplies the resources' labels.
@@ -110,7 +110,7 @@ final class SeriesLister {
     }
   }
 
-  /** A range of time as queries have it. */
+  /** Converts a time range to the millisecond range that PromQL uses. */
   static SampleRange samples(TimeRange range) {
     return SampleRange.of(
         Math.ceilDiv(range.startUnixNanos(), NANOS_PER_MILLI),
@@ -153,8 +153,7 @@ final class SeriesLister {
   }
 
   /**
-   * Shows the names of metrics that meet conditions on the name alone, for which no series need be
-   * looked at.
+   * Visits the metric names that satisfy matchers on the name alone, without reading any series.
    */
   void forEachName(List<LabelMatcher> conditions, Consumer<String> sink) {
     StoreSelector selector = new StoreSelector(conditions);

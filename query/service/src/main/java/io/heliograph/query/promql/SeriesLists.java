@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Answers which series there are, and which labels they have. Thread-safe. */
+/** Lists series, label names and label values. Thread-safe. */
 public final class SeriesLists {
 
   private static final int DEFAULT_LIMIT = 10_000;
@@ -105,16 +105,16 @@ public final class SeriesLists {
     return conditions.stream().allMatch(condition -> condition.name().equals(Labels.METRIC_NAME));
   }
 
-  /** The first of many entries in their order, each once. */
+  /** Keeps the smallest distinct entries, up to a limit. */
   private static final class First<T extends Comparable<T>> {
 
     private final int limit;
 
-    /** One more than wanted tells that there are others. */
+    /** Holds one entry more than the limit, to detect truncation. */
     private final TreeSet<T> first = new TreeSet<>();
 
     /**
-     * @param wanted as requests have it
+     * @param wanted the limit from the request; 0 for the default
      */
     First(int wanted) {
       this.limit = ApiErrors.limit("limit", wanted, DEFAULT_LIMIT, MOST);

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Names many series, of which most share their resource and scope: each part is read once. Confined
- * to one thread.
+ * Computes the labels of many series, decoding each shared resource and scope once. Confined to one
+ * thread.
  */
 final class SeriesNames {
 

@@ -5,8 +5,8 @@ import io.heliograph.promql.series.Labels;
 import java.util.Map;
 
 /**
- * The labels of an OTLP series. Selectors can ask for more than Prometheus shows: attributes of
- * resource and scope, and all attributes by their own names. Immutable.
+ * The labels of an OTLP series. Selectors can match more labels than Prometheus shows: resource and
+ * scope attributes, and all attributes by their OTLP keys. Immutable.
  */
 final class SeriesNaming {
 
@@ -48,7 +48,7 @@ final class SeriesNaming {
     return scope.getOrDefault(label, resource.attributes().labels().getOrDefault(label, ""));
   }
 
-  /** The value of a label that a selector asks for; empty if the series has none of that name. */
+  /** The value of any label that a selector can match; empty if the series does not have it. */
   String value(String label) {
     String ofTarget = resource.target().get(label);
     if (!ofTarget.isEmpty()) {

@@ -10,8 +10,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 
 /**
- * The series that a PromQL selector means, as they were sent: a histogram is one of them, whichever
- * of its buckets are asked for. Immutable.
+ * The OTLP series that a PromQL selector matches. A histogram is one series, whichever of its
+ * buckets are selected. Immutable.
  */
 public final class SeriesSelection {
 
@@ -22,25 +22,25 @@ public final class SeriesSelection {
   }
 
   /**
-   * Reads a selector.
+   * Parses a selector.
    *
-   * @param field of the request that has the text
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if it makes no sense
+   * @param field the request field that holds the selector
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the selector is invalid
    */
   public static SeriesSelection parse(String field, String text) {
     return ApiErrors.parsed(
         field, () -> new SeriesSelection(new StoreSelector(Parser.parseSelector(text).matchers())));
   }
 
-  /** Holds for all series of a scan that are meant, and for few others. */
+  /** Matches all selected series of a scan, and possibly a few others. */
   public Filter filter(SeriesScan scan) {
     return selector.filter(scan.metrics());
   }
 
   /**
-   * The series of a scan that are meant.
+   * Returns the selected series of a scan.
    *
-   * @param filter as {@link #filter} gave it
+   * @param filter the result of {@link #filter}
    */
   public List<SelectedSeries> select(SeriesScan scan, Filter filter) {
     IdentityHashMap<byte[], MetricMatch> metrics = new IdentityHashMap<>();

@@ -10,18 +10,19 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds metrics of which a target has several senders, so that some series may show the same
- * labels. Confined to one thread.
+ * Finds metrics that have several senders for one target, so that their series may collide.
+ * Confined to one thread.
  */
 final class SharedOwners {
 
-  /** A resource and a scope by their numbers here. */
+  /** A resource and a scope, by locally assigned numbers. */
   private record Sender(int resource, int scope) {}
 
   /**
-   * A key that may have only one sender.
+   * A key that should have only one sender.
    *
-   * @param resource by its number, if only the scopes of one matter; else 0
+   * @param resource the resource's number if only scopes within a resource are compared; otherwise
+   *     0
    */
   private record Shared(Owner owner, int resource) {}
 
@@ -35,7 +36,7 @@ final class SharedOwners {
   private final Set<String> metrics = new TreeSet<>();
 
   /**
-   * @param withResources whether several resources are several senders, too
+   * @param withResources whether different resources count as different senders
    */
   SharedOwners(StoreSelector selector, boolean withResources) {
     this.selector = selector;
@@ -59,14 +60,14 @@ final class SharedOwners {
     }
   }
 
-  /** Equal parts of several blocks are different arrays. */
+  /** Numbers parts by content, because each block has its own array for an equal part. */
   private int number(byte[] part) {
     return numbers.computeIfAbsent(
         part,
         absent -> numbersByContent.computeIfAbsent(new OtlpBytes(part), one -> numbers.size()));
   }
 
-  /** The own names of these metrics. */
+  /** The OTLP names of the metrics found. */
   Set<String> metrics() {
     return metrics;
   }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** A selector of PromQL in terms of the store. Immutable. */
+/** A PromQL selector, translated for the metric store. Immutable. */
 final class StoreSelector {
 
   static final Set<String> PART_LABELS = Set.of("le", "quantile");
@@ -45,12 +45,12 @@ final class StoreSelector {
     return new SeriesMatcher(matchers.stream().filter(wanted).toList());
   }
 
-  /** Conditions on labels of which a series has one value. */
+  /** Matchers on labels that have one value per OTLP series. */
   SeriesMatcher onSeries() {
     return onSeries;
   }
 
-  /** Conditions on labels that tell the parts of a histogram or summary from each other. */
+  /** Matchers on le and quantile, which distinguish the parts of a histogram or summary. */
   SeriesMatcher onParts() {
     return onParts;
   }
@@ -71,7 +71,7 @@ final class StoreSelector {
     return names.matches(Labels.of(Labels.METRIC_NAME, TargetInfo.NAME));
   }
 
-  /** All series that may match, and few others, by what the store has indexes for. */
+  /** An index filter that matches all selected series, and possibly a few others. */
   Filter filter(List<Metric> metrics) {
     return ofNames(wanted(metrics));
   }
@@ -85,7 +85,7 @@ final class StoreSelector {
     return !names.matches(Labels.EMPTY);
   }
 
-  /** The own names of the metrics that match by name. */
+  /** The OTLP names of the metrics that match by name. */
   List<String> wanted(List<Metric> metrics) {
     return metrics.stream()
         .filter(metric -> match(metric).isWanted())
@@ -105,7 +105,7 @@ final class StoreSelector {
     return new Filter.And(parts);
   }
 
-  /** The resources that may have the value of job or instance that is asked for. */
+  /** Filters for the resources that may have the requested job or instance. */
   private static List<Filter> ofTarget(LabelMatcher matcher) {
     return switch (matcher.name()) {
       case "job" -> {

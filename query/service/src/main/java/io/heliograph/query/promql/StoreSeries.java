@@ -19,9 +19,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A tenant's metrics as the series that Prometheus makes of them. OTLP series that get the same
- * labels and follow each other are one; series that are sent at the same time get {@link
- * DistinguishingLabels}. Thread-safe.
+ * Presents a tenant's metrics as Prometheus series. Successive OTLP series with the same labels are
+ * merged; concurrent ones get {@link DistinguishingLabels}. Thread-safe.
  */
 public final class StoreSeries implements SeriesSource {
 
@@ -33,7 +32,7 @@ public final class StoreSeries implements SeriesSource {
   /** The scrape interval that the number of samples is estimated with. */
   private static final long SAMPLE_MILLIS = 15_000;
 
-  /** Neighbours share pages, so a batch has so many groups unless they have very many steps. */
+  /** The minimum batch size, unless there are very many steps. Neighbouring series share pages. */
   private static final int BATCH_GROUPS_MIN = 16;
 
   private static final int BATCH_GROUPS_MAX = 512;
@@ -45,7 +44,7 @@ public final class StoreSeries implements SeriesSource {
   private final Set<String> warnings = new ConcurrentSkipListSet<>();
 
   /**
-   * @param budget of everything that is read
+   * @param budget covers all reads
    */
   public StoreSeries(MetricStore store, String tenant, SearchBudget budget) {
     this(store, tenant, budget, RangeDecisions.ofReadRange());
@@ -120,7 +119,7 @@ public final class StoreSeries implements SeriesSource {
     }
   }
 
-  /** It does not depend on the number of cores, so neither do the last bits of sums. */
+  /** Independent of the number of cores, so that the rounding of sums is too. */
   private static int batchSize(SeriesGroups groups, SampleRange range, int steps) {
     long values = Math.max(steps, (range.to() - Math.max(0, range.from())) / SAMPLE_MILLIS);
     int least = Math.clamp(BATCH_GROUPS_MIN * BATCH_VALUES / steps, 1, BATCH_GROUPS_MIN);

@@ -26,10 +26,9 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * The metric {@code target_info}: 1 for each resource that sent metrics, with its attributes as
- * labels, whenever one of its series had a point. Where a resource takes the place of another one
- * with the same job and instance, as after a deployment, the other one's series ends. Confined to
- * one thread.
+ * The metric {@code target_info}: one series per resource, with its attributes as labels and the
+ * value 1 whenever one of its series has a point. When another resource with the same job and
+ * instance replaces it, as after a deployment, the series ends. Confined to one thread.
  */
 final class TargetInfo {
 
@@ -56,7 +55,7 @@ final class TargetInfo {
             .map(ResourceNaming::target)
             .collect(Collectors.toSet());
 
-    // Series that are exported together show the same array of times.
+    // Series that are exported together share one timestamp array.
     Map<Labels, Map<Labels, Set<long[]>>> times = new TreeMap<>();
     try (SeriesScan.Reader reader = scan.reader()) {
       for (Sender sender : senders) {
@@ -76,7 +75,7 @@ final class TargetInfo {
     times.forEach((target, ofInfos) -> show(target, ofInfos, sink));
   }
 
-  /** Shows the series of one target that are selected. */
+  /** Emits the selected series of one target. */
   private void show(Labels target, Map<Labels, Set<long[]>> infos, Consumer<StoredSeries> sink) {
     List<Labels> labels = List.copyOf(infos.keySet());
     List<long[]> times =
@@ -96,7 +95,7 @@ final class TargetInfo {
   }
 
   /**
-   * @param ends when the series ended, none of which is one of the times
+   * @param ends the times of staleness markers; disjoint from the sample times
    */
   private static StoredSeries series(Labels labels, long[] times, long[] ends) {
     long[] all = LongStream.concat(LongStream.of(times), LongStream.of(ends)).sorted().toArray();

@@ -38,7 +38,7 @@ final class TargetSenders {
     hasSharedTarget = other.hasSharedTarget;
   }
 
-  /** Adds the senders in the range of a scan. It reads indexes only. */
+  /** Adds the senders in the range of a scan. Reads only indexes. */
   void add(SeriesScan scan, StoreSelector selector) {
     Hashes hashes = new Hashes(selector);
     scan.forEachOrigin(

@@ -1,10 +1,10 @@
 /**
- * PromQL over the metric store. OTLP metrics appear as the series that Prometheus makes of them.
+ * PromQL over the metric store, which presents OTLP metrics as Prometheus series.
  *
- * <p>Starting points: {@link io.heliograph.query.promql.PromqlQueries} answers queries and {@link
- * io.heliograph.query.promql.SeriesLists} tells what there is, {@link
- * io.heliograph.query.promql.StoreSeries} is what the engine sees of the store. Names and labels
- * follow the specification "Prometheus and OpenMetrics Compatibility" of OpenTelemetry.
+ * <p>Starting points: {@link io.heliograph.query.promql.PromqlQueries} evaluates queries,
+ * {@link io.heliograph.query.promql.SeriesLists} lists series and labels, and
+ * {@link io.heliograph.query.promql.StoreSeries} is the engine's view of the store. Names and labels
+ * follow OpenTelemetry's specification "Prometheus and OpenMetrics Compatibility".
  */
 @NullMarked
 package io.heliograph.query.promql;

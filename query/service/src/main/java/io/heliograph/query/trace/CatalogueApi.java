@@ -26,7 +26,7 @@ import io.heliograph.tracestore.catalogue.OperationCount;
 import io.heliograph.tracestore.catalogue.ServiceCount;
 import java.util.Optional;
 
-/** The calls of {@code TraceService} that list what there is to ask for. Thread-safe. */
+/** The {@code TraceService} methods that list services, operations and attributes. Thread-safe. */
 final class CatalogueApi {
 
   private static final int DEFAULT_VALUES = 50;

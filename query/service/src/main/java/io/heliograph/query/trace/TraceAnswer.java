@@ -7,9 +7,9 @@ import io.heliograph.query.call.AnswerStream;
 import io.heliograph.tracestore.read.TraceParts;
 
 /**
- * Sends a trace's parts as the store encodes them: a {@link GetTraceResponse} has its spans in the
- * same field. A part waits for the next one, so that the last can take the statistics along: most
- * traces are one message then. Confined to one read.
+ * Sends a trace's parts as the store encodes them, which works because {@link GetTraceResponse} has
+ * its spans in the same field. Each part is held until the next arrives, so that the last can carry
+ * the statistics and most traces need one message. Confined to one read.
  */
 final class TraceAnswer implements TraceParts {
 

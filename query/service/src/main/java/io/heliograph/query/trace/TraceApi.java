@@ -49,7 +49,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** {@code TraceService}. Thread-safe. */
+/** Implements {@code TraceService}. Thread-safe. */
 public final class TraceApi implements BindableService {
 
   private static final int MAX_SPANS_BY_ID = 1_000;
@@ -125,7 +125,7 @@ public final class TraceApi implements BindableService {
     }
   }
 
-  /** Whether a retry would find no more: the read lacks nothing, or only gaps of the ingest log. */
+  /** Whether a retry would find no more: the read is complete, except for ingest log gaps. */
   private boolean isFinal(TraceRead read) {
     return store.gapWarnings(TimeRange.ALL).containsAll(read.outcome().warnings());
   }
@@ -139,7 +139,7 @@ public final class TraceApi implements BindableService {
                 .formatted(traceId, String.join("; ", warnings)));
   }
 
-  /** The response's spans are as the store encodes them. */
+  /** Copies the spans into the response as the store encodes them. */
   private ByteString spans(Call call, GetSpansRequest request) {
     Set<SpanId> spanIds = spanIds(request.getSpanIdsList());
     ByteString.Output spans = ByteString.newOutput();
@@ -192,7 +192,7 @@ public final class TraceApi implements BindableService {
     try {
       return store.search(call.tenant(), search, call.budget());
     } catch (IllegalArgumentException e) {
-      // Everything else in the search has been checked.
+      // Everything except the cursor has already been validated.
       throw search.cursor().isEmpty() ? e : ApiErrors.cursor();
     }
   }

@@ -15,20 +15,20 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Trace IDs as requests have them: 32 hexadecimal digits, less if they begin with zeros, or the
- * last 16 alone, which are all that services pass on that know trace IDs of 64 bits.
+ * Parses trace IDs in requests: 32 hexadecimal digits with optional leading zeros, or only the last
+ * 16, which is all that services with 64-bit trace IDs propagate.
  */
 public final class TraceIdText {
 
   private static final int DIGITS = 2 * TraceId.BYTES;
   private static final int SHORT_DIGITS = 2 * TraceId.SHORT_BYTES;
 
-  /** More traces than this don't end with the same 64 bits but on purpose. */
+  /** More traces than this do not share their last 64 bits by chance. */
   private static final int SAME_END_MAX = 20;
 
   private TraceIdText() {}
 
-  /** Reads an ID that may lack the zeros that it begins with. */
+  /** Parses an ID that may lack leading zeros. */
   public static TraceId read(String field, String text) {
     if (text.isEmpty() || text.length() > DIGITS || !text.chars().allMatch(HexFormat::isHexDigit)) {
       throw ApiErrors.invalid(field, "'" + text + "' (expected: 1 to 32 hexadecimal digits)");
@@ -37,8 +37,8 @@ public final class TraceIdText {
   }
 
   /**
-   * The trace that an ID names. If there is none with zeros before the digits, it is the newest
-   * that ends with them.
+   * Resolves an ID to a trace. If no trace has the zero-padded form of a short ID, returns the
+   * newest trace whose ID ends with it.
    */
   public static TraceId find(TraceStore store, Call call, String field, String text) {
     TraceId whole = read(field, text);

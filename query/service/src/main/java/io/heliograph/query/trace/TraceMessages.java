@@ -17,12 +17,12 @@ import io.heliograph.tracestore.search.TraceSearchResult;
 import io.heliograph.tracestore.span.SpanId;
 import java.util.List;
 
-/** The trace store's results as messages of the API. */
+/** Converts the trace store's results to API messages. */
 public final class TraceMessages {
 
   private TraceMessages() {}
 
-  /** The traces that a search found, for an answer that has other parts as well. */
+  /** Converts a search result to one part of a larger response. */
   public static Found<List<TraceSummary>> found(TraceSearchResult result) {
     return Found.of(
         result.traces().stream().map(TraceMessages::summary).toList(), result.outcome().warnings());
@@ -57,9 +57,9 @@ public final class TraceMessages {
   }
 
   /**
-   * The same of a trace that a TraceQL query found.
+   * The entry of a trace that a TraceQL query matched.
    *
-   * @param spansets what it found
+   * @param spansets the matching spansets
    */
   static TraceSummary summary(
       io.heliograph.tracestore.search.TraceSummary summary, List<Spanset> spansets) {

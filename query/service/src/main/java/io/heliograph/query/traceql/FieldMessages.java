@@ -6,7 +6,7 @@ import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.ArrayValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 
-/** TraceQL's values as messages: durations in nanoseconds, words as text, nil as nothing. */
+/** Converts TraceQL values: durations to nanoseconds, enums to strings, nil to an unset value. */
 final class FieldMessages {
 
   private FieldMessages() {}

@@ -6,22 +6,22 @@ import io.heliograph.traceql.evaluation.UnfinishedQuery;
 import io.heliograph.traceql.syntax.Parser;
 import io.heliograph.traceql.syntax.Query;
 
-/** Reads the TraceQL in requests. An invalid query is an INVALID_ARGUMENT that has the place. */
+/** Parses TraceQL in requests. An invalid query causes INVALID_ARGUMENT with the position. */
 public final class Queries {
 
   private static final String FIELD = "query";
 
   private Queries() {}
 
-  /** A query for spans. */
+  /** Parses a span query. */
   static Query.Spans spans(String text) {
     return spans(text, FIELD);
   }
 
   /**
-   * The same.
+   * Parses a span query.
    *
-   * @param path of the text in the request, for errors
+   * @param path of the query in the request, for errors
    */
   static Query.Spans spans(String text, String path) {
     return switch (parse(text, path)) {
@@ -31,7 +31,7 @@ public final class Queries {
     };
   }
 
-  /** A query for series. */
+  /** Parses a metrics query. */
   public static Query.Metrics metrics(String text) {
     return switch (parse(text, FIELD)) {
       case Query.Metrics metrics -> metrics;
@@ -42,9 +42,9 @@ public final class Queries {
   }
 
   /**
-   * A query of either kind.
+   * Parses a query of either kind.
    *
-   * @param path of the request's field that has the text
+   * @param path of the query in the request, for errors
    */
   public static Query parse(String text, String path) {
     return ApiErrors.parsed(path, () -> Parser.parse(text));

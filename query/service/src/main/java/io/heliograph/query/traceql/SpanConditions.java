@@ -7,7 +7,7 @@ import io.heliograph.storage.page.RowSet;
 import io.heliograph.traceql.evaluation.SpansetQuery;
 import io.heliograph.tracestore.search.SpanRows;
 
-/** A TraceQL query that looks at each span by itself. Thread-safe. */
+/** A TraceQL query that tests each span independently. Thread-safe. */
 public final class SpanConditions {
 
   private final SpansetQuery query;
@@ -17,10 +17,10 @@ public final class SpanConditions {
   }
 
   /**
-   * Reads a query.
+   * Parses a query.
    *
-   * @param path of the text in the request, for errors
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if it makes no sense, or needs other
+   * @param path of the query in the request, for errors
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the query is invalid or needs other
    *     spans of the trace
    */
   public static SpanConditions of(String text, String path) {
@@ -33,12 +33,12 @@ public final class SpanConditions {
     return new SpanConditions(query);
   }
 
-  /** Holds for each span that is chosen. */
+  /** A filter that matches at least all selected spans. */
   public Filter candidates() {
     return query.candidates();
   }
 
-  /** The spans of a page that are chosen; to be read only. */
+  /** The selected spans of a page. The result must not be modified. */
   public RowSet among(SpanRows spans, SearchBudget budget) {
     return query.evaluate(new StoredSpans(spans), budget).rows();
   }

@@ -22,7 +22,7 @@ public final class SpanWindows {
   /**
    * One series.
    *
-   * @param values one per window, NaN where there is none; to be read only
+   * @param values one per window, NaN where there is none; must not be modified
    */
   @SuppressWarnings("ArrayRecordComponent")
   public record Values(List<KeyValue> labels, double[] values) {}

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A TraceQL query for spans as a part of a search. Confined to the call's thread. */
+/** Evaluates a TraceQL span query within a trace search. Confined to the call's thread. */
 public final class SpansetSearch implements TraceMatcher {
 
   private final String text;
@@ -39,17 +39,17 @@ public final class SpansetSearch implements TraceMatcher {
   }
 
   /**
-   * Reads a query.
+   * Parses a query.
    *
-   * @param spansPerSpanset in the answer
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if it makes no sense
+   * @param spansPerSpanset the maximum number of spans returned per spanset
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the query is invalid
    */
   public static SpansetSearch of(String text, int spansPerSpanset, SearchBudget budget) {
     return new SpansetSearch(
         text, SpansetQuery.compile(Queries.spans(text)), spansPerSpanset, budget);
   }
 
-  /** Holds for a span of each trace that can match. */
+  /** A filter that matches at least one span of each trace that can match. */
   public Filter candidates() {
     return query.candidates();
   }
@@ -71,7 +71,7 @@ public final class SpansetSearch implements TraceMatcher {
     return matching;
   }
 
-  /** A trace is found by what happened in the range. */
+  /** A trace matches only if one of its matching spans is in the time range. */
   private static boolean isInRange(TraceMatch match, SpanRows traces) {
     return match.spansets().stream()
         .anyMatch(spanset -> spanset.rows().stream().anyMatch(traces.inRange()::contains));
@@ -89,7 +89,7 @@ public final class SpansetSearch implements TraceMatcher {
     }
   }
 
-  /** The spansets found in a trace of the answer. */
+  /** The spansets of a trace in the result. */
   public List<Spanset> spansets(TraceId traceId) {
     return found.getOrDefault(traceId, List.of());
   }

@@ -14,7 +14,7 @@ import io.heliograph.tracestore.search.SpanRows;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Spans that the store shows, as TraceQL is evaluated on them. Confined to one thread. */
+/** Adapts a page of the trace store for TraceQL evaluation. Confined to one thread. */
 final class StoredSpans implements SpanTable {
 
   private final SpanRows rows;

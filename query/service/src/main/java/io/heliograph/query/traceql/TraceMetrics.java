@@ -21,7 +21,7 @@ import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.List;
 
-/** Answers TraceQL queries for series. Thread-safe. */
+/** Evaluates TraceQL metrics queries. Thread-safe. */
 public final class TraceMetrics {
 
   private static final int EXEMPLARS_MAX = 100;
@@ -43,7 +43,7 @@ public final class TraceMetrics {
   public QueryTraceMetricsResponse answer(Call call, QueryTraceMetricsRequest request) {
     Steps steps = steps(request);
     Query.Metrics metrics = Queries.metrics(request.getQuery());
-    // The end of the last step belongs to it.
+    // The last step includes its end.
     TimeRange range = new TimeRange(steps.startUnixNanos(), steps.endUnixNanos() + 1);
     return response(call, evaluate(call, metrics, steps, range, exemplars(request)));
   }
@@ -81,12 +81,12 @@ public final class TraceMetrics {
     return query.needsWholeTraces() ? Extent.TRACES : Extent.SPANS;
   }
 
-  /** The checked number of exemplars per series. */
+  /** Validates and returns the number of exemplars per series. */
   public static int exemplars(QueryTraceMetricsRequest request) {
     return ApiErrors.limit("exemplars", request.getExemplars(), 0, EXEMPLARS_MAX);
   }
 
-  /** The checked steps. */
+  /** Validates and returns the steps. */
   public static Steps steps(QueryTraceMetricsRequest request) {
     long start = request.getRange().getStartUnixNano();
     long end = request.getRange().getEndUnixNano();

@@ -1,9 +1,9 @@
 /**
  * TraceQL over the trace store.
  *
- * <p>Starting points: {@link io.heliograph.query.traceql.SpansetSearch} is the language's part in a
- * search for traces, {@link io.heliograph.query.traceql.TraceMetrics} answers queries for series.
- * {@code StoredSpans} is the store's pages as the language sees them.
+ * <p>Starting points: {@link io.heliograph.query.traceql.SpansetSearch} evaluates TraceQL within a
+ * trace search, and {@link io.heliograph.query.traceql.TraceMetrics} evaluates metrics queries.
+ * {@code StoredSpans} adapts the store's pages for the engine.
  */
 @NullMarked
 package io.heliograph.query.traceql;

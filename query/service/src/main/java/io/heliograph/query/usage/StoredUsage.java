@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Puts together what the stores say of a range. Confined to one thread. */
+/** Combines the stores' usage reports for a time range. Confined to one thread. */
 final class StoredUsage {
 
   static final String TRACES = "traces";
@@ -50,7 +50,7 @@ final class StoredUsage {
   private final Set<String> warnings = new LinkedHashSet<>();
 
   /**
-   * @param limit most entries of each list
+   * @param limit the maximum length of each list
    */
   StoredUsage(int limit) {
     this.limit = limit;
@@ -65,7 +65,7 @@ final class StoredUsage {
           .findFirst()
           .orElse("");
     } catch (InvalidProtocolBufferException e) {
-      // Such as text that is no UTF-8, which the stores take.
+      // For example invalid UTF-8, which the stores accept.
       return "";
     }
   }
@@ -147,7 +147,7 @@ final class StoredUsage {
         .build();
   }
 
-  /** Adds to a service, where an empty name and none are the same. */
+  /** Adds usage to a service. An empty name counts as the unknown service. */
   private SignalUsage add(String service, SignalUsage usage) {
     ServiceUsage.Builder known =
         services.computeIfAbsent(
@@ -190,7 +190,7 @@ final class StoredUsage {
     return List.copyOf(warnings);
   }
 
-  /** Called once, when all is added. */
+  /** Called once, after all usage has been added. */
   GetUsageResponse.Builder finish() {
     attributes.sort(LARGEST_ATTRIBUTE);
     return response

@@ -8,11 +8,11 @@ import java.util.Set;
 public interface TenantAccounts {
 
   /**
-   * A tenant's ingest counts since the start.
+   * A tenant's ingest counts since startup.
    *
-   * @param bytes of requests that were acknowledged
-   * @param limitedRequests that were refused because of its rates
-   * @param bytesPerSecond in about the last minute, as {@code itemsPerSecond}
+   * @param bytes of acknowledged requests
+   * @param limitedRequests requests rejected by the tenant's rate limits
+   * @param bytesPerSecond over about the last minute, as is {@code itemsPerSecond}
    */
   record Received(
       long bytes, long items, long limitedRequests, double bytesPerSecond, double itemsPerSecond) {}
@@ -29,13 +29,13 @@ public interface TenantAccounts {
   /** When the server started. */
   long startUnixNanos();
 
-  /** The tenants that have sent something since. */
+  /** The tenants that have sent data since startup. */
   Set<String> senders();
 
   Received received(String tenant);
 
   Limits limits(String tenant);
 
-  /** The redactions of the tenant's data since the start. */
+  /** The redactions of the tenant's data since startup. */
   List<RedactionCount> redactions(String tenant);
 }

@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
-/** Answers what tenants use. Thread-safe. */
+/** Reports tenants' storage, ingest and query usage. Thread-safe. */
 public final class UsageReports {
 
   private static final int DEFAULT_ENTRIES = 50;
@@ -52,7 +52,7 @@ public final class UsageReports {
     this.rates = rates;
   }
 
-  /** Of the call's tenant alone. */
+  /** Reports the usage of the call's tenant. */
   public GetUsageResponse usage(Call call, GetUsageRequest request) {
     TimeRange range = Answers.range(request.getRange(), "range");
     StoredUsage stored =
@@ -132,7 +132,7 @@ public final class UsageReports {
         .build();
   }
 
-  /** Of all tenants; fails if the budget's time is not enough. */
+  /** Reports the usage of all tenants. Fails if the time limit is exceeded. */
   public ListTenantUsageResponse tenants(SearchBudget budget) {
     Set<String> names = new TreeSet<>(accounts.senders());
     names.addAll(traces.tenants());

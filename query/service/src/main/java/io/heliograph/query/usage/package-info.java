@@ -1,8 +1,8 @@
 /**
  * The usage of tenants, and the savings from dropping data.
  *
- * <p>Starting points: {@link io.heliograph.query.usage.UsageReports} answers; {@link
- * io.heliograph.query.usage.TenantAccounts} is provided by the server.
+ * <p>Starting points: {@link io.heliograph.query.usage.UsageReports} builds the reports, and the
+ * server provides {@link io.heliograph.query.usage.TenantAccounts}.
  */
 @NullMarked
 package io.heliograph.query.usage;

@@ -7,7 +7,7 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 
-/** The steps of the chart that a request is about; INVALID_ARGUMENT if they make no sense. */
+/** Parses a chart's steps from a request. Throws INVALID_ARGUMENT if they are invalid. */
 final class ChartSteps {
 
   private static final Duration RANGE_MAX = Duration.ofDays(31);

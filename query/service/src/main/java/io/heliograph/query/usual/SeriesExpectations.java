@@ -23,10 +23,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** The bands and marks of a chart, learned from what is stored when somebody asks. Thread-safe. */
+/**
+ * Computes a chart's baseline bands and anomaly scores on demand, from stored data. Thread-safe.
+ */
 public final class SeriesExpectations {
 
-  /** More bands than these hide each other. */
+  /** More bands than this would hide each other in a chart. */
   private static final int SERIES_MAX = 20;
 
   /** Low, high, the value itself and its score. */

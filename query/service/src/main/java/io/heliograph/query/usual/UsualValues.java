@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The usual range of a series, learned from its values every five minutes in the two weeks before.
- * These times are the same whatever the steps of a chart are or when a rule is evaluated, so that
- * all of them agree.
+ * The baseline of a series, trained on its values at five-minute intervals over the previous two
+ * weeks. The training times do not depend on a chart's steps or a rule's evaluation times, so
+ * charts and rules agree.
  */
 public final class UsualValues {
 
-  /** From one value that is learned to the next. */
+  /** The interval between training samples. */
   public static final int STEP_SECONDS = 300;
 
   private static final long STEP_MILLIS = Duration.ofSeconds(STEP_SECONDS).toMillis();
@@ -24,13 +24,13 @@ public final class UsualValues {
 
   private UsualValues() {}
 
-  /** The times whose values are to be learned before it is known what is usual in a range. */
+  /** The training times needed for the baseline in a range. */
   public static Steps history(long startUnixMillis, long endUnixMillis) {
     long first = following(Math.max(0, startUnixMillis - HISTORY_MILLIS) - 1);
     return Steps.between(first, Math.max(first, lastBefore(endUnixMillis)), STEP_MILLIS);
   }
 
-  /** Such times after one that is learned, and before another; empty if there is none yet. */
+  /** The training times after the last trained one and before an end; empty if there are none. */
   public static Optional<Steps> next(long learnedUnixMillis, long endUnixMillis) {
     long first = following(learnedUnixMillis);
     long last = lastBefore(endUnixMillis);
@@ -46,10 +46,10 @@ public final class UsualValues {
   }
 
   /**
-   * The usual range at each of some times, learned from the values before it.
+   * Returns the baseline range at each time, trained on the values before it.
    *
    * @param history values at the times of {@link #history}
-   * @param unixMillis in order
+   * @param unixMillis in ascending order
    */
   public static List<Optional<UsualRange>> of(ValueSeries history, long[] unixMillis) {
     GaugeModel model = new GaugeModel(STEP_SECONDS);

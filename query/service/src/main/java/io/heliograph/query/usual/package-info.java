@@ -1,8 +1,8 @@
 /**
- * Usual values for the series of a user's expression, for charts and for rules.
+ * Baselines for the series of a user's expression, for charts and rules.
  *
- * <p>Starting points: {@link io.heliograph.query.usual.SeriesExpectations} answers charts; {@link
- * io.heliograph.query.usual.UsualValues} defines the values to learn from.
+ * <p>Starting points: {@link io.heliograph.query.usual.SeriesExpectations} serves charts, and
+ * {@link io.heliograph.query.usual.UsualValues} defines the training data.
  */
 @NullMarked
 package io.heliograph.query.usual;

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The earlier levels of series. A new series is compared with the series that other instances of
- * its service had then: pods come and go. Confined to one thread.
+ * The levels of series in the baseline range. Because pods are replaced, a new series is compared
+ * with the matching series of other instances of its service. Confined to one thread.
  */
 final class Baselines {
 
-  /** Bytes of memory that a series takes. */
+  /** Memory per series. */
   private static final long SERIES_BYTES = 256;
 
   /** The series of one kind. */
@@ -31,7 +31,7 @@ final class Baselines {
       chances += level.chance();
     }
 
-    /** They differ from each other, and each from one time to another. */
+    /** The combined level. Its deviation includes variation between series and over time. */
     Level level() {
       double mean = means / count;
       double between = Math.max(0, squares / count - mean * mean);
@@ -45,7 +45,7 @@ final class Baselines {
   private final Map<SeriesKind, Siblings> ofKinds = new HashMap<>();
 
   /**
-   * @param seconds that they were watched
+   * @param seconds the length of the baseline range
    */
   Baselines(SearchBudget budget, double seconds) {
     this.budget = budget;
@@ -69,9 +69,9 @@ final class Baselines {
   }
 
   /**
-   * The level to compare a series with; empty if there is none.
+   * Returns the level to compare a series with; empty if there is none.
    *
-   * @param now its present level
+   * @param now the series' current level
    */
   Optional<Level> of(SeriesId series, SeriesKind kind, Level now) {
     Level own = ofSeries.get(series);

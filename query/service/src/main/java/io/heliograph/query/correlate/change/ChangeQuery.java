@@ -6,9 +6,9 @@ import io.heliograph.query.call.Call;
 import io.heliograph.storage.search.TimeRange;
 
 /**
- * The parameters of a call for changes.
+ * The parameters of a GetChanges call.
  *
- * @param limit of each list
+ * @param limit the maximum length of each list
  */
 record ChangeQuery(Call call, ComparedRanges ranges, ChangeScope scope, int limit) {
 
@@ -16,9 +16,9 @@ record ChangeQuery(Call call, ComparedRanges ranges, ChangeScope scope, int limi
   private static final int MAX_LIMIT = 100;
 
   /**
-   * Reads a request.
+   * Parses a request.
    *
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if it makes no sense
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the request is invalid
    */
   static ChangeQuery of(Call call, GetChangesRequest request) {
     return new ChangeQuery(

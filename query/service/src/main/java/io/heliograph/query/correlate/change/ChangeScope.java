@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whose changes are asked for. An operation applies to spans; for log records and series it stands
- * for its services. Immutable.
+ * The services, operation and resources whose changes are requested. An operation filters spans;
+ * for log records and series it selects the services that have it. Immutable.
  *
- * @param services empty: all
- * @param operation the spans' name; empty: any
- * @param resource on attributes of the resource
+ * @param services empty for all
+ * @param operation the span name; empty for any
+ * @param resource a filter on resource attributes
  */
 record ChangeScope(Optional<Set<String>> services, Optional<String> operation, Filter resource) {
 
@@ -51,7 +51,7 @@ record ChangeScope(Optional<Set<String>> services, Optional<String> operation, F
     return Optional.of(text).filter(some -> !some.isEmpty());
   }
 
-  /** Whether an operation is asked for, of whatever services have it. */
+  /** Whether the request names an operation but no service. */
   boolean isOfUnknownServices() {
     return operation.isPresent() && services.isEmpty();
   }
@@ -60,19 +60,19 @@ record ChangeScope(Optional<Set<String>> services, Optional<String> operation, F
     return new ChangeScope(Optional.of(known), operation, resource);
   }
 
-  /** The spans whose sums are asked for. */
+  /** Selects the spans whose sums are requested. */
   SpanChoice spans() {
     return new SpanChoice(services.map(names -> names.iterator().next()), operation, resource);
   }
 
-  /** The same spans. */
+  /** The same spans, as a filter. */
   Filter ofSpans() {
     List<Filter> parts = new ArrayList<>(List.of(ofResources()));
     operation.ifPresent(name -> parts.add(Filter.equal(Field.intrinsic("name"), Value.of(name))));
     return new Filter.And(parts);
   }
 
-  /** Log records and series. */
+  /** The filter for log records and series. */
   Filter ofResources() {
     return services
         .map(names ->

@@ -29,8 +29,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Tells what changed in a range of time against another one. Each part is found by itself, side by
- * side with the others. Thread-safe.
+ * Finds what changed in a time range compared with a baseline range. The parts of the response are
+ * computed independently and concurrently. Thread-safe.
  */
 public final class Changes {
 
@@ -46,7 +46,7 @@ public final class Changes {
     this.metrics = metrics;
   }
 
-  /** Answers a call. */
+  /** Handles a GetChanges request. */
   public GetChangesResponse answer(Call call, GetChangesRequest request) {
     try (AnswerParts parts = new AnswerParts(call.budget()::fork)) {
       ChangeQuery wanted = ChangeQuery.of(call, request);
@@ -80,7 +80,7 @@ public final class Changes {
     }
   }
 
-  /** Looks at earlier times, side by side. */
+  /** Reads earlier ranges concurrently and finds the operations that have degraded since. */
   private WorseOperations worse(
       AnswerParts parts, ChangeQuery query, Part<List<OperationSeries>> now) {
     List<TimeRange> times = EarlierTime.before(query.ranges().range());
@@ -98,7 +98,7 @@ public final class Changes {
         new Red(query.call().budget()::reserve));
   }
 
-  /** When operations became worse that still are. */
+  /** Returns the onset time of each operation that is still degraded. */
   private Map<Operation, Long> since(
       AnswerParts parts, ChangeQuery query, WorseOperations operations) {
     return parts

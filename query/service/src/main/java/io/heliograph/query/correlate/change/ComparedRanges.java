@@ -5,13 +5,13 @@ import io.heliograph.query.call.Answers;
 import io.heliograph.storage.search.TimeRange;
 
 /**
- * A range of time and what it is compared with. Immutable.
+ * A time range and the baseline that it is compared with. Immutable.
  *
- * @param range with both bounds, as the baseline
+ * @param range has both bounds, as does the baseline
  */
 record ComparedRanges(TimeRange range, TimeRange baseline) {
 
-  /** Without a baseline the range is compared with what was right before, and as long. */
+  /** The default baseline is the range of equal length immediately before. */
   static ComparedRanges of(GetChangesRequest request) {
     TimeRange range = Answers.boundedRange(request.getRange(), "range");
     if (request.hasBaseline()) {
@@ -29,7 +29,7 @@ record ComparedRanges(TimeRange range, TimeRange baseline) {
         .build();
   }
 
-  /** How many times as long as the range the baseline is. */
+  /** The baseline's length divided by the range's length. */
   double baselineLengths() {
     return (double) lengthNanos(baseline) / lengthNanos(range);
   }

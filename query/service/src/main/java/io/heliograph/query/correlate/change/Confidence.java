@@ -1,16 +1,16 @@
 package io.heliograph.query.correlate.change;
 
 /**
- * Confidence bounds of counts, so that a few calls are not reported as a change. Everything here is
- * a bound of Wilson's score interval of 99.9 % (E. B. Wilson, "Probable inference, the law of
- * succession, and statistical inference", Journal of the American Statistical Association 22,
- * 1927). Unlike the usual one it holds for small counts and for shares near 0 and 1.
+ * Confidence bounds of counts, so that a few calls are not reported as a change. All bounds are
+ * from the 99.9% Wilson score interval (E. B. Wilson, "Probable inference, the law of succession,
+ * and statistical inference", Journal of the American Statistical Association 22, 1927). Unlike the
+ * normal approximation, it holds for small counts and for proportions near 0 and 1.
  */
 final class Confidence {
 
   /**
-   * Of the normal distribution 99.9 % lie within so many standard deviations. An answer compares
-   * hundreds of operations, and hardly one of them may be there by chance.
+   * The z-score for 99.9% confidence. A response compares hundreds of operations, so the false
+   * positive rate for each must be low.
    */
   private static final double DEVIATIONS = 3.291;
 
@@ -18,12 +18,12 @@ final class Confidence {
 
   private Confidence() {}
 
-  /** The least share of which {@code hits} of {@code count} can be a sample; 0 without any. */
+  /** The lower bound of the proportion {@code hits} of {@code count}; 0 if the count is 0. */
   static double leastShare(double hits, double count) {
     return count == 0 ? 0 : Math.max(0, middle(hits, count) - width(hits, count));
   }
 
-  /** The greatest such share; 1 without any. */
+  /** The upper bound of that proportion; 1 if the count is 0. */
   static double greatestShare(double hits, double count) {
     return count == 0 ? 1 : Math.min(1, middle(hits, count) + width(hits, count));
   }
@@ -38,12 +38,12 @@ final class Confidence {
   }
 
   /**
-   * By what factor things are more frequent than others at least; below 1 if they need not be. If
-   * both were as frequent, each thing would be one of the first with a probability that only the
-   * times say (J. Przyborowski and H. Wilenski, "Homogeneity of results in testing samples from
-   * Poisson series", Biometrika 31, 1940).
+   * The lower bound of the ratio between two event rates; below 1 if the first is not significantly
+   * higher. With equal rates, the probability that an event belongs to the first count depends only
+   * on the two durations (J. Przyborowski and H. Wilenski, "Homogeneity of results in testing
+   * samples from Poisson series", Biometrika 31, 1940).
    *
-   * @param otherTimes how many times as long the others were counted
+   * @param otherTimes the duration of the other count divided by that of the first
    */
   static double leastFactor(double count, double otherCount, double otherTimes) {
     double share = leastShare(count, count + otherCount);

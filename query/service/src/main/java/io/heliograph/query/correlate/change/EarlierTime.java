@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How operations went in a time before the one that is asked for.
+ * The RED metrics of operations in a range before the requested one.
  *
- * @param usualFailures the share of all its spans that failed
+ * @param usualFailures the error ratio over all spans in the range
  */
 record EarlierTime(TimeRange range, Map<Operation, Red> operations, double usualFailures) {
 
@@ -26,8 +26,8 @@ record EarlierTime(TimeRange range, Map<Operation, Red> operations, double usual
   }
 
   /**
-   * Times as long as {@code range}, the latest first: the one right before it, and others up to a
-   * day earlier, each twice as far away as the one before.
+   * Returns ranges as long as {@code range}, latest first: the one immediately before it, then
+   * others at doubling distances, up to a day earlier.
    */
   static List<TimeRange> before(TimeRange range) {
     long length = ComparedRanges.lengthNanos(range);

@@ -1,19 +1,20 @@
 package io.heliograph.query.correlate.change;
 
 /**
- * The level of a series over some time.
+ * The level of a series over a time range.
  *
- * @param mean over all of the time
- * @param deviation standard deviation of the means of its parts; NaN if fewer than two have one
- * @param chance standard deviation that the mean of a counter has by chance alone, 0 of others
- * @param isSettled whether the series was there for at least half of the time: values during a
- *     process's start are no level
- * @param wasZero whether it is known to have been at 0 before, though it had no points: a counter
- *     of a process that is older
+ * @param mean over the whole range
+ * @param deviation standard deviation of the means of the range's parts; NaN if fewer than two have
+ *     a mean
+ * @param chance standard deviation of a counter's mean from Poisson noise alone; 0 for other types
+ * @param isSettled whether the series existed for at least half of the range; values during process
+ *     startup are not representative
+ * @param wasZero whether the series is known to have been 0 earlier although it had no points, as
+ *     with a counter in an older process
  */
 record Level(double mean, double deviation, double chance, boolean isSettled, boolean wasZero) {
 
-  /** The level of a counter before it first counted. */
+  /** The level of a counter before its first increment. */
   static Level neverCounted(double seconds) {
     return new Level(0, 0, 1 / seconds, true, true);
   }

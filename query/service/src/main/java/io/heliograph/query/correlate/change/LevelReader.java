@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads what series were at: the values of gauges and of sums that fall as well, the increase per
- * second of counters, the mean of histograms and summaries. Confined to one thread.
+ * Reads the levels of series: the value of gauges and non-monotonic sums, the per-second rate of
+ * counters, and the mean of histograms and summaries. Confined to one thread.
  */
 final class LevelReader implements AutoCloseable {
 
@@ -32,10 +32,10 @@ final class LevelReader implements AutoCloseable {
   }
 
   /**
-   * The level of a series; empty if it has no values.
+   * Returns the level of a series; empty if it has no values.
    *
-   * @param isNew whether it wasn't there before: then all that its first point counted is of this
-   *     time
+   * @param isNew whether the series had no earlier points; if so, its first point's whole count
+   *     belongs to this range
    */
   Optional<Level> read(SelectedSeries series, Metric metric, boolean isNew) {
     boolean isDelta = metric.temporality() == DELTA;
@@ -99,8 +99,8 @@ final class LevelReader implements AutoCloseable {
   }
 
   /**
-   * From when on the first point of a counter has counted: from its start if that is in the range,
-   * from the begin of the range if there were no points before, else not at all.
+   * Returns the start of the interval that a counter's first point covers: its start time if that
+   * is in the range, the range's start if the series is new, or else the point's own time.
    */
   private long begin(long startUnixNanos, long firstUnixNanos, boolean isNew) {
     if (startUnixNanos >= parts.startUnixNanos()) {

@@ -5,8 +5,9 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * Adds up what a series was at, part by part of a time. A mean is an amount over a weight: values
- * over their number, an increase over seconds, durations over calls. Confined to one thread.
+ * Accumulates a series' level for each part of a time range. A mean is an amount divided by a
+ * weight: values by their count, an increase by seconds, durations by calls. Confined to one
+ * thread.
  */
 final class LevelSums {
 
@@ -27,12 +28,12 @@ final class LevelSums {
     this.weights = new double[parts.count()];
   }
 
-  /** The series is known to have been at 0 before the time. */
+  /** Records that the series is known to have been 0 before the range. */
   void wasZero() {
     wasZero = true;
   }
 
-  /** The series was there from one time to another one. */
+  /** Records that the series existed between two times. */
   void seen(long fromUnixNanos, long toUnixNanos) {
     firstUnixNanos = Math.min(firstUnixNanos, Math.max(fromUnixNanos, parts.startUnixNanos()));
     lastUnixNanos = Math.max(lastUnixNanos, toUnixNanos);
@@ -45,7 +46,7 @@ final class LevelSums {
     }
   }
 
-  /** Adds what was counted at a time, where not being there means that nothing was. */
+  /** Adds a delta point. Times without a point count as zero. */
   void addCounted(long unixNanos, double amount) {
     for (int part = 0; part < weights.length; part++) {
       weights[part] = parts.seconds(part);
@@ -72,11 +73,10 @@ final class LevelSums {
   }
 
   /**
-   * The deviation of the parts' means. Where each is near the one before, the series wanders, and
-   * goes farther in a longer time than its parts do: for such ones the deviation is greater, by the
-   * correlation of neighbours (G. V. Bayley and J. M. Hammersley, "The effective number of
-   * independent observations in an autocorrelated time series", Journal of the Royal Statistical
-   * Society 8, 1946).
+   * The standard deviation of the parts' means, increased by their lag-1 autocorrelation: a
+   * drifting series moves further over a long range than its parts suggest (G. V. Bayley and J. M.
+   * Hammersley, "The effective number of independent observations in an autocorrelated time
+   * series", Journal of the Royal Statistical Society 8, 1946).
    */
   private double deviation() {
     double[] means =

@@ -11,16 +11,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds when an operation became worse, by halving the time between one at which it was well and
- * one at which it was not. Operations that became worse together are looked for at the same times,
- * which are read once. Confined to one thread.
+ * Finds when an operation degraded, by binary search between a healthy and a degraded time.
+ * Operations that degraded together probe the same ranges, which are read only once. Confined to
+ * one thread.
  */
 final class OnsetSearch {
 
-  /** The least time that is looked at. */
+  /** The shortest range to probe. */
   private static final long LEAST_NANOS = Duration.ofSeconds(15).toNanos();
 
-  /** Calls that tell how an operation goes. */
+  /** The number of calls needed to judge an operation. */
   private static final int TELLING_CALLS = 40;
 
   private static final double FEW_FAILURES = 0.001;
@@ -31,8 +31,8 @@ final class OnsetSearch {
   private final Map<TimeRange, Map<Operation, Red>> known = new HashMap<>();
 
   /**
-   * @param range that is looked at
-   * @param totals reads how operations went in a stretch of time
+   * @param range the requested range
+   * @param totals reads the RED metrics of all operations in a range
    */
   OnsetSearch(TimeRange range, Function<TimeRange, Map<Operation, Red>> totals) {
     this.range = range;
@@ -44,11 +44,11 @@ final class OnsetSearch {
   }
 
   /**
-   * About when an operation became worse; empty if it is well again at the range's end.
+   * Estimates when an operation degraded; empty if it has recovered by the end of the range.
    *
-   * @param now how it goes in the range
-   * @param well how it went when it was well; null if it was not there
-   * @param between when it was well, and when it was not
+   * @param now its metrics in the range
+   * @param well its metrics while healthy; null if it had no spans then
+   * @param between from a healthy time to a degraded time
    */
   OptionalLong find(Operation operation, Red now, @Nullable Red well, TimeRange between) {
     double half = Math.sqrt(badness(now, well));
@@ -66,7 +66,7 @@ final class OnsetSearch {
     while (to - from > 2 * least) {
       long middle = from + (to - from) / 2;
       long looked = Math.max(least, (to - from) / 4);
-      // It may have become worse at any time of the stretch that is looked at.
+      // The onset may be anywhere within the probed range.
       if (isBad(operation, well, half, middle - looked / 2, looked, false)) {
         to = middle + looked / 2;
       } else {
@@ -88,7 +88,7 @@ final class OnsetSearch {
     return (red == null || red.spanCount() == 0) ? ifUnknown : badness(red, well) > half;
   }
 
-  /** By what factor more fail, or the quantile that rose most did. */
+  /** The largest factor by which the error ratio or a latency quantile rose. */
   private static double badness(Red red, @Nullable Red well) {
     double badness = failures(red) / (well == null ? FEW_FAILURES : failures(well));
     if (well != null && well.spanCount() > 0) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The operations of two ranges side by side. Confined to the call's thread. */
+/** Compares the operations of two ranges. Confined to the call's thread. */
 final class OperationChanges {
 
   record Operation(String service, String name, int kind) {
@@ -23,7 +23,7 @@ final class OperationChanges {
             .thenComparingInt(Operation::kind);
   }
 
-  /** Both are empty where there was no span. */
+  /** One operation in both ranges. Its metrics are empty for a range without spans. */
   private record Compared(Operation operation, Red now, Red before, OperationShift shift) {
 
     /** By size of the change, then by total duration, the greatest first. */
@@ -66,7 +66,7 @@ final class OperationChanges {
     return sum;
   }
 
-  /** Of all spans. */
+  /** The metrics of all spans in the range. */
   SpanMetrics metrics() {
     return RedMessages.metrics(all, false);
   }
@@ -84,10 +84,10 @@ final class OperationChanges {
   }
 
   /**
-   * The operations that changed most.
+   * Returns the operations that changed most.
    *
-   * @param beforeTimes how many times as long as the range the baseline is
-   * @param since when operations became worse, where that is known
+   * @param beforeTimes the baseline's length divided by the range's length
+   * @param since the onset times of degraded operations, where known
    */
   List<OperationChange> changes(double beforeTimes, int limit, Map<Operation, Long> since) {
     Map<Operation, Red> either = new HashMap<>(before);

@@ -5,47 +5,49 @@ import io.heliograph.tracestore.red.Red;
 /**
  * How much an operation changed, for ranking.
  *
- * <p>Calls, failures and durations are measured alike: by what factor they changed at least, both
- * ranges being samples ({@link Confidence}). So three calls that became six are no change, a share
- * of failures that rose from 0.1 % to 5 % of many calls is one of twenty times, and an operation
- * that always fails is none. Immutable.
+ * <p>Traffic, errors and latency are all measured by the lower confidence bound of the factor by
+ * which they changed, treating both ranges as samples ({@link Confidence}). So three calls that
+ * became six are no change, an error ratio that rose from 0.1% to 5% of many calls is a factor of
+ * about twenty, and an operation that always fails has not changed. Immutable.
  *
- * @param worse factor by which failures or durations rose, {@value #NONE} if they didn't
- * @param other the greatest other factor: of failures or durations that fell, and of calls that
- *     became more or fewer. Traffic has its own times, so this is news only where nothing is worse
+ * @param worse the factor by which errors or latency rose; {@value #NONE} if they did not
+ * @param other the largest other factor: a drop in errors or latency, or a change in traffic.
+ *     Traffic varies with the time of day, so this matters only if nothing is worse
  */
 record OperationShift(double worse, double other) {
 
   static final double NONE = 1;
 
-  /** A bucket of durations is 9 % wide: less than this may be nothing. */
+  /** A duration bucket is 9% wide, so a smaller factor may be rounding. */
   private static final double LEAST_FACTOR = 1.1;
 
-  /** Traffic comes in waves. */
+  /** Traffic fluctuates, so it needs a higher threshold. */
   private static final double LEAST_TRAFFIC_FACTOR = 1.5;
 
-  /** Shares of failures that are far below this are alike, whatever the factor between them. */
+  /** Error ratios far below this count as equal, whatever the factor between them. */
   private static final double FEW_FAILURES = 0.001;
 
   /**
-   * Calls that a new operation is taken to have had before, failing as often as all others do: so
-   * it is judged by what is usual.
+   * The prior for a new operation: it is assumed to have had this many calls, with the average
+   * error ratio.
    */
   private static final double ASSUMED_CALLS_OF_NEW = 100;
 
-  /** The same for one that had calls: these count more, even if they are few. */
+  /**
+   * The prior for an operation that had calls. It is weaker, so that even a few real calls count.
+   */
   private static final double ASSUMED_CALLS = 10;
 
-  /** Durations in nanoseconds that are far below this are alike. */
+  /** Durations far below this many nanoseconds count as equal. */
   private static final double SHORT_NANOS = 1_000;
 
   private static final double[] QUANTILES = {0.5, 0.9, 0.99};
 
   /**
-   * Compares an operation with how it was.
+   * Compares an operation with its baseline.
    *
-   * @param usualFailures the share of all calls that failed
-   * @param beforeTimes how many times as long it was watched before
+   * @param usualFailures the error ratio over all calls
+   * @param beforeTimes the baseline's length divided by the range's length
    */
   static OperationShift between(Red now, Red before, double usualFailures, double beforeTimes) {
     return new OperationShift(
@@ -71,7 +73,7 @@ record OperationShift(double worse, double other) {
     return Confidence.leastFactor((double) one.spanCount(), (double) other.spanCount(), otherTimes);
   }
 
-  /** By what factor a greater share of calls fails than of others, at least. */
+  /** The lower bound of the factor by which the error ratio of one exceeds the other's. */
   static double moreFailures(Red one, Red other, double usualFailures) {
     double least = Confidence.leastShare((double) one.errorCount(), (double) one.spanCount());
     double assumed = other.spanCount() == 0 ? ASSUMED_CALLS_OF_NEW : ASSUMED_CALLS;
@@ -81,7 +83,7 @@ record OperationShift(double worse, double other) {
     return (least + FEW_FAILURES) / (greatest + FEW_FAILURES);
   }
 
-  /** By what factor calls take longer than others, at least; by the quantile that rose most. */
+  /** The lower bound of the factor by which one is slower, at the quantile that differs most. */
   static double slower(Red one, Red other) {
     double greatest = 0;
     for (double share : QUANTILES) {

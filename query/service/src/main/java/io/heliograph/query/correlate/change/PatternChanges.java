@@ -14,16 +14,16 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The kinds of log messages that are new or more frequent: errors before others, then by what
- * factor they became more frequent at least, as {@link Confidence} has it.
+ * The log patterns that are new or more frequent: errors first, then by the lower
+ * {@link Confidence} bound of their increase.
  *
- * @param examples the latest record of each
+ * @param examples the latest record of each pattern
  */
 record PatternChanges(List<PatternChange> patterns, LogBatch examples) {
 
   static final PatternChanges NONE = new PatternChanges(List.of(), LogBatch.getDefaultInstance());
 
-  /** Messages come in bursts: less than this factor is how they are. */
+  /** Logs are bursty, so a smaller factor is normal variation. */
   private static final double LEAST_FACTOR = 1.5;
 
   static Found<PatternChanges> find(LogIndex index, ChangeQuery query) {
@@ -61,7 +61,7 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples) {
     return 2 * errors > pattern.count();
   }
 
-  /** Estimated counts prove no more than the records that they are estimated from. */
+  /** Scales estimated counts down to the sampled records, so that confidence is not overstated. */
   private static double factor(MessagePattern pattern, ComparedRanges ranges) {
     MessagePattern.Compared before = pattern.compared();
     double share = (double) before.lookedAt() / (pattern.count() + before.count());

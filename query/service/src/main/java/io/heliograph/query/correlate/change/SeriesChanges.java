@@ -14,21 +14,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the series whose level moved, measured in standard deviations of the means of equal parts
- * of the baseline. A series that hardly varies is taken to vary by a part of its level, and a
- * counter at least as much as random events (by the square root of their number, as in a Poisson
- * distribution), or else every step would count. One that wanders or rises all the time is taken to
- * go on so: see {@link LevelSums}. Confined to the call's thread.
+ * Finds the series whose level changed, measured in standard deviations of the means of equal parts
+ * of the baseline. So that not every small step counts, the deviation is at least a fraction of the
+ * level and, for a counter, at least the Poisson noise (the square root of the count). A series
+ * that drifts or rises steadily is expected to continue: see {@link LevelSums}. Confined to the
+ * call's thread.
  *
- * <p>Of each metric of a service the series that moved most come first, then the next ones: one
- * cause moves the same metric of many instances.
+ * <p>The ranking starts with the most changed series of each metric and service, then the second of
+ * each, and so on, because one cause changes the same metric on many instances.
  */
 final class SeriesChanges {
 
   private static final int BASELINE_PARTS = 12;
   private static final double LEAST_SCORE = 4;
 
-  /** Of a level: a tenth of it is the least that can be news. */
+  /** As a fraction of the level: a change below 10% is never reported. */
   private static final double LEAST_DEVIATION = 0.1 / LEAST_SCORE;
 
   private record Moved(Measured now, SeriesKind kind, Level before, double score) {}

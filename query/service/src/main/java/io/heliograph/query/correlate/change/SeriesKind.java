@@ -10,15 +10,15 @@ import java.util.IdentityHashMap;
 /**
  * The identity of a series across the instances of its service. Immutable.
  *
- * @param metric in the store's form, as {@code attributes}
- * @param service with its namespace
+ * @param metric in the store's encoding, as is {@code attributes}
+ * @param service the service name with its namespace
  */
 record SeriesKind(OtlpBytes metric, OtlpBytes attributes, String service) {
 
   private static final String NAMESPACE = "service.namespace";
   private static final String NAME = "service.name";
 
-  /** Tells the kinds of many series, which share their resources. Confined to one thread. */
+  /** Computes the kinds of many series, parsing each resource once. Confined to one thread. */
   static final class Finder {
 
     private final IdentityHashMap<byte[], String> services = new IdentityHashMap<>();

@@ -22,13 +22,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/**
- * Reads the levels of many series, as many at once as there are cores. Confined to the call's
- * thread.
- */
+/** Reads the levels of many series in parallel, on all cores. Confined to the call's thread. */
 final class SeriesLevels {
 
-  /** Series that a thread reads in one go: neighbours share pages. */
+  /** The batch size per thread. Neighbouring series share pages. */
   private static final int SERIES_AT_ONCE = 64;
 
   private final MetricStore store;
@@ -37,7 +34,7 @@ final class SeriesLevels {
   private final Set<String> warnings = new LinkedHashSet<>();
 
   /**
-   * @param filter which series are meant
+   * @param filter selects the series
    */
   SeriesLevels(MetricStore store, Call call, Filter filter) {
     this.store = store;
@@ -45,7 +42,7 @@ final class SeriesLevels {
     this.filter = filter;
   }
 
-  /** A series and what it was at. */
+  /** A series and its level. */
   record Measured(SelectedSeries series, Metric metric, Level level) {}
 
   /** The warnings so far. */
@@ -54,9 +51,9 @@ final class SeriesLevels {
   }
 
   /**
-   * Shows the series that have a level, as far as the budget goes.
+   * Passes each series that has a level to the sink, until the budget is exhausted.
    *
-   * @param isNew whether a series had no points before; asked by several threads at once
+   * @param isNew whether a series had no earlier points; called concurrently
    */
   void read(TimeParts parts, Predicate<SeriesId> isNew, Consumer<Measured> sink) {
     try (SeriesScan scan =
@@ -120,7 +117,7 @@ final class SeriesLevels {
         || metric.name().startsWith("traces_service_graph_");
   }
 
-  /** The metrics by the bytes that their series share. */
+  /** Decodes each metric once, keyed by the byte array that its series share. */
   private static IdentityHashMap<byte[], Metric> metrics(List<SelectedSeries> selected) {
     IdentityHashMap<byte[], Metric> metrics = new IdentityHashMap<>();
     for (SelectedSeries series : selected) {

@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * A range of time in parts of about equal length. Long ones begin with an hour, as the store knows
- * what the points of a whole hour come to. Immutable.
+ * A time range split into parts of about equal length. Long parts start on the hour, because the
+ * store has hourly summaries of points. Immutable.
  */
 final class TimeParts {
 
   private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
 
-  /** The store's hours have their last millisecond, and not their first. */
+  /** The store's hours exclude their first millisecond and include their last. */
   private static final long MILLI_NANOS = 1_000_000;
 
   private final long[] bounds;
@@ -40,7 +40,7 @@ final class TimeParts {
     return bounds.length - 1;
   }
 
-  /** Where the parts begin, and the end of the last one. */
+  /** The start of each part, followed by the end of the last. */
   long[] bounds() {
     return bounds.clone();
   }

@@ -14,24 +14,24 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /**
- * The operations that fail more, or are slower, than at an earlier time of the last day. A fault
- * that goes on for longer than the range that is looked at would be no change against the time
- * right before, so that is compared with which they were well. Immutable.
+ * The operations that have more errors or higher latency than at some time in the last day. A fault
+ * that started before the requested range shows no change against the range immediately before, so
+ * the baseline is a time when the operations were healthy. Immutable.
  */
 final class WorseOperations {
 
   private static final double LEAST_FACTOR_OF_FAILURES = 1.2;
 
-  /** Less is how days differ from nights. */
+  /** A smaller factor is normal variation between day and night. */
   private static final double LEAST_FACTOR_OF_DURATIONS = 2;
 
-  /** By which it is not known when an operation became worse. */
+  /** The uncertainty of an onset time. */
   private static final long MARGIN_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final Map<Operation, Red> now;
   private final List<EarlierTime> times;
 
-  /** For each operation the place of the latest time at which it was well. */
+  /** For each degraded operation, the index of the latest time at which it was healthy. */
   private final Map<Operation, Integer> wellAt = new HashMap<>();
 
   private final int healthiest;
@@ -64,10 +64,10 @@ final class WorseOperations {
   }
 
   /**
-   * The latest time at which most of them were well, just before the first became worse; without
-   * any, the time right before.
+   * Returns the latest range in which most degraded operations were healthy, moved to just before
+   * the first onset. If none has degraded, returns the range immediately before.
    *
-   * @param since when operations became worse
+   * @param since the onset times
    */
   TimeRange baseline(Map<Operation, Long> since) {
     TimeRange well = times.get(healthiest).range();
@@ -84,9 +84,9 @@ final class WorseOperations {
   }
 
   /**
-   * About when they became worse; without operations that have recovered.
+   * Estimates onset times, omitting operations that have recovered.
    *
-   * @param limit of the operations that are looked at: the ones with most spans
+   * @param limit how many operations to examine, starting with the most spans
    */
   Map<Operation, Long> since(int limit, OnsetSearch search) {
     Map<Operation, Long> since = new HashMap<>();

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A pasted text and its possible meanings. Immutable. */
+/** Text that a user pasted, and the ways to search for it. Immutable. */
 record PastedText(String text) {
 
-  /** Bytes of a line that are looked for: more of them tell it from no other. */
+  /** The longest phrase to search for, in characters. More would not narrow the result. */
   private static final int LONGEST = 400;
 
   /**
@@ -38,12 +38,12 @@ record PastedText(String text) {
     return text.codePoints().anyMatch(Character::isLetterOrDigit);
   }
 
-  /** Attributes with a key have the text for their value. */
+  /** Matches items whose attribute {@code key} has the text as its value. */
   Filter in(String key) {
     return new Filter.In(Field.anyAttribute(key), values());
   }
 
-  /** The same of any of some keys: the index knows values only together with their keys. */
+  /** Matches any of the keys. Keys are needed because the index stores key-value pairs. */
   Filter inAny(List<String> keys) {
     return new Filter.Or(keys.stream().map(this::in).toList());
   }
@@ -55,7 +55,7 @@ record PastedText(String text) {
         : List.of(Value.of(text), Value.of((long) number));
   }
 
-  /** The keys of those attributes that have it. */
+  /** Returns the keys of the attributes that have the text as their value. */
   List<String> keysIn(List<KeyValue> attributes) {
     return attributes.stream()
         .filter(attribute -> isIn(attribute.getValue()))
@@ -72,7 +72,7 @@ record PastedText(String text) {
     };
   }
 
-  /** The parts of it that a log record's body may contain, the longest first. */
+  /** The parts of the text that a log record's body may contain, longest first. */
   List<String> phrases() {
     List<String> phrases = new ArrayList<>();
     String line = text.lines().findFirst().orElse("").strip();
@@ -89,7 +89,7 @@ record PastedText(String text) {
     return phrases.stream().filter(phrase -> new PastedText(phrase).hasWord()).distinct().toList();
   }
 
-  /** Without the word that the cut would go through. */
+  /** Truncates a long phrase, at a word boundary if possible. */
   private static String cut(String phrase) {
     if (phrase.length() <= LONGEST) {
       return phrase;

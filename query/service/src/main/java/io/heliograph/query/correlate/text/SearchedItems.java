@@ -6,7 +6,7 @@ import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Spans, log records or series among which a text is looked for. Confined to one thread. */
+/** Searches one signal for pasted text. Confined to one thread. */
 abstract sealed class SearchedItems permits SearchedSpans, SearchedRecords, SearchedSeries {
 
   final Call call;

@@ -21,13 +21,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Log records. */
+/** Searches log records. */
 final class SearchedRecords extends SearchedItems {
 
-  /** Records that are read; more are counted. */
+  /** How many matching records are read. Further matches are only counted. */
   private static final int RECORDS_READ = 50;
 
-  /** Keys are taken from the most recent time only: services and their keys rarely come and go. */
+  /** Keys are listed only for the most recent data, because they rarely change. */
   private static final long KEYS_NANOS = Duration.ofMinutes(10).toNanos();
 
   private final LogIndex index;
@@ -85,7 +85,7 @@ final class SearchedRecords extends SearchedItems {
     return keys;
   }
 
-  /** Counts what matches, of which the newest were found. */
+  /** Counts the matches, given the newest ones. */
   private TextPlace.Builder place(Filter filter, LogAnswer newest) {
     List<LogEntry> entries = LogMessages.batch(newest.batch()).getEntriesList();
     TextPlace.Builder place =

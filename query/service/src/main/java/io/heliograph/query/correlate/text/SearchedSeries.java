@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Series of metrics. */
+/** Searches metric series. */
 final class SearchedSeries extends SearchedItems {
 
   private static final int MOST_SERIES = 1_000;

@@ -22,18 +22,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Spans, counted by their traces. */
+/** Searches spans, and counts the matches by trace. */
 final class SearchedSpans extends SearchedItems {
 
   private static final int MOST_TRACES = 100;
 
-  /** Of the found traces so many say in which attributes the text is. */
+  /** How many matching traces are read to find the attributes that contain the text. */
   private static final int TRACES_READ = 5;
 
-  /** Keys are taken from the most recent time only: services and their keys rarely come and go. */
+  /** Keys are listed only for the most recent data, because they rarely change. */
   private static final long KEYS_NANOS = Duration.ofMinutes(1).toNanos();
 
-  /** Pages that tell all keys. Where there are fewer, a longer time is looked at. */
+  /** This many pages are assumed to contain all keys. With fewer, the range is extended. */
   private static final int TELLING_PAGES = 20;
 
   private final TraceStore store;

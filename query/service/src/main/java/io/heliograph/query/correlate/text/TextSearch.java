@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Finds the attributes that have a text for their value, in all signals, and the log records that
- * say it. Thread-safe.
+ * Finds a string as an attribute value in all signals, and in the bodies of log records.
+ * Thread-safe.
  */
 public final class TextSearch {
 
@@ -35,7 +35,7 @@ public final class TextSearch {
     this.metrics = metrics;
   }
 
-  /** Answers a call. */
+  /** Handles a FindText request. */
   public FindTextResponse answer(Call call, FindTextRequest request) {
     PastedText text = PastedText.of(request.getText());
     if (!text.hasWord()) {

@@ -1,8 +1,8 @@
 /**
- * Where a text is that somebody pastes: an ID from a mail, an account, a line of a log.
+ * Finds where pasted text occurs, such as an ID from an email, an account name or a log line.
  *
  * <p>Starting point: {@link io.heliograph.query.correlate.text.TextSearch}, which is thread-safe.
- * The others belong to one part of one call.
+ * Instances of the other classes belong to one part of one call.
  */
 @NullMarked
 package io.heliograph.query.correlate.text;

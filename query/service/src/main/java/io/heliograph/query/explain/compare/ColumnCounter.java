@@ -15,10 +15,10 @@ import java.util.function.Supplier;
 /** Counts the values of a page's fields. Confined to the thread that evaluates the page. */
 final class ColumnCounter implements PageFields.Sink {
 
-  /** Few values are all kept if they take no more, so that hardly any is counted again. */
+  /** A column with few values keeps them all if they fit this size, which avoids most recounts. */
   private static final int FEW_BYTES = 16 << 10;
 
-  /** Longer values are for reading, not for telling items apart. */
+  /** Longer values are free text and do not help to tell the sets apart. */
   private static final int VALUE_BYTES_MAX = 4_096;
 
   private final long all;

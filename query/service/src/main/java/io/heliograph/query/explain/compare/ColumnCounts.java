@@ -5,13 +5,12 @@ import io.heliograph.storage.filter.Field;
 import java.util.List;
 
 /**
- * The counts of the values that a field has with one type in a page. All counts are {@link
- * TwoCounts}.
+ * The value counts of one field and type in a page. All counts are {@link TwoCounts}.
  *
- * @param items how many have the field and were not counted with its other types
- * @param values the values that a certain share of the page's items have
- * @param missed how many items have any other one at most
- * @param cells numbers that are too many to be among the values, by {@link NumberCells}
+ * @param items the items that have the field and were not counted with another of its types
+ * @param values the values that are frequent in the page
+ * @param missed an upper bound on the count of any other value
+ * @param cells numbers counted by {@link NumberCells}, if there are too many distinct ones
  */
 record ColumnCounts(
     Field field, long items, List<ValueCount> values, long missed, LongCounts cells) {

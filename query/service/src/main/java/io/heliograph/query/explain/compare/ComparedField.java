@@ -9,9 +9,9 @@ import java.util.List;
 /**
  * How differently a field's values are distributed in the two sets. Immutable.
  *
- * @param difference as {@link Divergence} has it
- * @param items how many have the field
- * @param values by descending difference of their shares
+ * @param difference as computed by {@link Divergence}
+ * @param items the number of items that have the field
+ * @param values ordered by the difference of their proportions, descending
  */
 public record ComparedField(Field field, double difference, long items, List<ValueGroup> values) {
 
@@ -28,7 +28,7 @@ public record ComparedField(Field field, double difference, long items, List<Val
   /**
    * Compares the values of a field.
    *
-   * @param all how many items there are
+   * @param all the total number of items
    */
   static ComparedField of(Field field, FieldTotals totals, long all) {
     List<ValueGroup> values = values(totals, all);
@@ -49,7 +49,7 @@ public record ComparedField(Field field, double difference, long items, List<Val
         values.stream().sorted(byDistance.thenComparing(ValueGroup.BY_VALUE)).toList());
   }
 
-  /** The difference of the shares that two counts are, times the sizes of both sets. */
+  /** The difference between a value's proportions in the two sets, times both set sizes. */
   private static long distance(long counts, long all) {
     return Math.abs(
         TwoCounts.selection(counts) * TwoCounts.baseline(all)

@@ -3,23 +3,23 @@ package io.heliograph.query.explain.compare;
 import java.util.Arrays;
 
 /**
- * How differently items are distributed over groups, in the selection and in the baseline.
+ * Measures how differently the selection and the baseline are distributed over groups.
  *
- * <p>Half the sum of the differences of the groups' shares is 0 for equal distributions and 1 if no
- * group has items of both sets. But two small sets differ by chance, the more the more groups there
- * are. So the mean difference of two random sets of these sizes is taken off, and the rest compared
- * with its maximum.
+ * <p>The total variation distance, half the sum of the differences of the groups' proportions, is 0
+ * for equal distributions and 1 if no group has items of both sets. But small sets differ by
+ * chance, especially with many groups. So the expected distance between two random sets of these
+ * sizes is subtracted, and the remainder is scaled to its maximum.
  *
- * <p>That mean is the sum of the groups' mean deviations. How many of a group's items are drawn for
- * the selection is distributed hypergeometrically; with the variance v the mean deviation is 2v
- * where hardly any is drawn, and a normal distribution's where many are.
+ * <p>The expected distance is the sum of the groups' mean absolute deviations. The number of a
+ * group's items that fall into the selection is hypergeometric. With variance v, its mean absolute
+ * deviation is 2v for very small counts, and that of a normal distribution for large ones.
  */
 final class Divergence {
 
   private Divergence() {}
 
   /**
-   * @param groups the counts of each
+   * @param groups the counts of each group
    * @return 0 to 1; 0 if one of the sets is empty
    */
   static double of(long[] groups) {
@@ -32,7 +32,7 @@ final class Divergence {
     if (selection == 0 || baseline == 0) {
       return 0;
     }
-    // Equal groups in another order must not give another last digit.
+    // Sort, so that floating-point rounding does not depend on the order of the groups.
     long[] ordered = groups.clone();
     Arrays.sort(ordered);
     double deviation = 0;

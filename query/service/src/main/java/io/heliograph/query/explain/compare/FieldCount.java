@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Counts the values of all fields: in each page the frequent ones exactly, and for the others an
- * upper bound.
+ * Counts the values of all fields. In each page, frequent values get an exact count and the others
+ * an upper bound.
  */
 public final class FieldCount implements ItemCount<List<ColumnCounts>> {
 
-  /** A system has some hundred. Of more, those count that a part of a page's items have. */
+  /** A few hundred fields are typical. Above this limit, only frequent fields are added. */
   private static final int FIELDS_MAX = 20_000;
 
   private final Map<Field, FieldTotals> fields = new HashMap<>();
@@ -64,10 +64,10 @@ public final class FieldCount implements ItemCount<List<ColumnCounts>> {
   }
 
   /**
-   * Counts the values again that were too rare in some pages to be kept.
+   * Recounts the values that were too rare to be kept in some pages.
    *
-   * @param all how many items there are
-   * @param reading reads the same items again; false if it ended early
+   * @param all the total number of items
+   * @param reading reads the same items again; returns false if it ended early
    */
   public void countMissed(long all, Predicate<ItemCount<?>> reading) {
     ValueRecount recount = new ValueRecount(fields, all);

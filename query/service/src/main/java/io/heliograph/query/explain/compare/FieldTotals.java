@@ -11,19 +11,19 @@ import java.util.Map;
  */
 final class FieldTotals {
 
-  /** Bytes of memory that a field and a value take beside the value's own, about. */
+  /** Approximate memory overhead per field and per value. */
   private static final long FIELD_BYTES = 400;
 
   private static final long VALUE_BYTES = 160;
 
-  /** From which on values are forgotten; the few that may be telling take less. */
+  /** Above this size, rare values are evicted. The few frequent ones need less. */
   private static final long FULL_BYTES = 1 << 20;
 
   /** A value's totals. */
   static final class ValueTotals {
     private long counts;
 
-    /** How many items were missed at most in the pages that counted the value. */
+    /** The sum of the bounds on dropped values, over the pages that counted this value. */
     private long missed;
 
     long counts() {
@@ -39,9 +39,9 @@ final class FieldTotals {
   private long fullBytes = FULL_BYTES;
 
   /**
-   * Adds what was counted in a page.
+   * Adds the counts of a page.
    *
-   * @param all how many items there are until now
+   * @param all the total number of items so far
    */
   void add(ColumnCounts page, long all) {
     items += page.items();
@@ -68,8 +68,8 @@ final class FieldTotals {
   }
 
   /**
-   * Forgets the values that aren't telling until now. One that will be is in later pages, and then
-   * has been missed in those before.
+   * Evicts the values that are not frequent so far. A value that becomes frequent appears again in
+   * later pages, and is treated as missed in the earlier ones.
    */
   private void forget(long all) {
     long greatest = 0;
@@ -98,12 +98,12 @@ final class FieldTotals {
     return values;
   }
 
-  /** How many items may have a value in the pages that didn't count it, at most. */
+  /** An upper bound on a value's count in the pages that did not count it. */
   long missed(ValueTotals value) {
     return missed - value.missed;
   }
 
-  /** Takes the exact count of a value. */
+  /** Sets the exact count of a value. */
   void correct(TypedValue value, long counts) {
     ValueTotals totals = new ValueTotals();
     totals.counts = counts;
@@ -111,7 +111,7 @@ final class FieldTotals {
     values.put(value, totals);
   }
 
-  /** Numbers that are too many to be among the values, by {@link NumberCells}. */
+  /** Numbers counted by {@link NumberCells} because there are too many distinct ones. */
   LongCounts cells() {
     return cells;
   }

@@ -1,30 +1,30 @@
 package io.heliograph.query.explain.compare;
 
 /**
- * The thresholds of frequency from which a value is looked at by itself. The rare values of a field
- * count together, as there can be millions, and each says nothing.
+ * The frequency thresholds above which a value is compared individually. A field's rare values are
+ * counted together, because there can be millions and none is significant alone.
  *
- * <p>A value that a share of all items has, at least the same share of some page's items has. So a
- * page's rare values can be left out as soon as it is counted. Moderately rare ones are kept all
- * the same, so that few have to be counted again.
+ * <p>A value with some proportion overall has at least that proportion in some page, so a page's
+ * rare values can be dropped as soon as the page is counted. Moderately rare values are still kept,
+ * so that few need a recount.
  */
 final class Frequency {
 
-  /** One item in so many is enough. */
+  /** A value is frequent if at least one in this many items has it. */
   private static final long PART = 200;
 
-  /** Fewer items can have a value in common by chance, or because they are of one trace. */
+  /** Fewer items can share a value by chance, or because they belong to one trace. */
   private static final long ITEMS_MIN = 5;
 
-  /** So many items of a page are enough, whatever part of it they are. */
+  /** A page keeps any value with this many items, regardless of its proportion. */
   private static final long ITEMS_OF_PAGE = 10;
 
   private Frequency() {}
 
   /**
-   * Whether a value is kept that so many items of a page have.
+   * Whether a page keeps a value with these counts.
    *
-   * @param all items of the page
+   * @param all the number of items in the page
    */
   static boolean isKept(long counts, long all) {
     return isPartOfPage(TwoCounts.selection(counts), TwoCounts.selection(all))
@@ -36,9 +36,9 @@ final class Frequency {
   }
 
   /**
-   * Whether a value is looked at by itself that so many items have.
+   * Whether a value with these counts is compared individually.
    *
-   * @param all items
+   * @param all the total number of items
    */
   static boolean isTelling(long counts, long all) {
     return isPart(TwoCounts.selection(counts), TwoCounts.selection(all))

@@ -1,20 +1,20 @@
 package io.heliograph.query.explain.compare;
 
 /**
- * Something that is counted of items, page by page.
+ * Counts items page by page.
  *
- * @param <T> what is counted of a page
+ * @param <T> the counts of one page
  */
 public interface ItemCount<T> {
 
   /**
-   * Counts the items of a page. Called by several threads at once.
+   * Counts the items of a page. Called concurrently.
    *
-   * @param weights {@link TwoCounts} of each row, 1 or 0 for each set, and one that is 0
-   * @param all their sum
+   * @param weights {@link TwoCounts} for each row, with 1 or 0 per set, followed by one 0
+   * @param all the sum of the weights
    */
   T count(ItemPage page, long[] weights, long all);
 
-  /** Adds what was counted of a page: always in the same order, on one thread. */
+  /** Adds a page's counts. Called on one thread, always in the same page order. */
   void add(T counted, long all);
 }

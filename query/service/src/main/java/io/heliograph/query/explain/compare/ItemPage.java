@@ -13,23 +13,23 @@ import java.util.List;
 public interface ItemPage {
 
   /**
-   * A field that is no attribute.
+   * A field that is not an attribute.
    *
-   * @param level whose table has a value in each row
-   * @param isZeroAbsent whether the number 0 stands for no value; an empty text always does
+   * @param level the level whose table has a value in each row
+   * @param isZeroAbsent whether the number 0 means no value; an empty string always does
    */
   record Intrinsic(String name, Level level, boolean isZeroAbsent) {}
 
-  /** The items that are read: others are of no interest. */
+  /** The rows that the scan selected. */
   RowSet rows();
 
-  /** By what ranges of time choose items, unix nanoseconds. */
+  /** The timestamps that time ranges apply to, in Unix nanoseconds. */
   LongColumn times();
 
-  /** The fields besides attributes that say something of an item: no IDs, no times, no bodies. */
+  /** The intrinsic fields worth comparing, which excludes IDs, timestamps and bodies. */
   List<Intrinsic> intrinsics();
 
-  /** The column of such a field; empty if the page has none. */
+  /** The column of an intrinsic field; empty if the page has none. */
   List<Values> resolve(Field field);
 
   /** The levels at which items have attributes. */
@@ -38,9 +38,9 @@ public interface ItemPage {
   AttributeColumns attributes(Level level);
 
   /**
-   * The items that the rows of a level's table stand for.
+   * Maps the rows of a level's table to items.
    *
-   * @param weights of the items, and one that is 0
+   * @param weights one per item, followed by one 0
    */
   LevelItems items(Level level, long[] weights);
 }

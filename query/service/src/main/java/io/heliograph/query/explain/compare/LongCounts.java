@@ -4,13 +4,13 @@ import io.heliograph.storage.table.LongMap;
 import io.heliograph.storage.table.LongNumbers;
 import java.util.Arrays;
 
-/** {@link TwoCounts} by number, without an object for each. Confined to one thread. */
+/** A map from long to {@link TwoCounts}, without boxing. Confined to one thread. */
 final class LongCounts {
 
   private final LongNumbers keys = new LongNumbers();
   private long[] counts = new long[8];
 
-  /** Takes a number and its counts. */
+  /** Receives a number and its counts. */
   @FunctionalInterface
   interface Visitor {
     void accept(long key, long counts);
@@ -34,7 +34,7 @@ final class LongCounts {
     return keys.sizeBytes() + (long) Long.BYTES * counts.length;
   }
 
-  /** Shows all numbers, in the order in which they came. */
+  /** Visits all numbers in insertion order. */
   void forEach(Visitor visitor) {
     for (int number = 0; number < size(); number++) {
       visitor.accept(keys.key(number), counts[number]);
@@ -47,7 +47,7 @@ final class LongCounts {
     return number == LongMap.ABSENT ? 0 : counts[number];
   }
 
-  /** All numbers, the least first. */
+  /** All numbers in ascending order. */
   long[] ordered() {
     long[] ordered = new long[size()];
     Arrays.setAll(ordered, keys::key);

@@ -1,12 +1,12 @@
 package io.heliograph.query.explain.compare;
 
 /**
- * Numbers in cells that are so narrow that ranges can be made of them: the ends of one differ by
- * less than 1.6 %. Cells have numbers of their own, in the same order.
+ * Maps numbers to narrow buckets ("cells") from which ranges are built. The bounds of a cell differ
+ * by less than 1.6%. Cell IDs are ordered like the numbers.
  */
 final class NumberCells {
 
-  /** Bits of a double that its cell doesn't have: all but 6 of its fraction. */
+  /** The low bits of a double that are dropped: all but 6 bits of its fraction. */
   private static final int DROPPED_BITS = 46;
 
   private NumberCells() {}
@@ -21,12 +21,12 @@ final class NumberCells {
     return ordered(Double.doubleToRawLongBits(number + 0.0)) >> DROPPED_BITS;
   }
 
-  /** The least number of a cell, which is the end of the cell below. */
+  /** The lower bound of a cell, which is the upper bound of the previous cell. */
   static double begin(long cell) {
     return Double.longBitsToDouble(ordered(cell << DROPPED_BITS));
   }
 
-  /** Makes integers of doubles' bits that have their order, and the other way round. */
+  /** Converts a double's bits to a long with the same sort order. Its own inverse. */
   private static long ordered(long bits) {
     return bits ^ ((bits >> (Long.SIZE - 1)) & Long.MAX_VALUE);
   }

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Counts numbers of one type: each by itself as long as they are few, then by {@link NumberCells}.
- * Confined to one thread.
+ * Counts numbers of one type: individually while there are few distinct ones, then by
+ * {@link NumberCells}. Confined to one thread.
  */
 final class NumberCounts {
 
-  /** More different ones are compared by ranges. */
+  /** With more distinct values, numbers are compared by ranges. */
   static final int SINGLE_MAX = 100;
 
   private final ValueType type;
@@ -26,10 +26,10 @@ final class NumberCounts {
   /**
    * Adds to the counts of a number.
    *
-   * @param stored as {@link TypedValue} has it
+   * @param stored encoded as in {@link TypedValue}
    */
   void add(long stored, long counts) {
-    // 0 and NaN in one form each.
+    // Normalizes negative zero and NaN.
     long number =
         type == ValueType.DOUBLE
             ? Double.doubleToLongBits(Double.longBitsToDouble(stored) + 0.0)
@@ -55,7 +55,7 @@ final class NumberCounts {
     }
   }
 
-  /** The numbers that were counted by themselves. */
+  /** The numbers that were counted individually. */
   List<ValueCount> values() {
     List<ValueCount> values = new ArrayList<>();
     single.forEach(
@@ -63,7 +63,7 @@ final class NumberCounts {
     return values;
   }
 
-  /** All others. */
+  /** The numbers that were counted by cell. */
   LongCounts cells() {
     return cells;
   }

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Divides numbers into ranges at quantiles of both sets together, finer towards the ends: so a few
- * very large ones are in a range of their own. That both sets together decide keeps their
- * difference from depending on how the ranges happen to lie.
+ * Splits numbers into ranges at quantiles of both sets combined. Ranges are finer in the tails, so
+ * a few outliers get their own. Using both sets keeps the measured difference from depending on
+ * arbitrary boundaries.
  */
 final class NumberRanges {
 
-  /** Where ranges end, in thousandths of all numbers. */
+  /** The upper bounds of the ranges, as quantiles in thousandths. */
   private static final int[] BOUNDS = {
     1, 10, 50, 100, 200, 300, 400, 500, 600, 700, 800, 900, 950, 990, 999, 1_000
   };

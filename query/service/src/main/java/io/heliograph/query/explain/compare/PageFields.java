@@ -14,21 +14,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the columns of a page's fields at one level, type by type, with the owners of their values.
- * The resource's attribute {@code service.name} is the field {@code service}. Confined to one
- * thread.
+ * Visits the columns of a page's fields at one level, type by type, with the owners of their
+ * values. The resource attribute {@code service.name} is reported as the field {@code service}.
+ * Confined to one thread.
  */
 final class PageFields {
 
   private static final Bytes SERVICE_NAME = Bytes.utf8("service.name");
   private static final Field SERVICE = Field.intrinsic("service");
 
-  /** Is shown the values that a field has with one type. */
+  /** Receives a field's values of one type. */
   @FunctionalInterface
   interface Sink {
     /**
-     * @param owners of the values among {@code items}; values of the same owner are neighbours
-     * @param values decoded when they are asked for
+     * @param owners for each value, its index in {@code items}; values of the same owner are
+     *     adjacent
+     * @param values decoded on demand
      */
     void values(
         Field field, ValueType type, int[] owners, LevelItems items, Supplier<Values> values);
@@ -40,7 +41,7 @@ final class PageFields {
   private final Sink sink;
   private Optional<Field> last = Optional.empty();
 
-  /** Made for the first field that is wanted. */
+  /** Created lazily for the first wanted field. */
   private @Nullable LevelItems items;
 
   private PageFields(ItemPage page, Level level, long[] weights, Sink sink) {
@@ -51,9 +52,9 @@ final class PageFields {
   }
 
   /**
-   * Shows the wanted fields of all levels, all types of one before the next.
+   * Visits the wanted fields of all levels, with all types of a field in sequence.
    *
-   * @param weights of the items, and one that is 0
+   * @param weights one per item, followed by one 0
    */
   static void show(ItemPage page, long[] weights, Predicate<Field> wanted, Sink sink) {
     for (Level level : page.levels()) {

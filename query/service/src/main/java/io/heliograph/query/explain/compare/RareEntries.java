@@ -14,7 +14,7 @@ import java.util.Arrays;
  */
 final class RareEntries {
 
-  /** So few different entries are all kept: none of them is rare. */
+  /** With at most this many distinct entries, all are kept. */
   static final int FEW = 256;
 
   private static final long SEED = 0x9E3779B97F4A7C15L;

@@ -1,8 +1,8 @@
 package io.heliograph.query.explain.compare;
 
 /**
- * How many items of the selection and how many of the baseline, in the lower and in the upper half
- * of one number: so both are added at once.
+ * Packs the item counts of the selection (low 32 bits) and the baseline (high 32 bits) into one
+ * long, so that one addition updates both.
  */
 public final class TwoCounts {
 
@@ -29,7 +29,7 @@ public final class TwoCounts {
     return counts >>> Integer.SIZE;
   }
 
-  /** Whether both sets have some. */
+  /** Whether both counts are positive. */
   public static boolean areBoth(long counts) {
     return selection(counts) > 0 && baseline(counts) > 0;
   }

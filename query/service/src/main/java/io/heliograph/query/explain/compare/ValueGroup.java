@@ -9,7 +9,7 @@ import java.util.Comparator;
  */
 public sealed interface ValueGroup {
 
-  /** By what they have: ranges first. */
+  /** Ranges first, then by value. */
   Comparator<ValueGroup> BY_VALUE = ValueGroup::compare;
 
   long counts();

@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Counts values again, exactly, that were too rare in some pages to be kept. Only values that may
- * tell the sets apart are counted, which are few.
+ * Recounts, exactly, the values that were too rare to be kept in some pages. Only the few values
+ * that may be frequent overall are recounted.
  */
 final class ValueRecount implements ItemCount<Map<ValueRecount.FieldValue, Long>> {
 
@@ -25,7 +25,7 @@ final class ValueRecount implements ItemCount<Map<ValueRecount.FieldValue, Long>
 
   /**
    * @param fields the result of the first count
-   * @param all how many items there are
+   * @param all the total number of items
    */
   ValueRecount(Map<Field, FieldTotals> fields, long all) {
     fields.forEach((field, counted) ->

@@ -8,19 +8,19 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Tells cumulative counters apart whose samples come as one series, as from two processes that say
- * the same of themselves. They are noticed by a fall in a counter that didn't restart, and told
- * apart by their start times.
+ * Separates cumulative counters whose samples arrive as one series, as from two processes with
+ * identical resources. They are detected by a decrease without a restart, and separated by their
+ * start times.
  */
 public final class MixedCounters {
 
-  /** Of more begins than these each must have two samples, or they are taken to be inexact. */
+  /** Above this many runs, start times count as unreliable unless runs average two samples. */
   private static final int BEGINS_SURE = 8;
 
   /** Identifies the samples of a counter from one restart to the next. */
   private record Run(int sender, long start) {}
 
-  /** A counter that may begin again. */
+  /** One counter, across its restarts. */
   private static final class Counter {
 
     private final List<Integer> samples = new ArrayList<>();
@@ -30,9 +30,9 @@ public final class MixedCounters {
   private MixedCounters() {}
 
   /**
-   * The samples of each counter in the order of time; none if all are of one.
+   * Returns each counter's sample indexes in time order; empty if there is only one counter.
    *
-   * @param values of samples
+   * @param values returns a sample's value
    */
   static List<int[]> of(SampleTimes times, IntToDoubleFunction values) {
     if (times.areUniform()) {
@@ -91,7 +91,7 @@ public final class MixedCounters {
     return new Run(times.sender(sample), times.start(sample));
   }
 
-  /** When the counter of a run's first sample began; its time if that isn't known. */
+  /** The start time of a run, or the time of its first sample if that is unknown. */
   private static long begin(SampleTimes times, int sample) {
     long start = times.start(sample);
     return start == 0 ? times.time(sample) : Math.min(start, times.time(sample));

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** The samples of a series, one a millisecond: the last that came. Confined to one thread. */
+/** Collects a series' samples, keeping the last one per millisecond. Confined to one thread. */
 public final class SampleCollector {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -29,7 +29,7 @@ public final class SampleCollector {
   private final SampleTimes histogramTimes = new SampleTimes();
   private final List<FloatHistogram> histograms = new ArrayList<>();
 
-  /** Of the point that is being read, in milliseconds. */
+  /** The time of the current point, in Unix milliseconds. */
   private long time;
 
   private long start;
@@ -37,16 +37,16 @@ public final class SampleCollector {
   private @Nullable SeriesId sender;
 
   /**
-   * @param metric that the series is of
+   * @param metric the metric that the series belongs to
    */
   public SampleCollector(Metric metric) {
     this.metric = metric;
   }
 
   /**
-   * Adds a part of points.
+   * Adds one part of each point.
    *
-   * @param from the OTLP series that they are of, which comes as a whole
+   * @param from the OTLP series of the points; all its points must be added consecutively
    */
   public void add(SeriesPart part, SeriesPoints points, SeriesId from) {
     if (!Objects.equals(from, sender)) {
@@ -65,7 +65,7 @@ public final class SampleCollector {
     }
   }
 
-  /** Adds points that are numbers. */
+  /** Adds gauge or sum points. */
   public void addNumbers(SeriesPoints points) {
     int from = floatTimes.size();
     floatTimes.add(points);
@@ -95,14 +95,14 @@ public final class SampleCollector {
     histograms.add(value);
   }
 
-  /** Marks an end of the series. */
+  /** Adds a staleness marker. */
   public void end(long unixMillis) {
     time = unixMillis;
     start = 0;
     add(Staleness.MARKER);
   }
 
-  /** When samples were taken, in order. */
+  /** The sample timestamps, sorted. */
   public long[] times() {
     return LongStream.concat(
             Arrays.stream(floatTimes.times()), Arrays.stream(histogramTimes.times()))
@@ -120,7 +120,7 @@ public final class SampleCollector {
         metric.isCounter() ? counters(labels) : List.of());
   }
 
-  /** The counters that the samples are of, if they are several. */
+  /** Splits the samples by counter; empty if there is only one. */
   private List<StoredSeries> counters(Labels labels) {
     List<StoredSeries> counters = new ArrayList<>();
     for (int[] samples : MixedCounters.of(floatTimes, sample -> floats[sample])) {
@@ -145,7 +145,7 @@ public final class SampleCollector {
   }
 
   /**
-   * @param sorted samples in the order of time
+   * @param sorted sample indexes in time order
    */
   private FloatSamples floatSamples(int[] sorted) {
     int[] order = floatTimes.distinct(sorted);

@@ -7,8 +7,7 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * When samples were taken, and when their counters began, in Unix milliseconds. Confined to one
- * thread.
+ * The timestamps and counter start times of samples, in Unix milliseconds. Confined to one thread.
  */
 final class SampleTimes {
 
@@ -18,7 +17,7 @@ final class SampleTimes {
   private long[] starts = new long[0];
   private int size;
 
-  /** Where the samples of each sender but the first begin. */
+  /** The index of the first sample of each sender after the first. */
   private int[] senders = new int[0];
 
   int size() {
@@ -46,7 +45,7 @@ final class SampleTimes {
     return starts[sample];
   }
 
-  /** Whether all samples may be of one counter that never began again. */
+  /** Whether all samples have one sender and one start time. */
   boolean areUniform() {
     return senders.length == 0 && (size == 0 || hasOneStart());
   }
@@ -98,15 +97,15 @@ final class SampleTimes {
     return true;
   }
 
-  /** Indexes in the order of time. */
+  /** The sample indexes in time order. */
   int[] sorted() {
     return StableOrder.byTime(times, size);
   }
 
   /**
-   * Indexes without all but the last one of equal times.
+   * Keeps only the last index of each timestamp.
    *
-   * @param sorted in the order of time
+   * @param sorted indexes in time order
    */
   int[] distinct(int[] sorted) {
     return IntStream.range(0, sorted.length)

@@ -18,10 +18,10 @@ import java.util.TreeSet;
 import java.util.stream.DoubleStream;
 
 /**
- * One of the series that Prometheus makes of an OTLP series.
+ * One of the Prometheus series derived from an OTLP series.
  *
- * @param suffix of the metric's name
- * @param label that only this part has, with its value; empty if there is none
+ * @param suffix of the metric name
+ * @param label le or quantile; empty if the part has neither
  */
 public record SeriesPart(String suffix, String label, String labelValue, Values values) {
 
@@ -33,7 +33,7 @@ public record SeriesPart(String suffix, String label, String labelValue, Values 
     void read(int point, SampleCollector into);
   }
 
-  /** The greatest scale of a native histogram, and the least one. */
+  /** The maximum and minimum scale of a native histogram. */
   private static final int SCALE_MAX = 8;
 
   private static final int SCALE_MIN = -4;
@@ -182,7 +182,7 @@ public record SeriesPart(String suffix, String label, String labelValue, Values 
     return numbers;
   }
 
-  /** Adds a native histogram, but none for buckets that are wider than it can have. */
+  /** Adds a native histogram, unless the point's scale is below the minimum. */
   private static void exponential(SeriesPoints points, int point, SampleCollector into) {
     int scale = points.scale(point);
     if (scale < SCALE_MIN) {

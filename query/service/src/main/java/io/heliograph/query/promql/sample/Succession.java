@@ -10,23 +10,23 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * How the senders of what would be one series follow each other: one begins where another ends, as
- * after a deployment, or they run side by side. Times are Unix milliseconds. Immutable.
+ * Determines whether the senders of colliding series replace each other, as after a deployment, or
+ * run concurrently. Times are Unix milliseconds. Immutable.
  */
 public final class Succession {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** Who is silent for longer than ever before, by this part of it, sends no more. */
+  /** A sender has stopped once its silence exceeds its longest gap by this fraction. */
   private static final int LATE_PART = 10;
 
-  /** From then on a series has no present value. */
+  /** A series is stale after this long without a sample. */
   private static final long SILENT_MILLIS = Duration.ofMinutes(5).toMillis();
 
   /**
-   * Since when a sender has the series.
+   * The time from which a sender owns the series.
    *
-   * @param sender by its number
+   * @param sender the sender's index
    */
   private record Reign(int sender, long from) {}
 
@@ -75,9 +75,9 @@ public final class Succession {
   }
 
   /**
-   * The times of samples in a range, in order and each once.
+   * Returns the distinct sample times within a range, sorted.
    *
-   * @param times in Unix nanoseconds, as a store has them
+   * @param times in Unix nanoseconds, as stored
    */
   public static long[] millis(Collection<long[]> times, SampleRange range) {
     return times.stream()
@@ -100,7 +100,7 @@ public final class Succession {
     }
   }
 
-  /** The newest sender has the series from its first sample on, until it sends no more. */
+  /** The newest sender owns the series from its first sample until it stops. */
   private void next(int sender, long time) {
     int owner = reigns.isEmpty() ? sender : reigns.getLast().sender;
     boolean isNewer =
@@ -112,9 +112,9 @@ public final class Succession {
   }
 
   /**
-   * How long a sender's next sample may take.
+   * How long to wait for a sender's next sample.
    *
-   * @param other one that is probably like it
+   * @param other a similar sender, whose interval is used if this one's is unknown
    */
   private long awaited(int sender, int other) {
     long gap = greatestGap[sender] == 0 ? greatestGap[other] : greatestGap[sender];
@@ -122,17 +122,17 @@ public final class Succession {
   }
 
   /**
-   * Whether there are several at a time.
+   * Whether several senders are active at the same time.
    *
-   * @param areOneProcess whether they say so of themselves: then one that comes back once was only
-   *     deployed again
+   * @param areOneProcess whether they report the same instance; if so, a sender that returns once
+   *     counts as a redeployment
    */
   public boolean isSideBySide(boolean areOneProcess) {
     int returns = changes - (senders - 1);
     return isAnyAtOnce || (areOneProcess ? returns > 1 : returns > 0 || mayAnyGoOn());
   }
 
-  /** Whether one that isn't the newest has not been silent for long. */
+  /** Whether more than one sender may still be active at the end. */
   private boolean mayAnyGoOn() {
     long newest = Arrays.stream(last).max().orElse(0);
     int going = 0;
@@ -143,7 +143,7 @@ public final class Succession {
     return going > 1;
   }
 
-  /** Whether a sender has the series at a time. */
+  /** Whether a sender owns the series at a time. */
   public boolean has(int sender, long time) {
     int reign = reigns.size() - 1;
     while (reign >= 0 && reigns.get(reign).from > time) {
@@ -152,7 +152,7 @@ public final class Succession {
     return reign >= 0 && reigns.get(reign).sender == sender;
   }
 
-  /** When others took the series over from a sender. */
+  /** The times at which other senders took over the series from this one. */
   public long[] ends(int sender) {
     List<Long> ends = new ArrayList<>();
     for (int reign = 1; reign < reigns.size(); reign++) {

@@ -2,7 +2,7 @@ package io.heliograph.query.trace.analysis;
 
 import io.heliograph.api.v1.CallTotals;
 
-/** Sums over the spans of a call in some traces. Confined to one thread. */
+/** Totals over the spans of one call in one or more traces. Confined to one thread. */
 final class CallSums {
 
   private int traceCount;
@@ -11,18 +11,18 @@ final class CallSums {
   private double durationNanos;
   private double selfTimeNanos;
 
-  /** The trace that the last span was of, and where the call begins there. */
+  /** The trace of the last span added, and the call's earliest offset in that trace. */
   private int trace;
 
   private long firstOffset;
 
-  /** Sum of where it begins in the traces before. */
+  /** The sum of the call's earliest offsets in the previous traces. */
   private double offsetNanos;
 
   /**
-   * Counts a span; a trace's spans come one after the other.
+   * Adds a span. The spans of a trace must be added consecutively.
    *
-   * @param trace number of its trace, at least 1
+   * @param trace the number of its trace, at least 1
    * @param offset nanoseconds from the start of the trace
    */
   void include(int trace, boolean isError, long duration, long selfTime, long offset) {
@@ -44,15 +44,15 @@ final class CallSums {
     return traceCount;
   }
 
-  /** Where the call begins, on the average of the traces that have it; 0 if none has. */
+  /** The call's mean start offset over the traces that have it; 0 if none has. */
   double offsetNanos() {
     return traceCount == 0 ? 0 : (offsetNanos + firstOffset) / traceCount;
   }
 
   /**
-   * The means over some traces.
+   * The means per trace.
    *
-   * @param traces including traces without the call
+   * @param traces the number of traces, including those without the call
    */
   CallTotals means(double traces) {
     return CallTotals.newBuilder()

@@ -26,16 +26,16 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Traces that one is compared with.
+ * The traces that one trace is compared with.
  *
- * @param traceIds the newest first, without the compared one
- * @param warnings why there may be more
+ * @param traceIds newest first, excluding the compared trace
+ * @param warnings why the list may be incomplete
  */
 record Cohort(List<TraceId> traceIds, List<String> warnings) {
 
   private static final int DEFAULT_TRACES = 100;
 
-  /** Of the call's budget, for finding them; the rest is for reading them. */
+  /** The fraction of the call's budget for finding the traces; the rest is for reading them. */
   private static final double SEARCH_SHARE = 0.5;
 
   /** Finds the cohort that a request describes. */
@@ -98,10 +98,10 @@ record Cohort(List<TraceId> traceIds, List<String> warnings) {
   }
 
   /**
-   * The span that a trace is named after: the earliest one without a parent, or else the earliest,
-   * as in a list of traces.
+   * The span that names a trace, as in trace lists: the earliest span without a parent, or else the
+   * earliest span.
    *
-   * @param hasParent whether it names a parent, which has not arrived
+   * @param hasParent whether the span refers to a missing parent
    */
   private record TraceRoot(Bytes service, Bytes name, boolean hasParent) {
 
@@ -121,7 +121,7 @@ record Cohort(List<TraceId> traceIds, List<String> warnings) {
           trace.services().get(tree.service(named)), trace.names().get(tree.name(named)), root < 0);
     }
 
-    /** The first of a cycle has a parent, too. */
+    /** The first span of a cycle has no parent in the tree, but is not a real root. */
     private static boolean isRoot(TraceTree tree, int node) {
       return tree.parent(node) == SpanParents.ABSENT
           && (tree.flags(node) & SpanFlags.IN_CYCLE) == 0;

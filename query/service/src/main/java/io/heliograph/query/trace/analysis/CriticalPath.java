@@ -5,40 +5,41 @@ import io.heliograph.tracestore.tree.TraceTree;
 import java.util.Arrays;
 
 /**
- * The critical path: the spans that a trace waited for, from its start to its end. Confined to one
- * thread.
+ * Computes the critical path: the spans that a trace waited for, from its start to its end.
+ * Confined to one thread.
  *
- * <p>It is found by going back from the end. Rows and times are taken from the trace's skeleton,
- * placeholders for missing parents included. The UI goes by the same rules:
+ * <p>The algorithm walks backwards from the end. Rows and times come from the trace's skeleton,
+ * including placeholders for missing parents. The UI applies the same rules:
  *
  * <ol>
  *   <li>The path ends with the span that ended last.
- *   <li>A span waits for its children. Going back in it, time is its own until the last of them had
- *       ended. The path goes on in that child, from its end to its start, and from there in the
- *       span again; children that were still under way then don't matter. Time before the first
- *       child is the span's own.
- *   <li>Nobody waited for a child that ended after its parent, but for one of which at least half
- *       lies before the parent's end: clocks differ, and only a little. It counts up to there.
- *   <li>From a span's start the path goes on in its parent. Ancestors that started no earlier are
- *       passed over.
- *   <li>If there is none, as where there are several roots, the path goes on in the span that ended
- *       last of all that started earlier.
- *   <li>If the span in which the path goes on had ended by then, the one after it was waited for
- *       since: a message in a queue for its receiver.
- *   <li>Of spans that ended together the one counts as last that started first, and then the one
- *       whose row is first.
+ *   <li>A span waits for its children. Walking backwards, time belongs to the span until the end of
+ *       its last child. The path follows that child from its end to its start, and then returns to
+ *       the span; children that were still running at that point are skipped. Time before the first
+ *       child belongs to the span.
+ *   <li>A child that ended after its parent was not waited for, unless at least half of it lies
+ *       before the parent's end, which allows for small clock skew. It then counts up to the
+ *       parent's end.
+ *   <li>From a span's start, the path continues in its parent. Ancestors that did not start earlier
+ *       are skipped.
+ *   <li>If there is no such ancestor, as with several roots, the path continues in the span that
+ *       ended last among those that started earlier.
+ *   <li>If that span had already ended, the gap counts as waiting for the later span, as when a
+ *       message is queued for its consumer.
+ *   <li>Among spans that ended at the same time, the one that started first counts as last, then
+ *       the one with the lowest row.
  * </ol>
  *
- * <p>Times are as they were sent: clocks are not set right. Links say nothing of waiting.
+ * <p>Timestamps are used as sent, without clock skew correction. Span links are ignored.
  */
 final class CriticalPath {
 
-  /** Bytes of memory that a row takes. */
+  /** Memory per row. */
   static final int ROW_BYTES = 7 * Integer.BYTES;
 
   private static final int NONE = SpanParents.ABSENT;
 
-  /** Is shown the parts of the path, the last one first, each ending where the next begins. */
+  /** Receives the contiguous segments of the path in reverse order. */
   @FunctionalInterface
   interface Visitor {
     void part(int row, long from, long to);
@@ -48,19 +49,19 @@ final class CriticalPath {
   private final Visitor visitor;
   private final int[] rowsByEnd;
 
-  /** By row. Ancestors that the path passed over are left out. */
+  /** The parent of each row, bypassing ancestors that the path has skipped. */
   private final int[] parents;
 
-  /** By row: the last to end of the children that it waited for, without those gone by. */
+  /** For each row, the unvisited child that it waited for and that ended last. */
   private final int[] children;
 
-  /** By row: the child of the same parent that ended before. */
+  /** For each row, the sibling that ended before it. */
   private final int[] siblings;
 
   /** How many of {@link #rowsByEnd} started too late for the rest of the path. */
   private int tooLate;
 
-  /** Where the path has come to, and the row that it came through. */
+  /** The time that the walk has reached, and the row that it came from. */
   private long time;
 
   private int later;
@@ -74,7 +75,7 @@ final class CriticalPath {
     this.siblings = filled(parents.length);
   }
 
-  /** Shows the path of a trace that has a span; no part of it if the trace took no time. */
+  /** Visits the path of a non-empty trace. A trace with zero duration has no segments. */
   static void walk(TraceTree tree, Visitor visitor) {
     CriticalPath path = new CriticalPath(tree, visitor);
     path.linkChildren();
@@ -141,7 +142,7 @@ final class CriticalPath {
     return tooLate < rowsByEnd.length ? rowsByEnd[tooLate] : NONE;
   }
 
-  /** Goes back in a span, and returns where the path goes on from there. */
+  /** Walks backwards in a span, and returns the row in which the path continues. */
   private int goBackIn(int row) {
     goTo(end(row), later);
     int child = nextChild(row);
@@ -154,7 +155,7 @@ final class CriticalPath {
     return startedBefore(row);
   }
 
-  /** Goes back to a time, if it is earlier, that the trace waited for a span from. */
+  /** Moves back to a time, if it is earlier, and attributes the interval to a row. */
   private void goTo(long earlier, int row) {
     if (earlier < time) {
       visitor.part(row, earlier, time);
@@ -162,7 +163,7 @@ final class CriticalPath {
     }
   }
 
-  /** The last to end of a row's children that had ended by now, and after the row's start. */
+  /** The row's last child that ended after the row's start and no later than the time reached. */
   private int nextChild(int row) {
     long end = end(row);
     int child = children[row];
@@ -174,7 +175,7 @@ final class CriticalPath {
     return isOfUse ? child : NONE;
   }
 
-  /** The nearest ancestor that started before the time come to. */
+  /** The nearest ancestor that started before the time reached. */
   private int startedBefore(int row) {
     int found = parents[row];
     while (found != NONE && start(found) >= time) {

@@ -14,21 +14,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The calls of traces laid over each other: spans of the same service, name and kind below the same
- * call are one. Spans whose parent is missing are roots. Confined to one thread.
+ * Merges traces into one call tree: spans with the same service, name, kind and parent call are one
+ * call. Spans whose parent is missing are roots. Confined to one thread.
  */
 final class OverlaidCalls {
 
-  /** Calls kept: more than anybody looks at. */
+  /** The maximum number of calls kept. */
   static final int CALLS_MAX = 10_000;
 
-  /** Bytes of memory that a span takes while its trace is added. */
+  /** Memory per span while its trace is added. */
   static final int SPAN_BYTES = Integer.BYTES + 2 * Long.BYTES;
 
   /** The caller of roots. */
   private static final int NOBODY = -1;
 
-  /** A call that is left out. */
+  /** A call that is dropped because of the limit. */
   private static final int LEFT_OUT = -2;
 
   private record Key(int caller, Bytes service, Bytes name, int kind) {}
@@ -38,7 +38,7 @@ final class OverlaidCalls {
 
   private final Map<Key, Integer> numbers = new HashMap<>();
 
-  /** Each behind its caller. */
+  /** Each call comes after its caller. */
   private final List<Call> calls = new ArrayList<>();
 
   private boolean isCut;
@@ -49,7 +49,7 @@ final class OverlaidCalls {
     add(trace, true);
   }
 
-  /** Adds another one. */
+  /** Adds a trace to compare with. */
   void addOther(StoredTree trace) {
     otherCount++;
     add(trace, false);
@@ -115,7 +115,7 @@ final class OverlaidCalls {
     return calls.size() - 1;
   }
 
-  /** Each call before those below it, the first to start first. */
+  /** The calls in depth-first order, with siblings ordered by start. */
   List<ComparedCall> inOrder() {
     List<Deque<Integer>> below = new ArrayList<>();
     calls.forEach(call -> below.add(new ArrayDeque<>()));

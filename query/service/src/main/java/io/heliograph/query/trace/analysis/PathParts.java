@@ -15,18 +15,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Collects a critical path, which comes from its end, for the answer. Confined to one thread. */
+/**
+ * Collects a critical path, received in reverse order, for the response. Confined to one thread.
+ */
 final class PathParts implements CriticalPath.Visitor {
 
-  /** As many as a client of gRPC takes in a message if it is not told otherwise. */
+  /** This many fit within a gRPC client's default message size limit. */
   static final int SEGMENTS_MAX = 100_000;
 
   private static final int SHARES_MAX = 1_000;
 
-  /** Bytes of memory that an operation takes. */
+  /** Memory per operation. */
   private static final long OPERATION_BYTES = 128;
 
-  /** Of parents that have not arrived. */
+  /** The operation of placeholders for missing parents. */
   private static final long UNKNOWN = -1;
 
   private record Part(int row, long from, long to) {}
@@ -35,12 +37,12 @@ final class PathParts implements CriticalPath.Visitor {
   private final TraceTree tree;
   private final SearchBudget budget;
 
-  /** The first ones of the path. */
+  /** The earliest segments of the path. */
   private final Deque<Part> parts = new ArrayDeque<>();
 
   private int leftOut;
 
-  /** By the numbers of service and name. */
+  /** Keyed by the service and name numbers. */
   private final Map<Long, Long> nanosByOperation = new HashMap<>();
 
   PathParts(StoredTree trace, SearchBudget budget) {
@@ -78,9 +80,9 @@ final class PathParts implements CriticalPath.Visitor {
   }
 
   /**
-   * Adds what was collected.
+   * Adds the segments and per-operation totals to the response.
    *
-   * @return what is left out, for people
+   * @return warnings about omitted data
    */
   List<String> addTo(GetCriticalPathResponse.Builder response) {
     parts.forEach(part -> response.addSegments(segment(part)));

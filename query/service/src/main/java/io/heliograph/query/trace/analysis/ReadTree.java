@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The tree of the trace that a call is about.
+ * The tree of the requested trace.
  *
- * @param tree empty if the budget wasn't enough for it
+ * @param tree empty if the read was incomplete, such as when the budget was exhausted
  */
 record ReadTree(Optional<StoredTree> tree, ReadOutcome outcome) {
 
   /**
    * Reads a trace.
    *
-   * @throws io.grpc.StatusRuntimeException NOT_FOUND if it isn't there
+   * @throws io.grpc.StatusRuntimeException NOT_FOUND if the trace does not exist
    */
   static ReadTree of(TraceStore store, Call call, TraceId traceId) {
     List<StoredTree> found = new ArrayList<>(1);

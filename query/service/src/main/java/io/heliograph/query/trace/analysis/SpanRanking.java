@@ -21,12 +21,12 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 
 /**
- * Puts spans of a trace beside all spans of their operations, whose sums are read once for all.
- * Unusual is what took longer than most others. Confined to the call's thread.
+ * Ranks a trace's spans by the percentile of their duration among all spans of the same operation.
+ * The totals of all operations are read in one pass. Confined to the call's thread.
  */
 final class SpanRanking {
 
-  /** Bytes of memory that an operation of the trace takes. */
+  /** Memory per operation of the trace. */
   private static final long OPERATION_BYTES = 256;
 
   /**
@@ -49,7 +49,7 @@ final class SpanRanking {
   private final LongPredicate isWanted;
 
   /**
-   * @param isWanted says of a span ID whether to look at it
+   * @param isWanted selects the span IDs to rank
    */
   SpanRanking(StoredTree trace, LongPredicate isWanted) {
     this.trace = trace;
@@ -57,7 +57,7 @@ final class SpanRanking {
     this.isWanted = isWanted;
   }
 
-  /** The most unusual spans, and how their operations were read. */
+  /** The highest-ranked spans, and the outcome of reading their operations. */
   record Result(List<Ranked> spans, ReadOutcome outcome) {}
 
   Result rank(TraceStore store, Call call, TimeRange range, int limit) {

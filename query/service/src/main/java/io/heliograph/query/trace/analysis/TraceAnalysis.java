@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Answers the calls of {@code TraceService} about the tree of a trace. Thread-safe. */
+/** Implements the {@code TraceService} methods that analyze a trace's tree. Thread-safe. */
 public final class TraceAnalysis {
 
   private static final int DEFAULT_SPANS = 20;
@@ -45,9 +45,9 @@ public final class TraceAnalysis {
   }
 
   /**
-   * Which spans of a trace took unusually long.
+   * Finds the spans of a trace that were unusually slow.
    *
-   * @param spanIds those to look at; none: all
+   * @param spanIds the spans to rank; empty for all
    */
   public RankSpansResponse rank(
       Call call, TraceId traceId, Set<SpanId> spanIds, RankSpansRequest request) {

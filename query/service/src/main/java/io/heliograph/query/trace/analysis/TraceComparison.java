@@ -36,7 +36,7 @@ public final class TraceComparison {
   /**
    * Compares with one other trace.
    *
-   * @throws io.grpc.StatusRuntimeException NOT_FOUND if one of them isn't there
+   * @throws io.grpc.StatusRuntimeException NOT_FOUND if either trace does not exist
    */
   public CompareTracesResponse with(TraceId other) {
     List<TraceId> missing = new ArrayList<>(List.of(traceId, other));
@@ -58,9 +58,9 @@ public final class TraceComparison {
   }
 
   /**
-   * Compares with some others.
+   * Compares with a cohort of traces.
    *
-   * @throws io.grpc.StatusRuntimeException NOT_FOUND if the trace isn't there
+   * @throws io.grpc.StatusRuntimeException NOT_FOUND if the trace does not exist
    */
   public CompareTracesResponse with(TraceCohort wanted) {
     ReadTree read = ReadTree.of(store, call, traceId);

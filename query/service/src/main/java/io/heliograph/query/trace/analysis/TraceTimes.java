@@ -4,7 +4,7 @@ import io.heliograph.api.v1.TimeRange;
 import io.heliograph.tracestore.tree.TraceTree;
 import java.time.Duration;
 
-/** When a trace was. */
+/** Time ranges derived from a trace. */
 final class TraceTimes {
 
   private static final long AROUND_NANOS = Duration.ofHours(1).toNanos();

@@ -18,7 +18,7 @@ import io.heliograph.tracestore.catalogue.ServiceCall;
 import io.heliograph.tracestore.red.Steps;
 import java.util.Optional;
 
-/** The calls of {@code TraceService} that sum up spans. Thread-safe. */
+/** The {@code TraceService} methods for RED metrics and the service graph. Thread-safe. */
 public final class RedApi {
 
   private static final int DEFAULT_OPERATIONS = 100;

@@ -6,7 +6,7 @@ import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.SpanMetrics;
 import io.heliograph.tracestore.red.Red;
 
-/** Rate, errors and durations as messages of the API. */
+/** Converts RED metrics (rate, errors, duration) to API messages. */
 public final class RedMessages {
 
   private RedMessages() {}
