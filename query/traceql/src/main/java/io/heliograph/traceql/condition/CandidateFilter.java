@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Pushes conditions down to the store: each filter holds for every span that meets the condition,
- * and for as few others as possible.
+ * Pushes conditions down to the store. Each filter matches every span that meets the condition, and
+ * as few other spans as possible.
  */
 public final class CandidateFilter {
 
@@ -77,7 +77,7 @@ public final class CandidateFilter {
         : ConstantComparison.ofId(name, operator, constant, idLength).orElse(Filter.ALL);
   }
 
-  /** Spans that have what a value is made of. */
+  /** Matches the spans that have the attributes that an expression needs. */
   private static Filter presence(FieldExpr value) {
     return switch (value) {
       case FieldExpr.Attribute attribute ->
@@ -118,12 +118,12 @@ public final class CandidateFilter {
     return parts.isEmpty() ? otherwise : parts.getFirst();
   }
 
-  /** The one of two filters that fewer spans are likely to match. */
+  /** Returns the filter that is likely to be more selective. */
   public static Filter rarer(Filter first, Filter second) {
     return frequency(second) < frequency(first) ? second : first;
   }
 
-  /** A guess at how many spans match: greater numbers stand for more. */
+  /** Estimates how many spans match, as a rank: a greater number means more spans. */
   private static int frequency(Filter filter) {
     return switch (filter) {
       case Filter.None none -> 0;

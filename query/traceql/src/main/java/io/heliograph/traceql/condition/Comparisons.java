@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Compares two values. Values of different types are neither equal nor different; numbers and
- * durations are of one type. Of an array the elements are compared, if they aren't arrays
- * themselves: it differs if none of them is equal, and any other comparison holds if it does for
- * one.
+ * Compares two values. For values of different types, both equality and inequality are false;
+ * numbers and durations count as one type. Arrays are compared by their elements, ignoring nested
+ * arrays: inequality holds if no element is equal, and any other comparison holds if it holds for
+ * at least one element.
  */
 public final class Comparisons {
 
@@ -37,14 +37,14 @@ public final class Comparisons {
     return isDifference;
   }
 
-  /** The same for the numbers of sets and series, where NaN stands for a missing one. */
+  /** Compares spanset aggregates or series values. NaN means missing and never matches. */
   public static boolean holds(FieldOperator operator, double left, double right) {
     return !Double.isNaN(left)
         && !Double.isNaN(right)
         && ordered(operator, left == right ? 0 : Double.compare(left, right));
   }
 
-  /** A comparison with a constant, which may be a regular expression. Thread-safe. */
+  /** Returns a thread-safe comparison with a constant, which may be a regular expression. */
   static Predicate<FieldValue> with(FieldOperator operator, FieldValue constant) {
     if (operator.sort() != FieldOperator.Sort.REGEX) {
       return value -> holds(operator, value, constant);
@@ -96,7 +96,7 @@ public final class Comparisons {
         operator, isDecided ? Double.compare(first, second) : exact(left).compareTo(exact(right)));
   }
 
-  /** Integers that are equal as doubles may differ. */
+  /** Converts without rounding, because distinct integers may be equal as doubles. */
   private static BigDecimal exact(FieldValue number) {
     return switch (number) {
       case FieldValue.Int(long whole) -> BigDecimal.valueOf(whole);

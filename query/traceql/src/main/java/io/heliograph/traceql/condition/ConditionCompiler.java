@@ -21,10 +21,10 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * Makes filters of conditions, and operands of values.
+ * Compiles conditions to filters, and value expressions to operands.
  *
- * <p>A comparison with a constant looks at all values that a field has on a span, for a span has
- * several events. Everywhere else the first one stands for the field.
+ * <p>A field may have several values per span, for example one per event. A comparison with a
+ * constant considers all of them. All other expressions use the first value.
  */
 public final class ConditionCompiler {
 
@@ -42,7 +42,7 @@ public final class ConditionCompiler {
     return sources;
   }
 
-  /** The spans for which a condition holds. */
+  /** Compiles a condition to a filter on spans. */
   public Filter condition(FieldExpr condition) {
     return switch (condition) {
       case FieldExpr.Literal literal -> literal.value().equals(TRUE) ? Filter.ALL : Filter.NONE;
@@ -58,7 +58,7 @@ public final class ConditionCompiler {
     };
   }
 
-  /** A chain of one operator becomes one filter, which orders its parts. */
+  /** Flattens a chain of one operator into a single filter, which can then reorder its parts. */
   private Filter logic(FieldExpr.Binary binary) {
     List<Filter> parts = new ArrayList<>();
     FieldExpr left = binary;
@@ -113,7 +113,7 @@ public final class ConditionCompiler {
     return Filter.exists(name);
   }
 
-  /** Compiles an expression whose value is asked for. */
+  /** Compiles an expression that is used as a value. */
   public Operand operand(FieldExpr value) {
     return switch (value) {
       case FieldExpr.Literal literal -> table -> row -> literal.value();
@@ -144,7 +144,7 @@ public final class ConditionCompiler {
     };
   }
 
-  /** Whether a condition holds, as a value. */
+  /** Compiles a condition to a boolean value. */
   private Operand truth(FieldExpr condition) {
     SharedPageFilter filter = SharedPageFilter.compile(condition(condition));
     return table -> {

@@ -23,10 +23,10 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/** Makes filters of comparisons of a field with a constant. */
+/** Compiles comparisons between a field and a constant to filters. */
 record ConstantComparison(Sources sources) {
 
-  /** The field of a regular expression that is matched with values, whatever rows they are of. */
+  /** A placeholder field for matching a regular expression against values instead of rows. */
   private static final Field ALONE = Field.intrinsic("value");
 
   Filter filter(FieldExpr.Field field, FieldOperator operator, FieldValue constant) {
@@ -47,7 +47,7 @@ record ConstantComparison(Sources sources) {
         : stored(name, operator, constant);
   }
 
-  /** The number of a parent is -1 for roots, and positive for all others. */
+  /** The nested set number of a parent is -1 for roots, and positive for all other spans. */
   private static boolean isAboutRoots(SpanField field, FieldValue constant) {
     return field == SpanField.NESTED_SET_PARENT && constant.toDouble() <= 0;
   }
@@ -75,7 +75,7 @@ record ConstantComparison(Sources sources) {
     return equality.orElseGet(() -> oneByOne(field, values -> true, operator, constant));
   }
 
-  /** Words stand for OTLP's numbers where the field has those. */
+  /** Converts a status or kind keyword to its OTLP number if the field has that type. */
   static FieldValue numbered(FieldType type, FieldValue constant) {
     return switch (constant) {
       case FieldValue.Status status when type == FieldType.STATUS ->
@@ -86,7 +86,7 @@ record ConstantComparison(Sources sources) {
     };
   }
 
-  /** A comparison of an ID that looks at bytes; empty if it needs the text. */
+  /** Compares an ID as bytes. Returns empty if the comparison needs the hexadecimal string. */
   static Optional<Filter> ofId(
       Field name, FieldOperator operator, FieldValue constant, int length) {
     boolean isEquality = operator == FieldOperator.EQUAL || operator == FieldOperator.NOT_EQUAL;
@@ -100,7 +100,7 @@ record ConstantComparison(Sources sources) {
             .orElse(ofNone));
   }
 
-  /** A comparison of values that are no IDs. */
+  /** Compares a field that is not an ID. */
   private Filter stored(Field name, FieldOperator operator, FieldValue constant) {
     return operator == FieldOperator.NOT_MATCHES
         ? Filter.exists(unmatched(name, text(constant)))
@@ -111,7 +111,7 @@ record ConstantComparison(Sources sources) {
     return ((FieldValue.Text) constant).text();
   }
 
-  /** The same comparison in the store's terms; for texts that don't match, there is none. */
+  /** Translates a comparison to a store filter. Negated regex matches are not supported. */
   static Filter plain(Field name, FieldOperator operator, FieldValue constant) {
     if (operator == FieldOperator.MATCHES) {
       return new Filter.Regex(name, text(constant));
@@ -143,7 +143,7 @@ record ConstantComparison(Sources sources) {
     };
   }
 
-  /** The texts that an expression doesn't match. */
+  /** Returns a field with the strings that do not match a regular expression. */
   private Field unmatched(Field name, String pattern) {
     SharedPageFilter regex = SharedPageFilter.compile(new Filter.Regex(ALONE, pattern));
     return sources.add(table -> {
@@ -158,7 +158,7 @@ record ConstantComparison(Sources sources) {
     });
   }
 
-  /** Values as if each were a row. */
+  /** Presents each value as a row of its own. */
   private record Alone(Values.Text values) implements ColumnResolver {
     @Override
     public int rowCount() {
@@ -171,13 +171,13 @@ record ConstantComparison(Sources sources) {
     }
   }
 
-  /** The values that are no arrays. */
+  /** Returns a field with only the non-array values. */
   private Field single(Field name) {
     return sources.add(
         table -> table.resolve(name).stream().filter(values -> !isArray(values)).toList());
   }
 
-  /** Compares some of the values of a field one by one: arrays, and IDs as texts. */
+  /** Compares the selected values of a field one by one. Used for arrays, and IDs as strings. */
   private Filter oneByOne(
       FieldExpr.Field field,
       Predicate<Values> isMeant,
@@ -198,7 +198,7 @@ record ConstantComparison(Sources sources) {
     return values instanceof Values.Binary binary && binary.type() == ValueType.ARRAY;
   }
 
-  /** A field that exists where a value was chosen. */
+  /** Returns a marker field that exists on the rows of the selected values. */
   private static Values chosen(Values values, IntPredicate isChosen) {
     return new Values.Empty(values.count(), ValueRows.identity(isChosen).andThen(values.rows()));
   }

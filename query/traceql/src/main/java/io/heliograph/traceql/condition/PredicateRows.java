@@ -6,7 +6,7 @@ import io.heliograph.storage.page.RowSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/** The rows that meet a predicate, which is evaluated only for the rows in question. */
+/** The rows that meet a predicate. The predicate is evaluated only for the requested rows. */
 record PredicateRows(IntPredicate test) implements ValueRows {
 
   /** A field that exists where the test holds. */

@@ -1,9 +1,9 @@
 /**
- * Compiles conditions on spans to filters of the storage core.
+ * Compiles span conditions to storage core filters.
  *
- * <p>Starting points: {@link io.heliograph.traceql.condition.ConditionCompiler} makes the exact
- * filter for a table, {@link io.heliograph.traceql.condition.CandidateFilter} a wider one for the
- * store's index. Filters are immutable.
+ * <p>Entry points: {@link io.heliograph.traceql.condition.ConditionCompiler} builds the exact
+ * filter for a table, and {@link io.heliograph.traceql.condition.CandidateFilter} builds a wider
+ * one for the store's index. Filters are immutable.
  */
 @NullMarked
 package io.heliograph.traceql.condition;

@@ -3,26 +3,26 @@ package io.heliograph.traceql.evaluation;
 import java.util.Arrays;
 
 /**
- * A sum of doubles that doesn't depend on their order: it is kept exactly and rounded once. Numbers
- * beyond 2^1000 are added as usual.
+ * An order-independent sum of doubles: it is kept exactly and rounded once. Magnitudes above 2^1000
+ * use ordinary addition.
  *
- * <p>After J. R. Shewchuk, Adaptive Precision Floating-Point Arithmetic, 1997: the sum is kept as
- * several doubles whose digits don't overlap. For integers below 2^53 that is one.
+ * <p>Follows J. R. Shewchuk, Adaptive Precision Floating-Point Arithmetic, 1997: the sum is stored
+ * as several non-overlapping doubles. Integers below 2^53 need only one.
  */
 public final class ExactSum {
 
-  /** Memory of one with a few parts. */
+  /** Memory use of an instance with a few parts. */
   public static final int SIZE_BYTES = 80;
 
   private static final double EXACT_MAX = 0x1p1000;
 
-  /** The least one first. */
+  /** The partial sums, smallest magnitude first. */
   private double[] parts = new double[1];
 
   private int size;
   private double rest;
 
-  /** Adds an integer exactly, also one that no double can hold. */
+  /** Adds an integer exactly, even if no double can represent it. */
   public void addInteger(long value) {
     long low = value & 0xffff_ffffL;
     add((double) (value - low));
@@ -77,7 +77,7 @@ public final class ExactSum {
       sum = before + parts[next];
       error = error(before, parts[next], sum);
     }
-    // A tie was rounded to even, but the parts below decide it.
+    // A tie was rounded to even, but the smaller parts break the tie.
     if (next > 0 && (error < 0) == (parts[next - 1] < 0) && (sum + 2 * error) - sum == 2 * error) {
       sum += 2 * error;
     }

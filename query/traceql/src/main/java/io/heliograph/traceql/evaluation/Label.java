@@ -3,8 +3,8 @@ package io.heliograph.traceql.evaluation;
 import io.heliograph.traceql.syntax.FieldValue;
 
 /**
- * Something that spans have in common, or that was found out about them. Immutable.
+ * A grouping value or an aggregate of a set of spans. Immutable.
  *
- * @param name as the query has it, such as {@code resource.service.name} or {@code count()}
+ * @param name as written in the query, such as {@code resource.service.name} or {@code count()}
  */
 public record Label(String name, FieldValue value) {}

@@ -7,8 +7,8 @@ import io.heliograph.traceql.table.Structure;
 import java.util.function.IntConsumer;
 
 /**
- * Finds spans by where others are in the tree, in one walk for all traces of a table. Only spans of
- * one set are relatives.
+ * Evaluates structural operators, in one pass for all traces of a table. Only spans in the same
+ * spanset can be related.
  */
 final class Relatives {
 
@@ -22,7 +22,7 @@ final class Relatives {
     this.sets = sets;
   }
 
-  /** The spans of {@code right} that stand so to one of {@code left}. */
+  /** Returns the spans of {@code right} that have the relation to a span of {@code left}. */
   RowSet find(Relation relation, RowSet left, RowSet right) {
     return switch (relation) {
       case CHILD -> right.where(row -> hasParentIn(left, row));
@@ -73,7 +73,7 @@ final class Relatives {
 
   private RowSet descendants(RowSet left, RowSet right) {
     RowSet found = RowSet.none(parents.length);
-    // By set: how many spans of the left side are ancestors of the walk's position.
+    // Per set: the number of left-side spans that are ancestors of the current span.
     int[] open = new int[sets.count()];
     IntConsumer enter =
         row -> {
@@ -88,7 +88,7 @@ final class Relatives {
 
   private RowSet ancestors(RowSet left, RowSet right) {
     RowSet found = RowSet.none(parents.length);
-    // By set: how many spans of the left side the walk has passed. By row: that count on entry.
+    // Per set: the number of left-side spans visited so far. Per row: that count on entry.
     int[] passed = new int[sets.count()];
     int[] before = new int[parents.length];
     IntConsumer enter =

@@ -13,7 +13,7 @@ import io.heliograph.traceql.table.TableView;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Makes numbers of sets of spans. */
+/** Compiles scalar expressions, which compute one number per spanset. */
 record ScalarCompiler(ConditionCompiler conditions, SpansetCompiler spansets) {
 
   SetNumber number(ScalarExpr expression) {
@@ -95,7 +95,7 @@ record ScalarCompiler(ConditionCompiler conditions, SpansetCompiler spansets) {
     };
   }
 
-  /** The label that a set gets when an aggregate of its spans is compared. */
+  /** Returns the label that a spanset gets when one of its aggregates is compared. */
   static Optional<Label> label(ScalarExpr expression, double number) {
     if (!(expression instanceof ScalarExpr.Aggregate aggregate)) {
       return Optional.empty();
@@ -111,10 +111,10 @@ record ScalarCompiler(ConditionCompiler conditions, SpansetCompiler spansets) {
     return Optional.of(new Label(Printer.print(aggregate), value));
   }
 
-  /** A number for each set of spans, made ready for all tables. Immutable. */
+  /** A compiled expression that computes one number per spanset. Immutable. */
   interface SetNumber {
 
-    /** By the number of the set; NaN where there is none. */
+    /** Returns the values, indexed by set number; NaN if a set has no value. */
     double[] of(Spansets spans, TableView table);
   }
 }

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * Which set each span of a table is in. A set has spans of one trace only.
+ * Assigns each span of a table to a set. All spans of a set belong to one trace.
  *
  * @param byRow the number of each row's set
- * @param count how many numbers there are, from 0; some may stand for no row
- * @param labels what is said of a set
+ * @param count the number of sets, numbered from 0; some may be empty
+ * @param labels returns the labels of a set
  */
 @SuppressWarnings("ArrayRecordComponent")
 record Sets(int[] byRow, int count, IntFunction<List<Label>> labels) {

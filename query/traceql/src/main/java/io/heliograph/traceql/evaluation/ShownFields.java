@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Collects the fields that an answer shows of spans: the ones that the query reads or selects. */
+/** Collects the span fields to include in the result: those that the query reads or selects. */
 final class ShownFields {
 
   private final Set<FieldExpr> fields = new LinkedHashSet<>();
@@ -58,7 +58,7 @@ final class ShownFields {
     }
   }
 
-  /** Adds the fields that an expression is made of. */
+  /** Adds the fields that occur in an expression. */
   private void addNamed(FieldExpr expression) {
     switch (expression) {
       case FieldExpr.Literal literal -> {}

@@ -4,11 +4,11 @@ import com.google.common.primitives.ImmutableIntArray;
 import java.util.List;
 
 /**
- * Spans of a trace that were found together. Immutable.
+ * A set of matching spans from one trace. Immutable.
  *
- * @param rows of the table, in the order of their starts; at least one
- * @param labels their grouping values, named such as {@code by(name)}, and the compared aggregates,
- *     such as {@code count()}
+ * @param rows the table rows, sorted by start time; at least one
+ * @param labels the grouping values, such as {@code by(name)}, and the compared aggregates, such as
+ *     {@code count()}
  */
 public record Spanset(ImmutableIntArray rows, List<Label> labels) {
   public Spanset {

@@ -4,12 +4,12 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.traceql.condition.CandidateFilter;
 import io.heliograph.traceql.syntax.SpansetExpr;
 
-/** Says where to look for spans before any is read. */
+/** Derives store filters from a spanset expression, to select candidates before reading spans. */
 public final class SpansetCandidates {
 
   private SpansetCandidates() {}
 
-  /** A filter that holds for some span of each trace in which spans are found. */
+  /** Returns a filter that matches at least one span of every trace in the result. */
   public static Filter ofTrace(SpansetExpr expression) {
     Filter own =
         switch (expression) {
@@ -30,7 +30,7 @@ public final class SpansetCandidates {
     return CandidateFilter.rarer(ofSpans(expression), own);
   }
 
-  /** A filter that holds for each span that is found. */
+  /** Returns a filter that matches every span in the result. */
   public static Filter ofSpans(SpansetExpr expression) {
     return switch (expression) {
       case SpansetExpr.Filter filter -> CandidateFilter.of(filter.condition());

@@ -88,7 +88,7 @@ public final class SpansetCompiler {
     };
   }
 
-  /** The numbers of the sets that have one of the spans. */
+  /** Returns the numbers of the sets that contain any of the spans. */
   private static RowSet setsOf(RowSet rows, Sets sets) {
     RowSet found = RowSet.none(sets.count());
     for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The matches in a table. Holds the table, so it is to be used before the next one is read.
- * Confined to the thread that evaluates.
+ * The matches in a table. Refers to the table, so it must be used before the next table is read.
+ * Confined to the evaluating thread.
  */
 public final class SpansetMatches {
 
@@ -29,12 +29,12 @@ public final class SpansetMatches {
     this.fields = fields;
   }
 
-  /** The rows of the spans that were found; to be read only. */
+  /** The rows of the matching spans. Do not modify. */
   public RowSet rows() {
     return found.rows();
   }
 
-  /** The traces in which spans were found, in the order of the table. */
+  /** The traces with matching spans, in table order. */
   public List<TraceMatch> traces() {
     List<TraceMatch> traces = new ArrayList<>();
     RowSet rows = found.rows();

@@ -12,7 +12,7 @@ import io.heliograph.traceql.table.SpanTable;
 import io.heliograph.traceql.table.TableView;
 import java.util.List;
 
-/** A query for spans, made ready to be evaluated on tables. Immutable. */
+/** A compiled spanset query, which is evaluated on tables of spans. Immutable. */
 public final class SpansetQuery {
 
   private final SpansetExpr expression;
@@ -29,35 +29,33 @@ public final class SpansetQuery {
     this.sources = conditions.sources();
   }
 
-  /** Prepares a query. */
   public static SpansetQuery compile(Query.Spans query) {
     return new SpansetQuery(query.expression(), new ConditionCompiler(new Sources()));
   }
 
-  /** A filter that holds for some span of each trace in which spans are found. */
+  /** Returns a filter that matches at least one span of every trace in the result. */
   public Filter candidates() {
     return SpansetCandidates.ofTrace(expression);
   }
 
   /**
-   * Whether tables must have whole traces. Else what is found in parts of a trace is found in the
-   * whole, and nothing more.
+   * Whether tables must contain whole traces. If not, evaluating a trace's fragments separately
+   * gives the same matches.
    */
   public boolean needsWholeTraces() {
     return TraceNeeds.needs(expression) || TraceNeeds.need(fields);
   }
 
-  /**
-   * The fields that an answer shows of each span: the ones that conditions name, and selected ones.
-   */
+  /** The fields to return for each span: those used in conditions, and the selected ones. */
   public List<FieldExpr> fields() {
     return fields;
   }
 
   /**
-   * Finds spans.
+   * Finds the matching spans of a table.
    *
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time is used up
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time limit is
+   *     exceeded
    */
   public SpansetMatches evaluate(SpanTable spans, SearchBudget budget) {
     TableView table = new TableView(spans, sources, budget);

@@ -5,11 +5,11 @@ import io.heliograph.traceql.table.TableView;
 import java.util.Optional;
 
 /**
- * Spans of a table, in sets.
+ * Spans of a table, grouped into sets.
  *
- * @param rows the spans; never changed
- * @param grouping the sets; empty if there is one for each trace, which many queries never ask for
- * @param outer the sets that these are parts of, in the same way
+ * @param rows the spans; never modified
+ * @param grouping the sets; empty means one per trace, which is computed only on demand
+ * @param outer the enclosing expression's sets, in the same representation
  */
 public record Spansets(RowSet rows, Optional<Sets> grouping, Optional<Sets> outer) {
 
@@ -21,22 +21,22 @@ public record Spansets(RowSet rows, Optional<Sets> grouping, Optional<Sets> oute
     return grouping.orElseGet(() -> Sets.ofTraces(table));
   }
 
-  /** The same sets with some of their spans. */
+  /** Returns the same sets with other member spans. */
   Spansets with(RowSet chosen) {
     return new Spansets(chosen, grouping, outer);
   }
 
-  /** The same spans in other sets. */
+  /** Returns the same spans with another grouping. */
   Spansets in(Sets sets) {
     return new Spansets(rows, Optional.of(sets), outer);
   }
 
-  /** The same spans for an expression within another one, which may divide the sets further. */
+  /** Returns the input for a nested expression, which may split the sets further. */
   Spansets nested() {
     return new Spansets(rows, grouping, grouping);
   }
 
-  /** The same spans in the sets that there were before any was divided. */
+  /** Returns the same spans in the enclosing expression's sets, undoing later grouping. */
   Spansets joined() {
     return new Spansets(rows, outer, outer);
   }

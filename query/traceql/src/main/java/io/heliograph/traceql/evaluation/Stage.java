@@ -2,9 +2,9 @@ package io.heliograph.traceql.evaluation;
 
 import io.heliograph.traceql.table.TableView;
 
-/** A step of a query, made ready for all tables. Immutable. */
+/** A compiled pipeline stage, which can be applied to any table. Immutable. */
 public interface Stage {
 
-  /** Chooses among the spans that the step before has chosen. */
+  /** Selects from the output of the previous stage. */
   Spansets choose(Spansets from, TableView table);
 }

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The spansets found in a trace. Immutable.
  *
- * @param trace its number in the table
+ * @param trace the trace's number in the table
  * @param spansets at least one, in the order of their first spans
  */
 public record TraceMatch(int trace, List<Spanset> spansets) {

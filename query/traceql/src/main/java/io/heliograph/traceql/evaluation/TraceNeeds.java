@@ -8,12 +8,12 @@ import io.heliograph.traceql.table.StoredField;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Says which expressions have to see whole traces. */
+/** Determines which expressions need whole traces. */
 public final class TraceNeeds {
 
   private TraceNeeds() {}
 
-  /** Whether it takes other spans of a trace to say if one is found, or what is said of it. */
+  /** Whether a span's match, or its result fields, depend on other spans of its trace. */
   public static boolean needs(SpansetExpr expression) {
     return switch (expression) {
       case SpansetExpr.Filter filter -> needs(filter.condition());
@@ -28,7 +28,7 @@ public final class TraceNeeds {
     };
   }
 
-  /** Whether an expression selects root spans, and does so by their own fields otherwise. */
+  /** Whether an expression selects only root spans, and otherwise tests only their own fields. */
   public static boolean needsOnlyRoots(SpansetExpr expression) {
     return expression instanceof SpansetExpr.Filter filter
         && conjuncts(filter.condition()).stream().anyMatch(TraceNeeds::isRootTest)

@@ -5,14 +5,14 @@ import io.heliograph.traceql.condition.CandidateFilter;
 import io.heliograph.traceql.syntax.ConditionParts;
 import io.heliograph.traceql.syntax.FieldOperator;
 
-/** Reads a query that is still being typed, for autocompletion. */
+/** Parses a partly typed query, for autocompletion. */
 public final class UnfinishedQuery {
 
   private UnfinishedQuery() {}
 
   /**
-   * The conditions on a span that are certainly meant, as far as a store can tell; {@link
-   * Filter#ALL} if there are none. Never fails, whatever the text is.
+   * Returns a store filter for the query's complete conditions, or {@link Filter#ALL} if there are
+   * none. Never fails, for any input.
    */
   public static Filter conditions(String query) {
     Filter meant = Filter.ALL;

@@ -1,6 +1,6 @@
 package io.heliograph.traceql.evaluation;
 
-/** Count, extremes and sum of some numbers, whatever order they come in. */
+/** The count, minimum, maximum and sum of numbers, independent of their order. */
 final class ValueSummary {
 
   private final ExactSum sum = new ExactSum();
@@ -19,7 +19,7 @@ final class ValueSummary {
     return count;
   }
 
-  /** The least number; NaN if there is none, like the others. */
+  /** Returns NaN if there are no numbers, as do the methods below. */
   double min() {
     return min;
   }

@@ -1,10 +1,10 @@
 /**
- * Finds sets of spans in tables.
+ * Evaluates spanset queries on tables of spans.
  *
- * <p>Starting points: {@link io.heliograph.traceql.evaluation.SpansetQuery}, whose {@code Stage}s
- * choose among the spans of all traces of a table at once; {@link
+ * <p>Entry points: {@link io.heliograph.traceql.evaluation.SpansetQuery}, in which each {@code
+ * Stage} selects spans from all traces of a table at once, and {@link
  * io.heliograph.traceql.evaluation.UnfinishedQuery} for autocompletion. Compiled queries are
- * immutable; their results are confined to the thread that evaluates.
+ * immutable; their results are confined to the evaluating thread.
  */
 @NullMarked
 package io.heliograph.traceql.evaluation;

@@ -4,9 +4,9 @@ import io.heliograph.storage.table.Counts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Buckets of numbers, eight to each doubling, like the trace store's buckets of durations. They are
- * numbered in the order of their values: 0 has zeros, the positive ones are above it, the negative
- * ones below. A positive bucket has its upper bound and not its lower one.
+ * Exponential buckets, eight per power of two, like the trace store's duration buckets. Bucket
+ * numbers follow the order of the values: bucket 0 holds zeros, positive values are above it and
+ * negative values below. A positive bucket includes its upper bound and excludes its lower bound.
  */
 final class Buckets {
 
@@ -14,10 +14,10 @@ final class Buckets {
   private static final int MANTISSA_BITS = 52;
   private static final long MANTISSA = (1L << MANTISSA_BITS) - 1;
 
-  /** The number of the bucket from 1 on; the least double is in one above 0. */
+  /** The bucket whose lower bound is 1. Large enough that the smallest double is above bucket 0. */
   private static final int OF_ONE = 9_000;
 
-  /** Where a doubling is divided: the digits after the first one of the bound. */
+  /** The mantissa bits of the bucket boundaries within a power of two. */
   private static final long[] BOUNDS = bounds();
 
   private Buckets() {}
@@ -52,9 +52,9 @@ final class Buckets {
   }
 
   /**
-   * A number in a bucket.
+   * Interpolates a value within a bucket.
    *
-   * @param share of the bucket's values that are nearer to 0, from 0 to 1
+   * @param share the fraction of the bucket's values that are closer to 0, from 0 to 1
    */
   static double within(int bucket, double share) {
     return bucket == 0
@@ -63,12 +63,12 @@ final class Buckets {
             * StrictMath.pow(2, (Math.abs(bucket) - OF_ONE + share) / PER_DOUBLING);
   }
 
-  /** The number of the doubling that has a bucket, in the same order; 0 has zeros. */
+  /** Maps a bucket to its power-of-two bucket (doubling), preserving order; 0 holds zeros. */
   static int doubling(int bucket) {
     return bucket / PER_DOUBLING;
   }
 
-  /** The power of two that bounds a doubling, away from 0. */
+  /** Returns the bound of a power-of-two bucket that is further from 0. */
   static double bound(int doubling) {
     return doubling == 0
         ? 0
@@ -77,7 +77,7 @@ final class Buckets {
   }
 
   /**
-   * Estimates a quantile, off by at most a bucket's width, which is 9 %; NaN without values.
+   * Estimates a quantile to within one bucket width, which is 9%. NaN if there are no values.
    *
    * @param histogram counts by bucket
    */

@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
  */
 sealed interface CellValues {
 
-  /** The cell of a group whose spans do not count. */
+  /** The cell of a group whose spans are ignored. */
   int NO_CELL = -1;
 
-  /** Makes room for the cells below a number. */
+  /** Ensures capacity for the given number of cells. */
   void grow(int cellCount);
 
   /**
    * Adds the spans of a table.
    *
-   * @param cells of each group, or {@link #NO_CELL}
+   * @param cells the cell of each group, or {@link #NO_CELL}
    * @param values parallel to the rows of the groups; NaN is skipped
    */
   void add(GroupNumbers groups, int[] cells, double[] values);
@@ -41,7 +41,7 @@ sealed interface CellValues {
     };
   }
 
-  /** Numbers of spans. */
+  /** Span counts. */
   final class SpanCounts implements CellValues {
 
     private final Memory memory;
@@ -232,7 +232,7 @@ sealed interface CellValues {
     }
   }
 
-  /** Numbers of values in each of the {@link Buckets}, or in each of their doublings. */
+  /** Value counts for each of the {@link Buckets}, or for each power of two. */
   final class Histograms implements CellValues {
 
     private final boolean isByDoubling;

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** Collects the spans of tables for the series of one function. Confined to one thread. */
 interface Collector {
 
-  /** Makes collectors for a query. Immutable. */
+  /** A factory for the collectors of a query. Immutable. */
   interface Maker {
 
     Collector make(Memory memory);
@@ -20,9 +20,10 @@ interface Collector {
   }
 
   /**
-   * Adds what the function makes of a table.
+   * Aggregates the spans of a table.
    *
-   * @param inRange the spans that may count; others may still say which of them do
+   * @param inRange the spans that may be aggregated; other spans may still affect which of them
+   *     match
    */
   void add(TableView table, RowSet inRange);
 
@@ -31,9 +32,9 @@ interface Collector {
     throw new UnsupportedOperationException("this function needs the spans");
   }
 
-  /** Adds what another collector of the same maker has, which is not to be used any more. */
+  /** Merges another collector from the same factory. The other one must not be used afterwards. */
   void merge(Collector other);
 
-  /** The series so far, in no order. They are made one by one, and their memory is not reserved. */
+  /** Returns the series so far, unordered. They are built lazily and reserve no memory. */
   Stream<Series> series();
 }

@@ -7,10 +7,10 @@ import io.heliograph.traceql.evaluation.Stage;
 import io.heliograph.traceql.syntax.MetricExpr;
 
 /**
- * The comparison of some spans with others, made ready for all tables. Immutable.
+ * A compiled compare function, which compares selected spans with the rest. Immutable.
  *
- * @param spans selects the spans to compare
- * @param selection the ones that are compared with the others
+ * @param spans selects all spans to consider
+ * @param selection selects the spans to compare with the rest
  */
 record Comparison(
     MetricExpr.Comparison expression, Stage spans, SharedPageFilter selection, Steps steps)

@@ -24,10 +24,10 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
-/** Collects how often the values of each field occur in a selection of spans and in the others. */
+/** Counts the values of each field, separately for the selected spans and the baseline. */
 final class ComparisonCollector implements Collector {
 
-  /** The fields besides attributes whose values say something: no IDs, no times, no numbers. */
+  /** The intrinsic fields worth comparing, which excludes IDs, times and numbers. */
   private static final List<SpanField> FIELDS =
       List.of(
           SpanField.NAME,

@@ -3,12 +3,12 @@ package io.heliograph.traceql.metrics;
 import io.heliograph.storage.page.Bytes;
 
 /**
- * A span that counted for a value of a series. Immutable.
+ * A span that contributed to a value of a series. Immutable.
  *
  * @param traceId 16 bytes
- * @param spanId 8 bytes, the first one highest
- * @param value the span's value; where spans are only counted, the series' value
- * @param startUnixNanos when the span began
+ * @param spanId 8 bytes, big-endian
+ * @param value the span's value, or the series' value if spans are only counted
+ * @param startUnixNanos the span's start time
  */
 public record Exemplar(Bytes traceId, long spanId, double value, long startUnixNanos) {
 

@@ -11,9 +11,9 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses spans of each series as exemplars, spread over its steps. The steps are divided into
- * places; a slot is one place of one series, and keeps the span with the least hash. So the choice
- * depends on the spans alone, not on their order. Confined to one thread.
+ * Chooses exemplar spans for each series, spread over its steps. The steps are divided into
+ * intervals (places). A slot is one interval of one series, and keeps the span with the smallest
+ * hash, so the choice does not depend on span order. Confined to one thread.
  */
 final class ExemplarChoice {
 
@@ -34,7 +34,7 @@ final class ExemplarChoice {
   private @Nullable Exemplar[] chosen = {};
 
   /**
-   * @param exemplarsMax how many exemplars a series may have
+   * @param exemplarsMax maximum number of exemplars per series
    */
   ExemplarChoice(int exemplarsMax, Steps steps, Memory memory) {
     this.placeCount = Math.min(exemplarsMax, steps.count());
@@ -51,8 +51,8 @@ final class ExemplarChoice {
    * Considers the spans of a table. IDs are read only for the best span of a group, and only if it
    * can replace the exemplar of its slot.
    *
-   * @param series of each group
-   * @param steps of each group, or {@link Steps#NONE}
+   * @param series the series of each group
+   * @param steps the step of each group, or {@link Steps#NONE}
    * @param starts parallel to the rows of the groups
    * @param values parallel to the rows of the groups; empty if spans are only counted
    */
@@ -113,7 +113,7 @@ final class ExemplarChoice {
   }
 
   /**
-   * @param series translates the series of the other instance
+   * @param series maps the other instance's series numbers to this instance's
    */
   void merge(ExemplarChoice other, IntUnaryOperator series) {
     int[] own = slots.addAll(other.slots, series, IntUnaryOperator.identity());
@@ -126,7 +126,7 @@ final class ExemplarChoice {
     }
   }
 
-  /** The exemplars so far of each series, by time. */
+  /** Returns each series' exemplars so far, sorted by time. */
   IntFunction<List<Exemplar>> bySeries(int seriesCount) {
     if (placeCount == 0) {
       return series -> List.of();
@@ -177,7 +177,7 @@ final class ExemplarChoice {
         int group = groups[span];
         if (hash <= bounds[group] && !Double.isNaN(value(span))) {
           if (hash == bounds[group]) {
-            // The IDs decide between equal hashes.
+            // Equal hashes are resolved by ID.
             offer(best[group]);
           }
           bounds[group] = hash;

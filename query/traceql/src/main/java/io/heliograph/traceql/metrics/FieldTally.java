@@ -14,11 +14,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How often the values of a field occur, in a selection of spans and in the others.
+ * Counts the values of a field, separately for the selected spans and the baseline.
  *
- * <p>Of a field with very many values, such as an ID, a sample is counted: the values whose hash
- * ends with some zeros, as many as keep the number of values below {@link #VALUES_MAX}. So the
- * sample depends on the values alone, not on the order of tables. Confined to one thread.
+ * <p>A high-cardinality field, such as an ID, is sampled: only values whose hash ends in enough
+ * zero bits to keep their number within {@link #VALUES_MAX} are counted. The sample therefore does
+ * not depend on the order of tables. Confined to one thread.
  */
 final class FieldTally {
 
@@ -31,7 +31,7 @@ final class FieldTally {
   private static final Label TOO_MANY =
       new Label("__meta_error", new FieldValue.Text("__too_many_values__"));
 
-  /** Counts by step, in the others and in the selection. */
+  /** Counts per step, for the baseline and the selection. */
   private record Sides(Counts others, Counts selection) {
 
     void add(int step, boolean isSelected) {
@@ -53,7 +53,7 @@ final class FieldTally {
   private final Map<FieldValue, Sides> values = new HashMap<>();
   private final Sides totals;
 
-  /** The bits that are zero in the hash of a value that is counted. */
+  /** A value is sampled if these bits of its hash are zero. */
   private int mask;
 
   FieldTally(Steps steps, Memory memory) {
@@ -73,7 +73,7 @@ final class FieldTally {
   /**
    * Adds spans of a table.
    *
-   * @param stepsOfRows where the spans begin
+   * @param stepsOfRows the step in which each row's span starts
    */
   void add(Codes codes, RowSet rows, RowSet selected, int[] stepsOfRows) {
     @Nullable Sides[] byCode = new Sides[codes.count()];
@@ -134,7 +134,7 @@ final class FieldTally {
   /**
    * Writes the most frequent values of each side, and their totals.
    *
-   * @param name of the field
+   * @param name the field's name
    */
   void write(String name, int valuesMax, List<Series> out) {
     Label nothing = new Label(name, FieldValue.nil());

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Orders labels by name and value, numbers before texts, so that answers are always the same. */
+/** Sorts series by label name and value, numbers before strings, for deterministic results. */
 final class LabelOrder {
 
   private static final Comparator<FieldValue> NUMBERS_FIRST =

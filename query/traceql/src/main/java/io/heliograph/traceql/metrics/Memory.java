@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * The memory of series that grow, reserved in pieces from the budget of the search, which releases
- * it. Confined to one thread.
+ * Accounts for the memory of growing series. Reserves it in chunks from the search's budget, which
+ * later releases it. Confined to one thread.
  */
 final class Memory {
 
@@ -26,9 +26,9 @@ final class Memory {
   }
 
   /**
-   * Takes some bytes.
+   * Reserves bytes.
    *
-   * @throws io.heliograph.storage.file.CapacityExceededException if there are not so many left
+   * @throws io.heliograph.storage.file.CapacityExceededException if the memory limit is exceeded
    */
   void take(long bytes) {
     if (bytes > left) {
@@ -65,9 +65,9 @@ final class Memory {
   }
 
   /**
-   * The values of a new series.
+   * Allocates and fills the values of a new series.
    *
-   * @throws io.heliograph.storage.file.CapacityExceededException if there is no room for them
+   * @throws io.heliograph.storage.file.CapacityExceededException if the memory limit is exceeded
    */
   double[] values(int stepCount, IntToDoubleFunction ofStep) {
     take((long) Double.BYTES * stepCount);

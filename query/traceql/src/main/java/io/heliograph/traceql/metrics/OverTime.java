@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A function of the spans of each step, made ready for all tables. Immutable.
+ * A compiled function that aggregates the spans of each step. Immutable.
  *
- * @param spans selects the spans that count
+ * @param spans selects the spans to aggregate
  * @param field the field to aggregate; empty for functions that count spans
- * @param exemplarsMax how many exemplars a series may have
- * @param totals empty if the function needs the spans themselves
+ * @param exemplarsMax maximum number of exemplars per series
+ * @param totals evaluates the function from index totals; empty if it needs the spans
  */
 record OverTime(
     MetricExpr.OverTime expression,
@@ -62,14 +62,14 @@ record OverTime(
     return expression.by().stream().map(Printer::print).toList();
   }
 
-  /** The divisor of values: durations become seconds. */
+  /** The divisor for values, which converts durations to seconds. */
   double unit() {
     boolean isDuration =
         expression.field().map(FieldExpr::type).equals(Optional.of(FieldType.DURATION));
     return isDuration ? 1e9 : 1;
   }
 
-  /** The spans of a table that count. */
+  /** Returns the spans of a table to aggregate. */
   static RowSet rows(Stage spans, TableView table, RowSet inRange) {
     RowSet visible = table.spans().visible();
     RowSet chosen = spans.choose(Spansets.ofTraces(visible), table).rows();

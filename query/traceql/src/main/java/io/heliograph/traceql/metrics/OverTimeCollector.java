@@ -19,11 +19,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Collects the spans of each step by the values of fields.
+ * Aggregates the spans of each step, grouped by field values.
  *
- * <p>The spans of a table are grouped by dictionary codes and by step. Each group looks up its
- * cell, one step of one series, once; a span then costs a few array accesses and no object. Only
- * cells that have spans take memory, and they do not refer to any table.
+ * <p>The spans of a table are grouped by dictionary code and by step. Each group looks up its cell
+ * (one step of one series) once, so a span costs a few array accesses and no allocation. Only
+ * non-empty cells use memory, and they do not refer to any table.
  */
 final class OverTimeCollector implements Collector {
 
@@ -104,7 +104,7 @@ final class OverTimeCollector implements Collector {
     addToCells(groups, series, steps);
   }
 
-  /** A span is in several windows: each round adds the groups to their next one. */
+  /** A span may be in several windows. Each round adds every group to its next window. */
   private void addToWindows(TableView table, GroupNumbers groups, List<Codes> labels) {
     WindowCursor cursor = new WindowCursor(function.steps(), table.spans());
     cursor.split(groups, stepCodes);
@@ -165,7 +165,7 @@ final class OverTimeCollector implements Collector {
     exemplars.merge(theirs.exemplars, number -> series[number]);
   }
 
-  /** Where spans are counted and not grouped, there is a series even if there is no span. */
+  /** An ungrouped count has a series even if there are no spans. */
   @Override
   public Stream<Series> series() {
     OverTimeSeries writer = new OverTimeSeries(function, cells, keys.count(), aggregates);

@@ -16,13 +16,13 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the series of a function of spans from its cells. Confined to one thread. */
+/** Builds a function's series from its cells. Confined to one thread. */
 final class OverTimeSeries {
 
   /** The label of a quantile. */
   private static final String QUANTILE = "p";
 
-  /** The label of a bucket: its greatest value. */
+  /** The label of a histogram bucket, whose value is the bucket's bound. */
   private static final String BUCKET = "__bucket";
 
   private final OverTime function;
@@ -47,11 +47,11 @@ final class OverTimeSeries {
   /**
    * Writes the series of one label set: one, or one per quantile or bucket.
    *
-   * @param exemplars by time, with values as the spans have them
+   * @param exemplars sorted by time, with the spans' unscaled values
    */
   void write(int series, List<Label> labels, List<Exemplar> exemplars, Consumer<Series> sink) {
     if (!labels.isEmpty() && !cellsOfSeries.hasPairs(series)) {
-      // All spans with these labels are outside of the steps.
+      // All spans with these labels are outside the steps.
       return;
     }
     switch (aggregates) {
@@ -85,7 +85,7 @@ final class OverTimeSeries {
     return values;
   }
 
-  /** The same for counts. A group exists only in the windows in which it has spans. */
+  /** Returns counts by step. With windows, a group has a value only where it has spans. */
   private double[] counts(int series, List<Label> labels, IntToDoubleFunction ofCell) {
     double zero = !labels.isEmpty() && function.steps().areWindows() ? Double.NaN : 0;
     return values(
@@ -97,7 +97,7 @@ final class OverTimeSeries {
         });
   }
 
-  /** A span that was only counted is shown on the line. */
+  /** Builds a count or rate series. Exemplars take the series' value, so they lie on its line. */
   private Series counts(
       int series, List<Label> labels, CellValues.SpanCounts counts, List<Exemplar> exemplars) {
     double seconds =
@@ -128,7 +128,7 @@ final class OverTimeSeries {
     return function.steps().of(exemplar.startUnixNanos());
   }
 
-  /** Each exemplar goes to the first quantile that isn't below it, or else to the last one. */
+  /** Assigns each exemplar to the first quantile at or above its value, or else to the last. */
   private void quantiles(
       int series,
       List<Label> labels,
@@ -149,7 +149,7 @@ final class OverTimeSeries {
     }
   }
 
-  /** A series for each doubling that has values, so that there are not too many. */
+  /** Writes one series per non-empty power of two, which limits the number of series. */
   private void buckets(
       int series,
       List<Label> labels,

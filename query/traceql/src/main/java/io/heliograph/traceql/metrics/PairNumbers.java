@@ -6,8 +6,8 @@ import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Numbers the distinct pairs of two non-negative integers from 0, such as a series and a step. Only
- * pairs that occur take memory. Confined to one thread.
+ * Numbers distinct pairs of non-negative integers, such as a series and a step, from 0. Only pairs
+ * that occur use memory. Confined to one thread.
  */
 final class PairNumbers {
 
@@ -44,9 +44,9 @@ final class PairNumbers {
   }
 
   /**
-   * Adds the pairs of another instance, with their parts translated.
+   * Adds the pairs of another instance, mapping both elements.
    *
-   * @return by its numbers, the numbers here
+   * @return a mapping from the other instance's pair numbers to this instance's
    */
   int[] addAll(PairNumbers other, IntUnaryOperator firsts, IntUnaryOperator seconds) {
     int[] own = new int[other.count()];
@@ -58,9 +58,9 @@ final class PairNumbers {
   }
 
   /**
-   * Indexes the pairs so far by their first parts.
+   * Indexes the current pairs by their first element.
    *
-   * @param firstCount above all first parts
+   * @param firstCount greater than every first element
    */
   Index byFirst(int firstCount) {
     memory.take((long) Integer.BYTES * (firstCount + count()));
@@ -74,7 +74,7 @@ final class PairNumbers {
     return new Index(heads, links);
   }
 
-  /** A linked list of pairs for each first part. Immutable. */
+  /** A linked list of pairs for each first element. Immutable. */
   @SuppressWarnings("ArrayRecordComponent")
   record Index(int[] heads, int[] links) {
 
@@ -84,7 +84,7 @@ final class PairNumbers {
       return heads[first] != END;
     }
 
-    /** Visits the pairs with a first part, in no order. */
+    /** Visits the pairs with the given first element, in no particular order. */
     void forEach(int first, IntConsumer visitor) {
       for (int pair = heads[first]; pair != END; pair = links[pair]) {
         visitor.accept(pair);

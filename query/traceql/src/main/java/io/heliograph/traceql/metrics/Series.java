@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * Values over time. Its values are to be read only.
+ * A time series. Its values must not be modified.
  *
- * @param labels what the spans have in common, {@link io.heliograph.traceql.syntax.FieldValue.Nil}
- *     where they lack a field
- * @param values one a step; NaN where there is none
- * @param exemplars by time
+ * @param labels the grouping values; {@link io.heliograph.traceql.syntax.FieldValue.Nil} if the
+ *     spans lack a field
+ * @param values one per step; NaN if the step has no value
+ * @param exemplars sorted by time
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Series(List<Label> labels, double[] values, List<Exemplar> exemplars) {
@@ -21,7 +21,7 @@ public record Series(List<Label> labels, double[] values, List<Exemplar> exempla
     exemplars = List.copyOf(exemplars);
   }
 
-  /** The series with other values; exemplars change with them. */
+  /** Applies a function to the values and the exemplars. */
   Series map(DoubleUnaryOperator change) {
     return new Series(
         labels,

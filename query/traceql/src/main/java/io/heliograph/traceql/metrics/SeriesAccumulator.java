@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Collects the spans of tables and makes series of them, which don't depend on the order of the
- * tables. Several threads have one each, and merge them in the end. Confined to one thread.
+ * Aggregates the spans of tables into series, independently of table order. Each thread has its own
+ * accumulator, and they are merged at the end. Confined to one thread.
  */
 public final class SeriesAccumulator {
 
@@ -46,10 +46,11 @@ public final class SeriesAccumulator {
   /**
    * Adds the spans of a table.
    *
-   * @param inRange the spans that begin in the time range of the query; only they count
-   * @throws io.heliograph.storage.file.CapacityExceededException if the series need more memory
-   *     than the search may have
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time is used up
+   * @param inRange the spans that start in the query's time range; only these are aggregated
+   * @throws io.heliograph.storage.file.CapacityExceededException if the series exceed the memory
+   *     limit
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time limit is
+   *     exceeded
    */
   public void add(SpanTable spans, RowSet inRange) {
     TableView table = new TableView(spans, sources, budget);
@@ -59,8 +60,9 @@ public final class SeriesAccumulator {
   /**
    * Adds all spans of a table from their totals, if those are enough for the query.
    *
-   * @param starts in which all spans start, within the time range of the query
-   * @param totals of all spans, or empty if they are unknown; only read if they can be used
+   * @param starts a range within the query's range that contains all span starts
+   * @param totals supplies the totals of all spans, or empty if unknown; called only if the query
+   *     can use them
    * @return false if the spans themselves have to be added
    */
   public boolean addTotals(TimeRange starts, Supplier<Optional<List<SpanTotal>>> totals) {
@@ -74,13 +76,13 @@ public final class SeriesAccumulator {
     return known.isPresent();
   }
 
-  /** Adds what another accumulator of the same query has, which is not to be used any more. */
+  /** Merges another accumulator of the same query. The other one must not be used afterwards. */
   public void merge(SeriesAccumulator other) {
     Iterator<Collector> theirs = other.collectors.values().iterator();
     collectors.values().forEach(collector -> collector.merge(theirs.next()));
   }
 
-  /** The series of the spans so far, in the order of their labels. */
+  /** Returns the series so far, sorted by labels. */
   public List<Series> series() {
     return new SeriesRefinement(
             function -> requireNonNull(collectors.get(function)).series(), new Memory(budget))

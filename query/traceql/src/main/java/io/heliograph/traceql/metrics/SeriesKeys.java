@@ -8,9 +8,9 @@ import io.heliograph.traceql.table.ValueDictionary;
 import java.util.List;
 
 /**
- * Numbers the label sets of a function's series from 0. A label set is a chain of pairs: the number
- * of the labels before, and the number of the next value. Without labels there is one series.
- * Confined to one thread.
+ * Numbers the label sets of a function's series from 0. A label set is a chain of pairs, each with
+ * the number of the preceding labels and the number of the next value. Without labels there is one
+ * series. Confined to one thread.
  */
 final class SeriesKeys {
 
@@ -33,7 +33,7 @@ final class SeriesKeys {
   /**
    * The series of each group of a table. A value is looked up once per table.
    *
-   * @param codes of each field; the groups were split by them
+   * @param codes the codes of each field, by which the groups were split
    */
   int[] numbers(GroupNumbers groups, List<Codes> codes) {
     int[] series = new int[groups.count()];
@@ -65,7 +65,7 @@ final class SeriesKeys {
     return prefix;
   }
 
-  /** Adds the series of another instance; returns their numbers here, by their numbers there. */
+  /** Adds another instance's series, and returns a mapping from its numbers to this instance's. */
   int[] addAll(SeriesKeys other) {
     int[] own = {0};
     for (int field = 0; field < keys.size(); field++) {

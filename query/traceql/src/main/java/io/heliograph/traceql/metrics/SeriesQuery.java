@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A query for series, made ready to be evaluated on tables of spans. A function that occurs more
- * than once in it is evaluated once. Immutable.
+ * A compiled metrics query, which is evaluated on tables of spans. A function that occurs several
+ * times is evaluated once. Immutable.
  */
 public final class SeriesQuery {
 
@@ -42,11 +42,11 @@ public final class SeriesQuery {
   }
 
   /**
-   * Prepares a query.
+   * Compiles a query.
    *
-   * @param exemplarsMax how many exemplars a series may have
-   * @throws IllegalArgumentException if the query asks to extrapolate from a sample of spans, for
-   *     the probabilities that senders put into trace states are not read
+   * @param exemplarsMax maximum number of exemplars per series
+   * @throws IllegalArgumentException if the query requests extrapolation from sampled spans, which
+   *     is unsupported because sampling probabilities in trace states are not read
    */
   public static SeriesQuery compile(Query.Metrics query, Steps steps, int exemplarsMax) {
     checkArgument(
@@ -69,7 +69,7 @@ public final class SeriesQuery {
     };
   }
 
-  /** The functions of spans that an expression is made of. */
+  /** Returns the span aggregation functions in an expression. */
   static List<MetricExpr.OfSpans> functions(MetricExpr expression) {
     return switch (expression) {
       case MetricExpr.OfSpans function -> List.of(function);
@@ -83,7 +83,7 @@ public final class SeriesQuery {
     };
   }
 
-  /** A filter that holds for some span of each trace that has a part in the answer. */
+  /** Returns a filter that matches at least one span of every trace that affects the result. */
   public Filter candidates() {
     return CandidateFilter.or(
         functions.keySet().stream()
@@ -91,7 +91,7 @@ public final class SeriesQuery {
             .toArray(Filter[]::new));
   }
 
-  /** A filter that holds for each span that counts. */
+  /** Returns a filter that matches every aggregated span. */
   public Filter countedSpans() {
     return CandidateFilter.or(
         functions.keySet().stream()
@@ -99,7 +99,7 @@ public final class SeriesQuery {
             .toArray(Filter[]::new));
   }
 
-  /** Whether tables must have whole traces; else any parts of them will do. */
+  /** Whether tables must contain whole traces instead of arbitrary fragments. */
   public boolean needsWholeTraces() {
     return functions.keySet().stream().anyMatch(SeriesQuery::needsTraces);
   }
@@ -111,8 +111,8 @@ public final class SeriesQuery {
   }
 
   /**
-   * Whether only root spans count, and no other span of their traces is read. The requests of
-   * Grafana's Traces Drilldown are of this kind.
+   * Whether only root spans are aggregated, and no other span of their traces is read. Grafana's
+   * Traces Drilldown sends such queries.
    */
   public boolean countsOnlyRoots() {
     return functions.keySet().stream()
@@ -129,9 +129,9 @@ public final class SeriesQuery {
   }
 
   /**
-   * Begins to collect spans.
+   * Creates an empty accumulator.
    *
-   * @param budget of the whole search, shared by its accumulators
+   * @param budget the budget of the whole search, shared by its accumulators
    */
   public SeriesAccumulator accumulator(SearchBudget budget) {
     Memory memory = new Memory(budget);

@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Applies a query's arithmetic, thresholds and rankings to series. Series pass through one by one,
- * in no order; only those that have to be kept take memory.
+ * Applies a query's arithmetic, thresholds and rankings to series. Series are streamed in no
+ * particular order, and only the retained ones use memory.
  *
- * @param collected returns the series of a function of spans
+ * @param collected returns the series of a span aggregation function
  */
 record SeriesRefinement(Function<MetricExpr, Stream<Series>> collected, Memory memory) {
 
-  /** The series of an expression, in the order of their labels. */
+  /** Returns the series of an expression, sorted by labels. */
   List<Series> sorted(MetricExpr expression) {
     return LabelOrder.sorted(of(expression).map(memory::keep));
   }
@@ -72,7 +72,7 @@ record SeriesRefinement(Function<MetricExpr, Stream<Series>> collected, Memory m
     return of(expression).map(series -> series.map(change));
   }
 
-  /** Series with the same labels, in any order, belong together; one without any belongs to all. */
+  /** Matches series with equal labels, in any order. A single unlabelled series matches all. */
   private static Stream<Series> matched(
       FieldOperator operator, List<Series> left, List<Series> right) {
     if (isUnlabelled(left) && !isUnlabelled(right)) {

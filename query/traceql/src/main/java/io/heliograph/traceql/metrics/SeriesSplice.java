@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Joins the series that one function of spans has in adjacent ranges into those of the whole range.
+ * Concatenates one function's series from adjacent time ranges into series for the whole range.
  * Confined to one thread.
  */
 public final class SeriesSplice {
@@ -31,7 +31,7 @@ public final class SeriesSplice {
   private final Map<List<Label>, Joined> joined = new LinkedHashMap<>();
 
   /**
-   * @param steps of the whole range
+   * @param steps the steps of the whole range
    */
   public SeriesSplice(MetricExpr.OverTime function, Steps steps) {
     this.function = function;
@@ -44,7 +44,7 @@ public final class SeriesSplice {
   /**
    * Applies the arithmetic, thresholds and rankings of an expression.
    *
-   * @param series evaluates a function of spans; called once for each
+   * @param series evaluates a span aggregation function; called once per function
    */
   public static List<Series> refine(
       MetricExpr expression, Function<MetricExpr, List<Series>> series, SearchBudget budget) {
@@ -58,8 +58,8 @@ public final class SeriesSplice {
   /**
    * Adds the next range.
    *
-   * @param evaluated the steps that the series have
-   * @param taken the part of them to add
+   * @param evaluated the steps of the given series
+   * @param taken the subrange of those steps to add
    */
   public void add(List<Series> series, Steps evaluated, Steps taken) {
     int from = evaluated.of(taken.unixNanos(0));
@@ -82,7 +82,7 @@ public final class SeriesSplice {
     return new Joined(new ArrayList<>(), values);
   }
 
-  /** The series of the whole range, in the order of their labels. */
+  /** Returns the series of the whole range, sorted by labels. */
   public List<Series> series() {
     return LabelOrder.sorted(
         joined.entrySet().stream()
@@ -99,7 +99,7 @@ public final class SeriesSplice {
   /**
    * Keeps the exemplars that an evaluation with a limit would have chosen.
    *
-   * @param series with an exemplar for each step and group that has spans
+   * @param series series with an exemplar for each step and group that has spans
    */
   public List<Series> withExemplars(List<Series> series, int exemplarsMax) {
     int places = Math.min(exemplarsMax, steps.count());

@@ -1,7 +1,7 @@
 package io.heliograph.traceql.metrics;
 
 /**
- * The number of a page's spans with one service and one outcome, as the index has it.
+ * The number of a page's spans with one service and error status, as stored in the index.
  *
  * @param service the first {@code service.name} of their resources, which is a string
  * @param isError whether their status is error

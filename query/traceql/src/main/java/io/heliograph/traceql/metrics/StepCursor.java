@@ -7,7 +7,7 @@ import io.heliograph.traceql.table.SpanTable;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the steps in which spans start. Mostly it is the same one for neighbours, or for all. */
+/** Finds the step in which each span starts. Adjacent spans, or all, usually share a step. */
 final class StepCursor {
 
   private final Steps steps;
@@ -18,7 +18,7 @@ final class StepCursor {
 
   private int step;
 
-  /** The step's times: after the first one, up to the second one. */
+  /** The current step's time range: exclusive start here, inclusive end in the next field. */
   private long after;
 
   private long last = -1;
@@ -44,7 +44,7 @@ final class StepCursor {
       Arrays.fill(byGroup, step);
       return byGroup;
     }
-    // Code 0 is for spans outside of all steps. Few codes keep the groups in a dense table.
+    // Code 0 is for spans outside all steps. Using few codes keeps the group table dense.
     int first = nearest(range.startUnixNanos());
     int[] rows = groups.rows();
     for (int span = 0; span < rows.length; span++) {

@@ -5,23 +5,25 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.heliograph.storage.search.TimeRange;
 
 /**
- * The times that series have values for. A value stands at the end of its step, as in Prometheus:
- * it says what was in the step before it. The first step has its begin, too. Immutable.
+ * The timestamps of a series. As in Prometheus, a value is timestamped at the end of the step that
+ * it covers. A step includes its end, and only the first step includes its start. Immutable.
  *
- * @param startUnixNanos where the first step begins
+ * @param startUnixNanos start of the first step
  * @param stepNanos length of a step
- * @param count how many steps there are
+ * @param count number of steps
  * @param windowNanos 0 unless the steps are {@link #windows}
  */
 public record Steps(long startUnixNanos, long stepNanos, int count, long windowNanos) {
 
-  /** As many as Prometheus gives. */
+  /** The same limit as in Prometheus. */
   public static final int COUNT_MAX = 11_000;
 
-  /** The step of a time outside of all. */
+  /** The step of a time outside all steps. */
   static final int NONE = -1;
 
-  /** Times and steps below it can be added; as a time it is in the year 2116. */
+  /**
+   * Times and steps below this can be added without overflow. As a time, it is in the year 2116.
+   */
   private static final long NANOS_MAX = 1L << 62;
 
   public Steps {
@@ -33,14 +35,14 @@ public record Steps(long startUnixNanos, long stepNanos, int count, long windowN
         COUNT_MAX);
   }
 
-  /** Adjacent steps, in which spans count by their start time. */
+  /** Creates adjacent steps, to which spans are assigned by start time. */
   public Steps(long startUnixNanos, long stepNanos, int count) {
     this(startUnixNanos, stepNanos, count, 0);
   }
 
   /**
-   * Windows that may overlap, in which spans count by their end time. Each has the result of a
-   * query of its own: a group without spans in it has no value there.
+   * Creates possibly overlapping windows, to which spans are assigned by end time. Each window
+   * behaves like a separate query: a group without spans in it has no value there.
    */
   public static Steps windows(long firstEndUnixNanos, long stepNanos, int count, long windowNanos) {
     checkStep(windowNanos);
@@ -52,8 +54,8 @@ public record Steps(long startUnixNanos, long stepNanos, int count, long windowN
   }
 
   /**
-   * Steps that cover a range of time and begin and end at multiples of their length, so that a
-   * range that moves has the same ones.
+   * Creates steps that cover a time range and are aligned to multiples of their length, so that a
+   * sliding range keeps the same steps.
    */
   public static Steps aligned(long startUnixNanos, long endUnixNanos, long stepNanos) {
     checkStep(stepNanos);
@@ -83,12 +85,12 @@ public record Steps(long startUnixNanos, long stepNanos, int count, long windowN
         end);
   }
 
-  /** Where the last step ends; its end is in it. */
+  /** The end of the last step, inclusive. */
   public long endUnixNanos() {
     return startUnixNanos + count * stepNanos;
   }
 
-  /** When a step's value stands. */
+  /** The timestamp of a step's value. */
   public long unixNanos(int step) {
     return startUnixNanos + (step + 1L) * stepNanos;
   }

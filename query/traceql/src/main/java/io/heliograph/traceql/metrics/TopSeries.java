@@ -11,9 +11,8 @@ import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
 /**
- * Evaluates {@code topk} and {@code bottomk} with a bounded heap per step, so that only the series
- * in the lead stay in memory. Ties go to the first series in the order of labels. Confined to one
- * thread.
+ * Evaluates {@code topk} and {@code bottomk} with a bounded heap per step, so that only the leading
+ * series stay in memory. Ties go to the first series in label order. Confined to one thread.
  */
 final class TopSeries {
 
@@ -22,7 +21,7 @@ final class TopSeries {
 
   private final int count;
 
-  /** Makes the best value the least one. */
+  /** The factor that makes the best value the smallest. */
   private final double sign;
 
   private final Memory memory;
@@ -30,7 +29,7 @@ final class TopSeries {
   /** By step: the best series so far, the worst of them first. */
   private final List<PriorityQueue<LabelOrder.Key>> heaps = new ArrayList<>();
 
-  /** By step: values above it cannot enter the heap. */
+  /** By step: the bound above which a value cannot enter the heap. */
   private double[] bounds = {};
 
   TopSeries(MetricExpr.Ranking ranking, Memory memory) {

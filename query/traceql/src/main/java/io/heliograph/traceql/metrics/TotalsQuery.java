@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A function that {@link SpanTotal}s can answer without the spans: it counts all spans or those
- * with status error, ungrouped or by {@code resource.service.name}. Immutable.
+ * A function that can be computed from {@link SpanTotal}s without reading spans: it counts all
+ * spans or those with status error, ungrouped or by {@code resource.service.name}. Immutable.
  *
- * @param labelCount how often the function groups by the service
+ * @param labelCount how many times the service occurs in the grouping
  */
 record TotalsQuery(boolean isErrorsOnly, int labelCount) {
 

@@ -1,16 +1,16 @@
 package io.heliograph.traceql.syntax;
 
 /**
- * Calculates with numbers. Two integers make an integer, also when they are divided, unless it is
- * too large for one; then, and with reals, the result is a real. Calculations with a duration make
- * a duration, except that two durations have a ratio.
+ * TraceQL arithmetic. Two integers give an integer, even when divided, unless the result overflows.
+ * On overflow, or with a real operand, the result is a real. A duration operand gives a duration,
+ * except that dividing two durations gives a ratio.
  */
 public final class Arithmetic {
 
-  /** Results below it are integers for sure, however the estimate of them is rounded. */
+  /** A result whose floating-point estimate is below this fits in a long despite rounding. */
   private static final double WHOLE_MAX = 0x1p62;
 
-  /** Below it a double is exact. */
+  /** Doubles represent integers below this exactly. */
   private static final double EXACT_MAX = 0x1p53;
 
   private Arithmetic() {}
@@ -27,7 +27,7 @@ public final class Arithmetic {
     return isDuration ? FieldType.DURATION : FieldType.NUMBER;
   }
 
-  /** The result; {@link FieldValue.Nil} if a side is no number, or for a division by 0. */
+  /** Returns the result, or {@link FieldValue.Nil} for a non-numeric operand or division by 0. */
   public static FieldValue calculate(FieldOperator operator, FieldValue left, FieldValue right) {
     if (!left.isNumber() || !right.isNumber() || (divides(operator) && right.toDouble() == 0)) {
       return FieldValue.nil();
@@ -42,7 +42,7 @@ public final class Arithmetic {
     return type == FieldType.DURATION ? duration(Math.round(real)) : new FieldValue.Real(real);
   }
 
-  /** The number with the other sign; {@link FieldValue.Nil} if it is none. */
+  /** Negates a number. Returns {@link FieldValue.Nil} for other values. */
   public static FieldValue negate(FieldValue value) {
     return switch (value) {
       case FieldValue.Int(long number) when number != Long.MIN_VALUE -> new FieldValue.Int(-number);
@@ -86,7 +86,7 @@ public final class Arithmetic {
     };
   }
 
-  /** The same for doubles; NaN for a division by 0. */
+  /** Calculates with doubles. Division by 0 gives NaN. */
   public static double calculate(FieldOperator operator, double left, double right) {
     if (divides(operator) && right == 0) {
       return Double.NaN;
@@ -102,7 +102,7 @@ public final class Arithmetic {
     };
   }
 
-  /** The least number is none, so that each duration has an opposite and can be written. */
+  /** Excludes the minimum long, so that every duration can be negated and printed. */
   private static FieldValue duration(long nanos) {
     return new FieldValue.Duration(Math.max(nanos, -Long.MAX_VALUE));
   }

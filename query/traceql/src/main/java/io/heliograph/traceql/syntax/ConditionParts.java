@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The condition of a query that may be cut off anywhere, in the parts that {@code &&} and {@code
- * ||} join. A part is only known if it can't go on.
+ * Splits the condition of a possibly truncated query at {@code &&} and {@code ||}. A part is parsed
+ * only if further input cannot change it.
  */
 public final class ConditionParts {
 
   /**
    * A part of a condition.
    *
-   * @param operator what joins it to all the parts before it
-   * @param condition empty if it isn't known
+   * @param operator the operator that joins it to the preceding parts
+   * @param condition empty if the part is incomplete or invalid
    */
   public record Part(FieldOperator operator, Optional<FieldExpr> condition) {}
 
@@ -33,8 +33,8 @@ public final class ConditionParts {
   }
 
   /**
-   * The parts of a query's condition; none if the query doesn't begin with one, or joins it with
-   * others.
+   * Returns the parts of a query's condition. The list is empty if the query does not start with a
+   * condition, or combines it with other spansets.
    */
   public static List<Part> of(String query) {
     if (query.length() > Parser.LENGTH_MAX) {
@@ -64,7 +64,7 @@ public final class ConditionParts {
     return tokens.getFirst().is("{") && isAlone(end + 1);
   }
 
-  /** Whether nothing but stages follow the condition. */
+  /** Whether only pipeline stages follow the condition. */
   private boolean isAlone(int behind) {
     return behind >= tokens.size() - 1 || tokens.get(behind).is("|");
   }
@@ -73,7 +73,7 @@ public final class ConditionParts {
     parts.add(new Part(operator, condition(start, end)));
   }
 
-  /** The condition that some tokens are; empty if they are none, or might become another one. */
+  /** Parses tokens as a condition. Empty if they are invalid or further input could change them. */
   private Optional<FieldExpr> condition(int start, int end) {
     Token next = tokens.get(end);
     boolean mayGoOn =

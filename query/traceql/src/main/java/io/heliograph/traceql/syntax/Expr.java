@@ -5,6 +5,6 @@ import io.heliograph.syntax.Place;
 /** An expression outside of braces. Immutable. */
 public sealed interface Expr permits SpansetExpr, ScalarExpr, MetricExpr {
 
-  /** Where it is in the query. */
+  /** The expression's location in the query. */
   Place place();
 }

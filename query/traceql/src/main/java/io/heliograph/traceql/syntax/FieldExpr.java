@@ -5,10 +5,10 @@ import io.heliograph.syntax.Place;
 /** An expression on a single span: a condition, or a value. Immutable. */
 public sealed interface FieldExpr {
 
-  /** Where it is in the query. */
+  /** The expression's location in the query. */
   Place place();
 
-  /** The type of its value, as far as that is known. */
+  /** The static type of the expression's value. */
   FieldType type();
 
   /** A constant. */
@@ -25,7 +25,7 @@ public sealed interface FieldExpr {
   /**
    * An attribute.
    *
-   * @param ofParent whether the parent's is meant
+   * @param ofParent whether it refers to the parent span's attribute
    */
   record Attribute(Scope scope, String name, boolean ofParent, Place place) implements Field {
     @Override
@@ -35,7 +35,7 @@ public sealed interface FieldExpr {
   }
 
   /**
-   * A field that is no attribute.
+   * An intrinsic field, as opposed to an attribute.
    *
    * @param isScoped whether it is written with its scope, such as {@code span:name}
    */
@@ -46,7 +46,7 @@ public sealed interface FieldExpr {
     }
   }
 
-  /** The opposite of a condition. */
+  /** A logical negation. */
   record Not(FieldExpr condition, Place place) implements FieldExpr {
     @Override
     public FieldType type() {
@@ -54,7 +54,7 @@ public sealed interface FieldExpr {
     }
   }
 
-  /** A number with the other sign. */
+  /** An arithmetic negation. */
   record Negative(FieldExpr number, Place place) implements FieldExpr {
     @Override
     public FieldType type() {

@@ -25,7 +25,7 @@ public enum FieldOperator {
   REMAINDER("%", 5, Sort.ARITHMETIC),
   POWER("^", 6, Sort.ARITHMETIC);
 
-  /** The class of an operator. */
+  /** The category of an operator. */
   public enum Sort {
     LOGIC,
     COMPARISON,
@@ -33,7 +33,9 @@ public enum FieldOperator {
     ARITHMETIC
   }
 
-  /** The operators that a sign before them covers: {@code -a * b} is {@code -(a * b)}. */
+  /**
+   * Operators of at least this precedence bind before a sign: {@code -a * b} is {@code -(a * b)}.
+   */
   static final int SIGNED_PRECEDENCE = 5;
 
   private static final Map<String, FieldOperator> BY_TEXT =
@@ -49,12 +51,12 @@ public enum FieldOperator {
     this.sort = sort;
   }
 
-  /** The operator that is written so. */
+  /** Looks up an operator by its symbol. */
   static Optional<FieldOperator> of(String text) {
     return Optional.ofNullable(BY_TEXT.get(text));
   }
 
-  /** As it is written. */
+  /** The operator's symbol. */
   public String text() {
     return text;
   }
@@ -63,7 +65,7 @@ public enum FieldOperator {
     return sort;
   }
 
-  /** Higher ones bind more strongly. */
+  /** Higher values bind more tightly. */
   int precedence() {
     return precedence;
   }
@@ -73,12 +75,12 @@ public enum FieldOperator {
     return this == POWER;
   }
 
-  /** Whether it says that something isn't so. */
+  /** Whether the operator is a negated equality or match. */
   public boolean isNegative() {
     return this == NOT_EQUAL || this == NOT_MATCHES;
   }
 
-  /** The operator that says the same of exchanged sides. */
+  /** The equivalent operator for swapped operands. */
   public FieldOperator mirrored() {
     return switch (this) {
       case LESS -> GREATER;

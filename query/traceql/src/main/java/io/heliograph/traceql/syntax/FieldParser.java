@@ -10,16 +10,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads field expressions, which are about a single span. Confined to one thread. */
+/** Parses field expressions, which apply to a single span. Confined to one thread. */
 final class FieldParser {
 
   private static final String WHERE = "field expression";
   private static final String PARENT = "parent.";
 
-  /** The least integer, whose digits alone are none. */
+  /** The digits of the minimum long, which overflow without the sign. */
   private static final String MIN_DIGITS = "9223372036854775808";
 
-  /** The words that are constants. */
+  /** The keywords that denote constants. */
   private static final Map<String, FieldValue> CONSTANTS = constants();
 
   private final Tokens tokens;
@@ -30,7 +30,7 @@ final class FieldParser {
     this.types = new FieldTypes(tokens);
   }
 
-  /** A condition with its braces; without one, every span is meant. */
+  /** Parses a condition in braces. Empty braces match every span. */
   SpansetExpr.Filter filter() {
     Token open = tokens.peek();
     if (!tokens.take("{")) {
@@ -44,14 +44,14 @@ final class FieldParser {
     return new SpansetExpr.Filter(condition, tokens.since(open.place()));
   }
 
-  /** A condition. */
+  /** Parses a boolean expression. */
   FieldExpr condition() {
     FieldExpr condition = expression(0);
     types.requireBoolean(condition, "condition");
     return condition;
   }
 
-  /** A constant number or duration, which may have a sign before it. */
+  /** Parses a constant number or duration with an optional minus sign. */
   FieldValue signedNumber() {
     boolean isNegative = tokens.take("-");
     Token token = tokens.peek();
@@ -62,19 +62,19 @@ final class FieldParser {
     return isNegative ? Arithmetic.negate(value) : value;
   }
 
-  /** A number, or an attribute that may be one. */
+  /** Parses an expression that may be numeric. */
   FieldExpr number() {
     FieldExpr number = expression(0);
     types.requireNumber(number, "argument");
     return number;
   }
 
-  /** Any value. */
+  /** Parses an expression of any type. */
   FieldExpr expression() {
     return expression(0);
   }
 
-  /** A constant. */
+  /** Parses a constant. */
   FieldExpr.Literal literal() {
     FieldExpr literal = expression(FieldOperator.SIGNED_PRECEDENCE);
     if (literal instanceof FieldExpr.Literal constant) {
@@ -84,8 +84,8 @@ final class FieldParser {
   }
 
   /**
-   * An expression up to the first operator that binds more weakly than {@code precedence}. In a
-   * chain, each change of operator is a level of the expression; the same one again is none.
+   * Parses up to the first operator that binds less tightly than {@code precedence}. In a chain,
+   * only a change of operator counts as a nesting level.
    */
   private FieldExpr expression(int precedence) {
     tokens.begin();
@@ -116,7 +116,7 @@ final class FieldParser {
         : Optional.empty();
   }
 
-  /** Calculations with constants are done at once. */
+  /** Builds a binary expression, folding constant arithmetic. */
   private static FieldExpr binary(FieldOperator operator, FieldExpr left, FieldExpr right) {
     Place place = left.place().to(right.place());
     if (operator.sort() == Sort.ARITHMETIC

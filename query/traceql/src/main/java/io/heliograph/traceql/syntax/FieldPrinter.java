@@ -6,7 +6,7 @@ import io.heliograph.syntax.Place;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes what is said of a single span. */
+/** Prints field expressions. */
 final class FieldPrinter {
 
   private static final int OPERAND = 9;
@@ -63,7 +63,7 @@ final class FieldPrinter {
     return value.isNumber() && value(value).startsWith("-");
   }
 
-  /** A value as it is written in a query, or as it would be if it could. */
+  /** Prints a value as a query literal, or in similar form if its type has no literal. */
   static String value(FieldValue value) {
     return switch (value) {
       case FieldValue.Nil nil -> "nil";
@@ -92,7 +92,7 @@ final class FieldPrinter {
         + (isPlain ? name : "\"" + name.replace("\\", "\\\\").replace("\"", "\\\"") + "\"");
   }
 
-  /** Whether a name would be read as a number, or with a scope. */
+  /** Whether an unquoted name would be parsed as a number or as having a scope. */
   private static boolean beginsLikeElse(FieldExpr.Attribute attribute) {
     return attribute.ofParent()
         ? Scope.of(attribute.name(), 0) != Scope.NONE

@@ -2,9 +2,9 @@ package io.heliograph.traceql.syntax;
 
 import java.util.Locale;
 
-/** The static type of an expression, known before there is a span. */
+/** The static type of an expression. */
 public enum FieldType {
-  /** Anything: an attribute. */
+  /** Any type, as for an attribute. */
   ANY,
   NIL,
   TEXT,
@@ -38,7 +38,7 @@ public enum FieldType {
     return this == ANY || this == BOOLEAN;
   }
 
-  /** Whether values of the two can be compared. */
+  /** Whether values of the two types can be compared. */
   boolean mayEqual(FieldType other) {
     return this == other
         || this == ANY
@@ -48,12 +48,12 @@ public enum FieldType {
         || (mayBeNumber() && other.mayBeNumber());
   }
 
-  /** Whether there is a less and a greater. */
+  /** Whether values of the type are ordered. */
   boolean hasOrder() {
     return this == TEXT || mayBeNumber();
   }
 
-  /** For messages. */
+  /** The name used in error messages. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

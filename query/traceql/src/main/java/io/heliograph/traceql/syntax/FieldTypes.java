@@ -24,9 +24,9 @@ record FieldTypes(Tokens tokens) {
   }
 
   /**
-   * Checks the sides of an operator.
+   * Checks the operand types of an operator.
    *
-   * @param written the operator, for messages
+   * @param written the operator's token, for error messages
    */
   void check(FieldOperator operator, Token written, FieldExpr left, FieldExpr right) {
     String side = "side of " + operator.text();

@@ -5,7 +5,7 @@ import java.util.List;
 /** The value of a literal or of a span's field. Immutable. */
 public sealed interface FieldValue {
 
-  /** No value: the field isn't there. */
+  /** No value: the field is absent. */
   record Nil() implements FieldValue {}
 
   record Text(String text) implements FieldValue {}
@@ -22,14 +22,14 @@ public sealed interface FieldValue {
 
   record Kind(SpanKind kind) implements FieldValue {}
 
-  /** Comparisons look at its elements. */
+  /** An array. Comparisons apply to its elements. */
   record Array(List<FieldValue> elements) implements FieldValue {
     public Array {
       elements = List.copyOf(elements);
     }
   }
 
-  /** Bytes or a map, written as text to be shown: it is there, and no comparison is true. */
+  /** Bytes or a map, rendered as a string for display. It exists, but no comparison matches it. */
   record Opaque(String text) implements FieldValue {}
 
   static FieldValue nil() {
@@ -41,7 +41,7 @@ public sealed interface FieldValue {
     return this instanceof Int || this instanceof Real || this instanceof Duration;
   }
 
-  /** A number, durations in nanoseconds; NaN if it is none. */
+  /** Returns the numeric value, in nanoseconds for durations, or NaN for other types. */
   default double toDouble() {
     return switch (this) {
       case Int(long number) -> number;

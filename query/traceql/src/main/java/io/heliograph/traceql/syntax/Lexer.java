@@ -11,13 +11,13 @@ import io.heliograph.syntax.Token.Kind;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Cuts a query into tokens. Confined to one thread. */
+/** Splits a query into tokens. Confined to one thread. */
 final class Lexer {
 
   private static final Pattern SPACE = Pattern.compile("[\\p{javaWhitespace}\\p{javaSpaceChar}]+");
   private static final Pattern COMMENT = Pattern.compile("//[^\\n]*|/\\*(?s:.*?)\\*/");
 
-  /** A name or a keyword, also one with a scope such as {@code span:}. */
+  /** A name or a keyword, optionally with a scope such as {@code span:}. */
   private static final Pattern WORD = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*(?::[a-zA-Z0-9_]*)?");
 
   /** Operators and brackets. */
@@ -37,14 +37,14 @@ final class Lexer {
     this.scanner = new Scanner(query, Parser.LENGTH_MAX);
   }
 
-  /** The tokens of a query; the last one is its end. */
+  /** Returns the tokens of a query, ending with an end token. */
   static List<Token> tokens(String query) {
     Lexer lexer = new Lexer(query);
     lexer.readAll();
     return lexer.scanner.tokens();
   }
 
-  /** The same for a query that may be cut off: text that is no token becomes an invalid sign. */
+  /** Tokenizes a possibly truncated query. Unrecognized trailing text becomes one invalid token. */
   static List<Token> tokensOfBegin(String query) {
     Lexer lexer = new Lexer(query);
     try {
@@ -96,7 +96,7 @@ final class Lexer {
     scanner.take(isNumber ? Kind.NUMBER : Kind.DURATION, text, text);
   }
 
-  /** Takes an attribute, of whose name parts may be in quotes. */
+  /** Reads an attribute. Parts of its name may be quoted. */
   private void attribute(int start, int scopesLength) {
     StringBuilder name = new StringBuilder();
     int at = start + scopesLength;
@@ -113,13 +113,13 @@ final class Lexer {
     scanner.take(Kind.ATTRIBUTE, query.substring(start, at), name.toString());
   }
 
-  /** Whether a character can stand in an attribute's name without quotes. */
+  /** Whether a character is allowed in an unquoted attribute name. */
   static boolean isPlain(char letter) {
     boolean isSpace = Character.isWhitespace(letter) || Character.isSpaceChar(letter);
     return !isSpace && NAME_ENDS.indexOf(letter) < 0;
   }
 
-  /** Where the part ends that begins with this quote. */
+  /** Appends the quoted part that starts at the given index, and returns its end. */
   private int quotedPart(int quote, StringBuilder name) {
     int at = quote + 1;
     while (at < query.length() && query.charAt(at) != '"') {

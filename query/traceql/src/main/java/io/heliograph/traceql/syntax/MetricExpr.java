@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Series that are made of spans. Immutable. */
+/** A metrics expression, which computes series from spans. Immutable. */
 public sealed interface MetricExpr extends Expr {
 
-  /** Functions of the spans of each step. */
+  /** Functions that aggregate the spans of each step. */
   enum Function {
     RATE("rate"),
     COUNT("count_over_time"),
@@ -25,7 +25,7 @@ public sealed interface MetricExpr extends Expr {
       this.text = text;
     }
 
-    /** As it is written. */
+    /** The function's name in queries. */
     public String text() {
       return text;
     }
@@ -40,17 +40,17 @@ public sealed interface MetricExpr extends Expr {
     }
   }
 
-  /** Makes series of spans; the other expressions work on series. */
+  /** Computes series from spans. The other expressions operate on series. */
   sealed interface OfSpans extends MetricExpr {
     SpansetExpr spans();
   }
 
   /**
-   * A function of the spans of each step.
+   * Aggregates the spans of each step.
    *
-   * @param field what is aggregated; empty for functions that count spans
-   * @param quantiles 0 to 1; for {@link Function#QUANTILE} alone
-   * @param by a series for each combination of their values
+   * @param field the field to aggregate; empty for functions that count spans
+   * @param quantiles 0 to 1; only for {@link Function#QUANTILE}
+   * @param by the grouping fields; each combination of their values is a series
    */
   record OverTime(
       SpansetExpr spans,
@@ -67,11 +67,11 @@ public sealed interface MetricExpr extends Expr {
   }
 
   /**
-   * How often the values of each attribute occur in some of the spans, and in the others.
+   * Compares the frequencies of attribute values between selected spans and the rest.
    *
    * @param selection the spans to compare with the others
-   * @param valuesMax values to be shown of an attribute
-   * @param window when spans of the selection begin
+   * @param valuesMax maximum number of values returned per attribute
+   * @param window the time range in which selected spans must start
    */
   record Comparison(
       SpansetExpr spans,
@@ -101,6 +101,6 @@ public sealed interface MetricExpr extends Expr {
   record Threshold(MetricExpr series, FieldOperator comparison, FieldValue number, Place place)
       implements MetricExpr {}
 
-  /** The greatest values of each step, or the least. */
+  /** Keeps the greatest or smallest values of each step. */
   record Ranking(MetricExpr series, boolean isTop, int count, Place place) implements MetricExpr {}
 }

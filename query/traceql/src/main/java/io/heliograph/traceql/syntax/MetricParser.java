@@ -10,22 +10,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads metric functions and the stages behind them. Confined to one thread. */
+/** Parses metrics functions and the stages after them. Confined to one thread. */
 record MetricParser(Tokens tokens, FieldParser fields) {
 
   private static final String COMPARE = "compare";
 
-  /** More values of an attribute than anybody looks at. */
+  /** Maximum number of values per attribute that a comparison may request. */
   private static final int VALUES_MAX = 1_000;
 
-  /** Whether a function of the spans of each step comes next. */
+  /** Whether the next token is a metrics function. */
   boolean isNext() {
     Token word = tokens.peek();
     return word.kind() == Kind.WORD
         && (word.isWord(COMPARE) || Function.of(word.text()).isPresent());
   }
 
-  /** Reads a function of spans. */
+  /** Parses a metrics function. */
   MetricExpr function(SpansetExpr spans) {
     Token name = tokens.next();
     tokens.expect("(", name.text());
@@ -86,7 +86,7 @@ record MetricParser(Tokens tokens, FieldParser fields) {
         written.place(), "argument of " + where + " (expected: an integer from 1 to " + max + ")");
   }
 
-  /** Reads all thresholds and rankings that follow. */
+  /** Parses all following thresholds and rankings. */
   MetricExpr refined(MetricExpr series) {
     MetricExpr refined = series;
     while (tokens.peek().is("|") || comparison().isPresent()) {

@@ -8,8 +8,8 @@ import io.heliograph.traceql.syntax.FieldOperator.Sort;
 import java.util.Optional;
 
 /**
- * Says what an operator outside of braces means, which depends on its sides: {@code >} compares
- * numbers, and asks for the children of spans. Confined to one thread.
+ * Resolves an operator outside braces by its operand types: {@code >} compares numbers, but selects
+ * children between spansets. Confined to one thread.
  */
 record Operators(Tokens tokens) {
 
@@ -63,7 +63,7 @@ record Operators(Tokens tokens) {
     return new ScalarExpr.Calculation(operator, left, right, place);
   }
 
-  /** The operator, if it is one between numbers. */
+  /** Returns the arithmetic or comparison operator for a token, and fails for any other. */
   private FieldOperator fieldOperator(Token written, String otherwise) {
     Optional<FieldOperator> operator =
         FieldOperator.of(written.text())

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads queries. Each operator binds as in Tempo. Confined to one thread. */
+/** Parses TraceQL, with Tempo's operator precedence. Confined to one thread. */
 public final class Parser {
 
   /** Longest query in UTF-16 code units: the same as Tempo's limit. */
   public static final int LENGTH_MAX = 128 << 10;
 
-  /** Operators beyond which a query is refused. */
+  /** Maximum number of operators in a query. */
   static final int OPERATORS_MAX = 1_000;
 
   private static final String WHERE = "query";
 
-  /** The operators between spans that ask for their places in the tree. */
+  /** The structural operators, which relate spans by their position in the tree. */
   private static final Pattern STRUCTURAL = Pattern.compile("[!&]?(?:>>|<<|[<>~])");
 
   private final Tokens tokens;
@@ -36,9 +36,9 @@ public final class Parser {
   }
 
   /**
-   * Reads a query.
+   * Parses a query.
    *
-   * @throws SyntaxException if it makes no sense; its message has line and column
+   * @throws SyntaxException if the query is invalid; the message includes line and column
    */
   public static Query parse(String query) {
     return new Parser(query).query();
@@ -68,7 +68,7 @@ public final class Parser {
     return new Query.Hint(name, fields.literal().value());
   }
 
-  /** Stages; the last one may make a number or series of the spans. */
+  /** Parses a pipeline. Its last stage may compute a number or series from the spans. */
   private Expr pipeline() {
     List<SpansetExpr> stages = new ArrayList<>();
     Expr next = expression(0);
@@ -104,7 +104,7 @@ public final class Parser {
         : new SpansetExpr.Pipeline(stages, stages.getFirst().place().to(stages.getLast().place()));
   }
 
-  /** An expression up to the first operator that binds more weakly than {@code precedence}. */
+  /** Parses up to the first operator that binds less tightly than {@code precedence}. */
   private Expr expression(int precedence) {
     tokens.begin();
     Expr left = operand();
@@ -117,7 +117,7 @@ public final class Parser {
     return left;
   }
 
-  /** How strongly the next token binds; negative if it is no operator outside of braces. */
+  /** The next token's precedence; negative if it is not an operator allowed outside braces. */
   private int precedence() {
     Token token = tokens.peek();
     if (token.kind() != Kind.SIGN || token.is("=~")) {

@@ -3,10 +3,10 @@ package io.heliograph.traceql.syntax;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes queries in one form, whatever they were written like. */
+/** Prints queries in canonical form. */
 public final class Printer {
 
-  /** The precedence of {@code |}; everything else binds more strongly. */
+  /** The precedence of {@code |}, which is the lowest. */
   private static final int PIPELINE = 0;
 
   private static final int LOGICAL = 1;
@@ -17,7 +17,7 @@ public final class Printer {
 
   private Printer() {}
 
-  /** The text of a query, which is read as an equal one. */
+  /** Prints a query. Parsing the result gives an equal query. */
   public static String print(Query query) {
     String expression =
         switch (query) {
@@ -31,17 +31,17 @@ public final class Printer {
             .collect(Collectors.joining(", ", expression + " with (", ")"));
   }
 
-  /** The text of an expression outside of braces. */
+  /** Prints an expression outside braces. */
   public static String print(Expr expression) {
     return write(expression, new StringBuilder()).toString();
   }
 
-  /** The text of a field expression; answers name a field by it. */
+  /** Prints a field expression. Query results use this string as the field's name. */
   public static String print(FieldExpr expression) {
     return FieldPrinter.print(expression);
   }
 
-  /** A value as it is written in a query, or as it would be if it could. */
+  /** Prints a value as a query literal, or in similar form if its type has no literal. */
   public static String print(FieldValue value) {
     return FieldPrinter.value(value);
   }
@@ -73,7 +73,7 @@ public final class Printer {
     return FieldPrinter.isSigned(number) ? FieldOperator.SIGNED_PRECEDENCE - 1 : OPERAND;
   }
 
-  /** Writes an expression, in parentheses if it binds more weakly than {@code precedence}. */
+  /** Writes an expression, in parentheses if it binds less tightly than {@code precedence}. */
   private static StringBuilder write(Expr expression, int precedence, StringBuilder out) {
     return precedence(expression) < precedence
         ? write(expression, out.append('(')).append(')')

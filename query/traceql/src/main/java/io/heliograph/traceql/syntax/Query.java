@@ -6,7 +6,7 @@ import java.util.Optional;
 /** A whole query. Immutable. */
 public sealed interface Query {
 
-  /** The hints after {@code with}: advice on how to answer. */
+  /** The query hints after {@code with}. */
   List<Hint> hints();
 
   /** The value of a hint. */
@@ -14,17 +14,17 @@ public sealed interface Query {
     return hints().stream().filter(hint -> hint.name().equals(name)).map(Hint::value).findFirst();
   }
 
-  /** Advice on how to answer. */
+  /** A hint on how to execute the query. */
   record Hint(String name, FieldValue value) {}
 
-  /** Asks for spans. */
+  /** A query that returns spans. */
   record Spans(SpansetExpr expression, List<Hint> hints) implements Query {
     public Spans {
       hints = List.copyOf(hints);
     }
   }
 
-  /** Asks for series. */
+  /** A query that returns series. */
   record Metrics(MetricExpr expression, List<Hint> hints) implements Query {
     public Metrics {
       hints = List.copyOf(hints);

@@ -1,6 +1,6 @@
 package io.heliograph.traceql.syntax;
 
-/** How the spans of a right side are related to the spans of a left one. */
+/** The structural relation of the right operand's spans to the left operand's spans. */
 public enum Relation {
   CHILD(">"),
   DESCENDANT(">>"),
@@ -14,7 +14,7 @@ public enum Relation {
     this.text = text;
   }
 
-  /** As it is written. */
+  /** The operator's symbol. */
   public String text() {
     return text;
   }

@@ -4,13 +4,13 @@ import io.heliograph.syntax.Place;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A number that is made of a set of spans. Immutable. */
+/** A number computed from a spanset. Immutable. */
 public sealed interface ScalarExpr extends Expr {
 
   /** A constant: an integer, a real or a duration. */
   record Constant(FieldValue value, Place place) implements ScalarExpr {}
 
-  /** Functions of a set. */
+  /** Aggregate functions over a spanset. */
   enum Function {
     COUNT("count"),
     MIN("min"),
@@ -24,7 +24,7 @@ public sealed interface ScalarExpr extends Expr {
       this.text = text;
     }
 
-    /** As it is written. */
+    /** The function's name in queries. */
     public String text() {
       return text;
     }
@@ -35,9 +35,9 @@ public sealed interface ScalarExpr extends Expr {
   }
 
   /**
-   * A function of the set.
+   * An aggregate over the spanset.
    *
-   * @param field what is aggregated; empty for the count
+   * @param field the field to aggregate; empty for the count
    */
   record Aggregate(Function function, Optional<FieldExpr> field, Place place)
       implements ScalarExpr {}

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The scope of an attribute. */
 public enum Scope {
-  /** The span, or else its resource. */
+  /** Unscoped: the span's attribute, or else its resource's. */
   NONE,
   SPAN,
   RESOURCE,
@@ -12,12 +12,12 @@ public enum Scope {
   LINK,
   INSTRUMENTATION;
 
-  /** How attributes of the scope begin, such as {@code span.}; nothing if there is none. */
+  /** The prefix of attributes in this scope, such as {@code span.}; empty if unscoped. */
   String prefix() {
     return this == NONE ? "" : name().toLowerCase(Locale.ROOT) + ".";
   }
 
-  /** The scope of the attribute at a place of a text, as it is written there. */
+  /** Returns the scope whose prefix occurs at an index of a string, or the unscoped value. */
   static Scope of(String text, int at) {
     for (Scope scope : values()) {
       if (scope != NONE && text.startsWith(scope.prefix(), at)) {

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The fields of a span that are no attributes. */
+/** The intrinsic fields of a span. */
 public enum SpanField {
   NAME("name", "span:name", FieldType.TEXT),
   STATUS("status", "span:status", FieldType.STATUS),
@@ -13,9 +13,9 @@ public enum SpanField {
   DURATION("duration", "span:duration", FieldType.DURATION),
   /** In hexadecimal, like all IDs. */
   ID("", "span:id", FieldType.TEXT),
-  /** As it was sent, whether or not the parent is there. */
+  /** The parent ID as sent, whether or not the parent span exists. */
   PARENT_ID("", "span:parentID", FieldType.TEXT),
-  /** The ID of the parent, if the parent is there. */
+  /** The parent's ID, only if the parent span exists. */
   PARENT("parent", "", FieldType.TEXT),
   CHILD_COUNT("childCount", "span:childCount", FieldType.NUMBER),
   NESTED_SET_PARENT("nestedSetParent", "", FieldType.NUMBER),
@@ -39,7 +39,7 @@ public enum SpanField {
   private final FieldType type;
 
   /**
-   * @param word the old name; empty if there is none
+   * @param word the legacy unscoped name; empty if there is none
    * @param scoped the name with its scope; empty if there is none
    */
   SpanField(String word, String scoped, FieldType type) {
@@ -58,12 +58,12 @@ public enum SpanField {
     return fields;
   }
 
-  /** The field that is written so, with a scope or without. */
+  /** Looks up a field by its scoped or unscoped name. */
   static Optional<SpanField> of(String text) {
     return Optional.ofNullable(BY_TEXT.get(text));
   }
 
-  /** As it is written. */
+  /** The field's name in queries. */
   public String text(boolean isScoped) {
     return isScoped ? scoped : word;
   }

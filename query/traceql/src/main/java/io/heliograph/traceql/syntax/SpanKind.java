@@ -24,12 +24,12 @@ public enum SpanKind {
     return Arrays.stream(values()).filter(kind -> kind.number == number).findFirst();
   }
 
-  /** The word that a query has for it. */
+  /** The keyword in queries. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** OTLP's number. */
+  /** The OTLP enum number. */
   public int number() {
     return number;
   }

@@ -21,12 +21,12 @@ public enum SpanStatus {
     return Arrays.stream(values()).filter(status -> status.number == number).findFirst();
   }
 
-  /** The word that a query has for it. */
+  /** The keyword in queries. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** OTLP's number. */
+  /** The OTLP enum number. */
   public int number() {
     return number;
   }

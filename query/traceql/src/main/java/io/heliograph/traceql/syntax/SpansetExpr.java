@@ -9,11 +9,11 @@ public sealed interface SpansetExpr extends Expr {
   /** The spans for which a condition holds. */
   record Filter(FieldExpr condition, Place place) implements SpansetExpr {}
 
-  /** The spans of both sides, if each side has some, or if one has. */
+  /** The spans of both operands, provided that both match (and) or either matches (or). */
   record Logical(boolean isAnd, SpansetExpr left, SpansetExpr right, Place place)
       implements SpansetExpr {}
 
-  /** Which spans a structural operator gives. */
+  /** Determines which spans a structural operator returns. */
   enum Form {
     /** The right side's spans that have the relation to a span of the left side. */
     RIGHT(""),
@@ -34,7 +34,7 @@ public sealed interface SpansetExpr extends Expr {
     }
   }
 
-  /** Spans by their places in the tree. */
+  /** Selects spans by their relation in the trace tree. */
   record Structural(Relation relation, Form form, SpansetExpr left, SpansetExpr right, Place place)
       implements SpansetExpr {}
 
@@ -42,24 +42,24 @@ public sealed interface SpansetExpr extends Expr {
   record ScalarFilter(FieldOperator comparison, ScalarExpr left, ScalarExpr right, Place place)
       implements SpansetExpr {}
 
-  /** Each set divided by the values of fields. */
+  /** Splits each set by the values of fields. */
   record GroupBy(List<FieldExpr> fields, Place place) implements SpansetExpr {
     public GroupBy {
       fields = List.copyOf(fields);
     }
   }
 
-  /** One set for each trace. */
+  /** Merges the sets into one per trace. */
   record Coalesce(Place place) implements SpansetExpr {}
 
-  /** The same sets; the fields are to be shown. */
+  /** Leaves the sets unchanged, and adds fields to the result. */
   record Select(List<FieldExpr> fields, Place place) implements SpansetExpr {
     public Select {
       fields = List.copyOf(fields);
     }
   }
 
-  /** Stages, each of which is given what the one before it chose. */
+  /** A sequence of stages, each of which receives the output of the previous one. */
   record Pipeline(List<SpansetExpr> stages, Place place) implements SpansetExpr {
     public Pipeline {
       stages = List.copyOf(stages);

@@ -1,14 +1,14 @@
 /**
- * TraceQL as text and as a tree: the language of Grafana Tempo 3.1.
+ * The syntax of TraceQL, as defined by Grafana Tempo 3.1.
  *
- * <p>Starting points: {@link io.heliograph.traceql.syntax.Parser} reads a query, {@link
- * io.heliograph.traceql.syntax.Query} is what it becomes, {@link
- * io.heliograph.traceql.syntax.Printer} writes it again. A query chooses spans, in sets ({@link
- * io.heliograph.traceql.syntax.SpansetExpr}), or makes series of them ({@link
- * io.heliograph.traceql.syntax.MetricExpr}); an expression on a single span is a {@link
- * io.heliograph.traceql.syntax.FieldExpr}.
+ * <p>Entry points: {@link io.heliograph.traceql.syntax.Parser} parses a string into a {@link
+ * io.heliograph.traceql.syntax.Query}, and {@link io.heliograph.traceql.syntax.Printer} prints it.
+ * A query selects sets of spans ({@link io.heliograph.traceql.syntax.SpansetExpr}) or computes
+ * series from them ({@link io.heliograph.traceql.syntax.MetricExpr}). An expression on a single
+ * span is a {@link io.heliograph.traceql.syntax.FieldExpr}.
  *
- * <p>Trees are immutable; everything else is confined to the thread that parses or prints.
+ * <p>Syntax trees are immutable. All other objects are confined to the thread that parses or
+ * prints.
  */
 @NullMarked
 package io.heliograph.traceql.syntax;

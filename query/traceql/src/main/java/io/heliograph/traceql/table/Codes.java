@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Numbers that stand for values, so that spans are grouped without an object for each. Two numbers
- * may stand for the same value.
+ * Integer codes for values, so that spans can be grouped without an object per span. Two codes may
+ * represent the same value.
  *
- * @param byPlace the number of each row, or of each value of a column
- * @param count how many numbers there are, from 0
- * @param values what a number stands for
+ * @param byPlace the code of each row, or of each value of a column
+ * @param count the number of codes, which start at 0
+ * @param values maps a code to its value
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Codes(int[] byPlace, int count, Decoder values) {
 
-  /** Integers below it, such as kinds and HTTP status codes, find their code without hashing. */
+  /** Integers below this, such as kinds and HTTP status codes, are looked up without hashing. */
   private static final int SMALL = 1 << 10;
 
   /** Looks up the value of a code. */
@@ -35,7 +35,7 @@ public record Codes(int[] byPlace, int count, Decoder values) {
     }
   }
 
-  /** Passes the bytes of strings on without decoding them. */
+  /** Passes strings to the dictionary as bytes, without decoding them. */
   private record TextDecoder(BytesColumn column, ValueReader reader) implements Decoder {
 
     @Override

@@ -3,9 +3,7 @@ package io.heliograph.traceql.table;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.traceql.syntax.FieldValue;
 
-/**
- * An expression's value on each row of a table. Where a field has several, the first one counts.
- */
+/** An expression's value for each row of a table. A multi-valued field yields its first value. */
 public interface Column {
 
   /** The value, or {@link FieldValue.Nil}. */

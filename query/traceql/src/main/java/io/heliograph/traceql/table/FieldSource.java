@@ -15,14 +15,14 @@ import io.heliograph.traceql.syntax.SpanField;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the values of spans' fields in a table, and computes the fields that aren't stored. */
+/** Resolves span fields in a table, and computes the fields that are not stored. */
 public final class FieldSource {
 
   private static final ColumnKey COMPUTED = ColumnKey.intrinsic("computed");
 
   private FieldSource() {}
 
-  /** The values of every type; attributes that hold nothing have none. */
+  /** Returns a field's values of all types, ignoring attributes with an empty value. */
   public static List<Values> values(FieldExpr.Field field, TableView table) {
     return switch (field) {
       case FieldExpr.Attribute attribute -> {
@@ -41,7 +41,7 @@ public final class FieldSource {
         new Field.Attribute(StoredField.levels(attribute.scope()), attribute.name()), table);
   }
 
-  /** A resource's values count for spans that have none. */
+  /** Returns the span attribute's values, falling back to the resource for spans without it. */
   private static List<Values> ownOrResource(String name, TableView table) {
     List<Values> own = stored(Field.attribute(Level.ITEM, name), table);
     List<Values> ofResource = stored(Field.attribute(Level.RESOURCE, name), table);
@@ -115,9 +115,9 @@ public final class FieldSource {
   }
 
   /**
-   * Rows that refer to something else for their values: their parent, their trace or its root.
+   * Rows that take their values from elsewhere: their parent, their trace or its root.
    *
-   * @param targets by row; negative for none
+   * @param targets each row's target; negative for none
    */
   @SuppressWarnings("ArrayRecordComponent")
   private record RowReferences(int[] targets) implements ValueRows {

@@ -3,7 +3,7 @@ package io.heliograph.traceql.table;
 import java.util.Arrays;
 import java.util.function.IntConsumer;
 
-/** The trees of spans, to be walked: three links for each row, so that no stack is needed. */
+/** Span trees for traversal. Each row has three links, so no stack is needed. */
 public final class Forest {
 
   private static final int NONE = -1;
@@ -23,7 +23,7 @@ public final class Forest {
 
   /**
    * @param parents the row of each row's parent, negative for roots; without cycles
-   * @param rows of the spans, siblings and roots in the order in which they are to be visited
+   * @param rows the spans' rows, with siblings and roots in visiting order
    */
   static Forest of(int[] parents, int[] rows) {
     Forest forest = new Forest(parents);

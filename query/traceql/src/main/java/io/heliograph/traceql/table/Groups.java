@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.function.IntFunction;
 
 /**
- * Numbers for the combinations of values that the rows of a table have. Several numbers may stand
- * for equal ones.
+ * Numbers the combinations of field values in a table's rows. Equal combinations may have different
+ * numbers.
  *
  * @param byRow the number of each row's combination
- * @param count how many numbers there are, from 0
- * @param values of a combination, in the order of the fields
+ * @param count the number of combinations, numbered from 0
+ * @param values returns a combination's values, in field order
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Groups(int[] byRow, int count, IntFunction<List<FieldValue>> values) {
@@ -47,7 +47,7 @@ public record Groups(int[] byRow, int count, IntFunction<List<FieldValue>> value
         });
   }
 
-  /** The same combinations, each with one number only. */
+  /** Returns the groups with equal combinations merged. */
   public Groups distinct() {
     Map<List<FieldValue>, Integer> numbers = new HashMap<>();
     List<List<FieldValue>> combinations = new ArrayList<>();

@@ -1,6 +1,6 @@
 package io.heliograph.traceql.table;
 
-/** A value of spans, made ready for all tables. Immutable. */
+/** A compiled value expression, which can be evaluated on any table. Immutable. */
 public interface Operand {
   Column in(TableView table);
 }

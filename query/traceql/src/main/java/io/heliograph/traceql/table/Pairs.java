@@ -3,10 +3,10 @@ package io.heliograph.traceql.table;
 import io.heliograph.storage.table.LongNumbers;
 
 /**
- * Numbers for the pairs that two numbers of each row make.
+ * Numbers the distinct pairs of two per-row integers.
  *
  * @param byRow the number of each row's pair
- * @param numbers knows the pairs
+ * @param numbers the dictionary of pairs
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Pairs(int[] byRow, LongNumbers numbers) {

@@ -6,21 +6,21 @@ import io.heliograph.storage.page.codec.StoredIntegers;
 import java.util.Arrays;
 
 /**
- * Some rows of a table, as a set and as an array. Both are to be read only.
+ * Selected rows of a table, as a set and as an array. Neither may be modified.
  *
  * @param rows ascending
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Selection(RowSet set, int[] rows) {
 
-  /** Below one row in so many, values are read singly instead of decoding the column. */
+  /** If fewer than one in this many rows are selected, values are read individually. */
   private static final int SPARSE = 16;
 
   public static Selection of(RowSet set) {
     return new Selection(set, set.toArray());
   }
 
-  /** The values of a column at some rows, parallel to those. */
+  /** Returns a column's values at the given rows, in the same order. */
   public static long[] read(LongColumn column, int[] rows) {
     if (rows.length == column.count()) {
       return column.toArray();

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The sources of the fields that a query's filters name. Grows while the query is compiled and is
- * only read afterwards.
+ * The sources of the fields that a query's filters use. Populated during compilation and read-only
+ * afterwards.
  */
 public final class Sources {
 
@@ -21,7 +21,7 @@ public final class Sources {
   private final Map<Field, Source> sources = new HashMap<>();
   private final Map<FieldExpr.Field, Field> known = new HashMap<>();
 
-  /** The name of a span's field. */
+  /** Returns the name by which filters refer to a span field. */
   public Field of(FieldExpr.Field field) {
     Field name = known.get(field);
     if (name == null) {
@@ -31,7 +31,7 @@ public final class Sources {
     return name;
   }
 
-  /** A name for computed values. */
+  /** Registers a source of computed values and returns its field name. */
   public Field add(Source source) {
     Field name = Field.intrinsic("#" + sources.size());
     sources.put(name, source);

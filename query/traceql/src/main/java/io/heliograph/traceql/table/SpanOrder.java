@@ -2,7 +2,7 @@ package io.heliograph.traceql.table;
 
 import io.heliograph.storage.table.IndexSort;
 
-/** Orders rows by start, equal ones by span ID, and those by number. */
+/** Sorts rows by start time, then span ID, then row number. */
 public record SpanOrder(SpanTable spans) {
 
   int compare(int left, int right) {

@@ -9,21 +9,21 @@ import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 
 /**
- * Spans of many traces as columns, one row each; the spans of a trace are neighbours. Confined to
- * the thread that evaluates.
+ * Spans of many traces as columns, one row per span. A trace's spans are consecutive. Confined to
+ * the evaluating thread.
  *
- * <p>{@link #resolve} knows attributes at all levels and these intrinsic fields: {@code name},
- * {@code kind} and {@code status} (OTLP's numbers), {@code status_message}, {@code duration}
+ * <p>{@link #resolve} supports attributes at all levels and these intrinsic fields: {@code name},
+ * {@code kind} and {@code status} (OTLP numbers), {@code status_message}, {@code duration}
  * (nanoseconds), {@code service}, {@code trace_id}, {@code span_id}, {@code parent_span_id}
  * (bytes), {@code event_name}, {@code event_time} (nanoseconds since the span's start), {@code
- * link_trace_id}, {@code link_span_id} (bytes), {@code scope_name}, {@code scope_version}. A text
- * that was not sent is no value, except for names of spans.
+ * link_trace_id}, {@code link_span_id} (bytes), {@code scope_name}, {@code scope_version}. A string
+ * that was not sent has no value, except for span names.
  */
 public interface SpanTable extends ColumnResolver {
 
   /**
-   * The spans that count. Others are there because their page has them: a client's retry of the
-   * same span, or what arrived after the query had begun.
+   * The spans to consider. The page may also contain duplicates from client retries, and spans that
+   * arrived after the query began.
    */
   RowSet visible();
 
@@ -32,11 +32,11 @@ public interface SpanTable extends ColumnResolver {
   /**
    * The first row of a trace.
    *
-   * @param trace 0 to {@link #traceCount()}, which gives the number of rows
+   * @param trace 0 to {@link #traceCount()}; the latter returns the row count
    */
   int firstRow(int trace);
 
-  /** The trace that has a row. */
+  /** The trace that contains a row. */
   default int traceOf(int row) {
     int low = 0;
     int high = traceCount() - 1;
@@ -54,16 +54,16 @@ public interface SpanTable extends ColumnResolver {
   /** 16 bytes. */
   Bytes traceId(int trace);
 
-  /** 8 bytes, the first one highest. */
+  /** 8 bytes, big-endian. */
   long spanId(int row);
 
   /**
-   * The row of each span's parent; negative where the span has none, and where it hasn't arrived.
-   * The parent of a visible span is visible. Only known where {@link #isWhole}. To be read only.
+   * The row of each span's parent; negative for a root or a missing parent. The parent of a visible
+   * span is visible. Available only if {@link #isWhole}. Do not modify.
    */
   int[] parents();
 
-  /** Whether every span of these traces that has arrived is here. */
+  /** Whether the table contains all received spans of its traces. */
   boolean isWhole();
 
   /** The keys of all attributes at a level, in any order. */
@@ -72,9 +72,11 @@ public interface SpanTable extends ColumnResolver {
   /** Unix nanoseconds. */
   LongColumn starts();
 
-  /** A range in which all spans start: often enough to know their step without {@link #starts}. */
+  /**
+   * A range that contains all span starts. It often determines the step without {@link #starts}.
+   */
   TimeRange startRange();
 
-  /** Nanoseconds; negative where the sender's clock stepped back. */
+  /** Nanoseconds; negative if the client's clock stepped back. */
   LongColumn durations();
 }

@@ -12,19 +12,19 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The first value that each row has of a field. If it has values of several types, they go before
- * each other in the order of {@link #rank}.
+ * Each row's first value of a field. If a row has values of several types, {@link #rank} determines
+ * their precedence.
  */
 public final class StoredColumn implements Column {
 
   private final List<Values> parts;
   private final ValueReader reader;
 
-  /** Of each part the number of each row's first value; made when asked for single rows. */
+  /** For each part, the index of each row's first value. Built on the first single-row access. */
   private final List<int[]> firsts = new ArrayList<>();
 
   /**
-   * @param values of the field, of every type
+   * @param values the field's values of all types
    */
   public StoredColumn(List<Values> values, FieldType type) {
     this.parts = values.stream().sorted(Comparator.comparingInt(StoredColumn::rank)).toList();
@@ -61,7 +61,7 @@ public final class StoredColumn implements Column {
     rows.and(FieldSource.rows(parts, rows.size()));
   }
 
-  /** Code 0 is for rows without a value; then come the codes of each part. */
+  /** Code 0 is for rows without a value. The codes of each part follow. */
   @Override
   public Codes codes(Selection selection) {
     int[] byRow = new int[parts.isEmpty() ? selection.set().size() : 0];
@@ -81,7 +81,7 @@ public final class StoredColumn implements Column {
     return new Codes(byRow, bases[parts.size()], new PartsDecoder(decoders, bases));
   }
 
-  /** Makes 0 of {@link ValueRows#NOTHING}, in place. */
+  /** Shifts the codes in place, so that {@link ValueRows#NOTHING} becomes 0. */
   private static int[] shifted(int[] carried, Selection selection) {
     for (int row : selection.rows()) {
       carried[row] -= ValueRows.NOTHING;
@@ -89,7 +89,7 @@ public final class StoredColumn implements Column {
     return carried;
   }
 
-  /** Gives the codes of a further part to the rows that have none yet, in place. */
+  /** Assigns the codes of another part to the rows that have none yet, in place. */
   private static int[] filled(int[] byRow, int[] carried, int base, Selection selection) {
     for (int row : selection.rows()) {
       if (byRow[row] == 0 && carried[row] != ValueRows.NOTHING) {

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 
-/** The store's names and forms of the fields of spans. */
+/** Maps TraceQL span fields to the store's field names and representations. */
 public final class StoredField {
 
   private StoredField() {}
@@ -36,7 +36,7 @@ public final class StoredField {
     };
   }
 
-  /** The stored field of the same values; empty for what is computed of a whole trace. */
+  /** The stored field with the same values; empty for fields computed from the whole trace. */
   public static Optional<Field> of(SpanField field) {
     return switch (field) {
       case NAME -> intrinsic("name");
@@ -69,7 +69,7 @@ public final class StoredField {
     return Optional.of(Field.intrinsic(name));
   }
 
-  /** Bytes of an ID; 0 if the field is none. */
+  /** The length of an ID field in bytes; 0 for other fields. */
   public static int idLength(SpanField field) {
     return switch (field) {
       case TRACE_ID, LINK_TRACE_ID -> 16;

@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 import io.heliograph.storage.page.RowSet;
 import java.util.Arrays;
 
-/** The trees of a table's traces. Spans whose parent isn't there are roots. */
+/** The trees of a table's traces. Spans whose parent is missing are roots. */
 public final class Structure {
 
   private final SpanTable spans;
@@ -20,7 +20,7 @@ public final class Structure {
         mayHaveCycles(spans.parents()) ? cutCycles(spans.parents().clone()) : spans.parents();
   }
 
-  /** In a cycle some span is not behind its parent. */
+  /** A cycle requires a span whose row does not come after its parent's. */
   private static boolean mayHaveCycles(int[] parents) {
     boolean found = false;
     for (int row = 0; row < parents.length; row++) {
@@ -47,7 +47,7 @@ public final class Structure {
     return parents;
   }
 
-  /** The first span of the cycle that {@code member} is in. */
+  /** Returns the earliest span of the cycle that contains {@code member}. */
   private int earliest(int[] parents, int member) {
     int earliest = member;
     for (int row = parents[member]; row != member; row = parents[row]) {
@@ -87,11 +87,11 @@ public final class Structure {
   }
 
   /**
-   * Numbers that say where a span is in its trace: its descendants' numbers lie between its own.
+   * Nested set numbers: the numbers of a span's descendants lie between its left and right numbers.
    * All trees of a trace are numbered together.
    *
-   * @param lefts of each row; from 1
-   * @param rights of each row
+   * @param lefts each row's left number, starting at 1
+   * @param rights each row's right number
    * @param parents the left number of each row's parent; -1 for roots
    */
   @SuppressWarnings("ArrayRecordComponent")

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table while a query is evaluated: each field is resolved or computed once. Confined to the
- * thread that evaluates.
+ * A query's view of a table, which resolves or computes each field once. Confined to the evaluating
+ * thread.
  */
 public final class TableView implements ColumnResolver {
 

@@ -37,8 +37,8 @@ record TraceFigures(SpanTable spans) {
   }
 
   /**
-   * For each row the span that its trace is named after: the earliest one without a parent ID, or
-   * else the earliest one.
+   * Returns, for each row, the span that represents its trace: the earliest span without a parent
+   * ID, or else the earliest span.
    */
   int[] roots() {
     int[] roots = new int[spans.rowCount()];

@@ -53,7 +53,7 @@ public final class ValueDictionary {
     return number;
   }
 
-  /** The same for a string. Malformed UTF-8 gets the number of the string that it decodes to. */
+  /** Adds a UTF-8 string. Malformed UTF-8 gets the number of the string that it decodes to. */
   int addText(byte[] data, int offset, int length) {
     int known = texts.find(data, offset, length);
     if (known >= 0) {

@@ -23,13 +23,13 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * Converts stored values to the language's values.
+ * Converts stored values to TraceQL values.
  *
- * @param type of the field, which says what its numbers and bytes mean
+ * @param type the field's type, which determines how numbers and bytes are interpreted
  */
 public record ValueReader(FieldType type) {
 
-  /** The value with a number, counted in its column. */
+  /** Returns the value at an index of its column. */
   public FieldValue at(Values values, int index) {
     return switch (values) {
       case Values.Text text -> text(text.column(), text.column().entryOf(index));
@@ -55,7 +55,7 @@ public record ValueReader(FieldType type) {
     };
   }
 
-  /** A number that OTLP doesn't know yet is shown as it is. */
+  /** Falls back to the raw number for unknown OTLP enum values. */
   private static FieldValue unless(Optional<? extends FieldValue> known, long number) {
     return known.isPresent() ? known.get() : new FieldValue.Opaque(Long.toString(number));
   }

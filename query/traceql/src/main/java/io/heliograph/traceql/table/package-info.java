@@ -1,9 +1,9 @@
 /**
  * Tables of spans, and the values that queries read from them or compute for them.
  *
- * <p>Starting points: {@link io.heliograph.traceql.table.SpanTable} is what a store gives, {@link
- * io.heliograph.traceql.table.TableView} adds the computed fields. An {@code Operand} is a {@code
- * Column} in each table. A table is confined to the thread that evaluates it.
+ * <p>Entry points: a store supplies a {@link io.heliograph.traceql.table.SpanTable}, and {@link
+ * io.heliograph.traceql.table.TableView} adds the computed fields. An {@code Operand} yields a
+ * {@code Column} for each table. A table is confined to the evaluating thread.
  */
 @NullMarked
 package io.heliograph.traceql.table;
