@@ -28,9 +28,10 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
 /**
- * Both OTLP ports, over one admission, one set of workers and one ingest log. Thread-safe.
+ * Serves the OTLP/gRPC and OTLP/HTTP ports, which share admission control, workers and the ingest
+ * log. Thread-safe.
  *
- * <p>The log is not owned: the caller closes it after the receiver.
+ * <p>The receiver does not own the log: the caller closes the log after the receiver.
  */
 public final class OtlpReceiver implements AutoCloseable {
 
@@ -53,7 +54,7 @@ public final class OtlpReceiver implements AutoCloseable {
     this.drainPatience = drainPatience;
   }
 
-  /** Opens both ports in plain text, for everybody and everything. */
+  /** Opens both ports without TLS, authentication, rate limits or redaction. */
   public static OtlpReceiver open(
       ReceiverConfig config,
       IngestLog log,
@@ -67,8 +68,8 @@ public final class OtlpReceiver implements AutoCloseable {
   /**
    * Opens both ports.
    *
-   * @param listener told of every request answered
-   * @param drainPatience how long {@link #close} waits for requests under way
+   * @param listener notified of the outcome of every request
+   * @param drainPatience how long {@link #close} waits for requests in flight
    * @throws IOException when an address cannot be bound; the message names it
    */
   public static OtlpReceiver open(
@@ -156,8 +157,8 @@ public final class OtlpReceiver implements AutoCloseable {
   }
 
   /**
-   * Adds OTLP/HTTP and OTLP/gRPC to another server, for senders that know only that one, and the
-   * protocols that are translated into OTLP.
+   * Adds OTLP/HTTP, OTLP/gRPC and the protocols that are translated into OTLP to another server,
+   * for clients that use only that server's port.
    */
   public void mount(ServerBuilder builder) {
     HttpIngestServer.mount(builder, ingestion, threads.workers(), List.of());
@@ -180,7 +181,7 @@ public final class OtlpReceiver implements AutoCloseable {
     return Stream.of(Signal.values()).map(GrpcIngestServer::description).toList();
   }
 
-  /** OTLP/HTTP where another system takes it. */
+  /** Adds OTLP/HTTP under the path that another backend uses for it. */
   private void mount(ServerBuilder builder, String root, Signal signal) {
     post(
         builder,
@@ -192,7 +193,7 @@ public final class OtlpReceiver implements AutoCloseable {
     post(builder, path, new PushService(protocol, ingestion, threads.workers()));
   }
 
-  /** Only {@code POST} is taken: the same path may have an answer to {@code GET}. */
+  /** Routes only {@code POST}, because another service may handle {@code GET} on the same path. */
   private static void post(ServerBuilder builder, String path, HttpService service) {
     HttpIngestServer.route(builder).post(path).build(service);
   }
@@ -207,12 +208,12 @@ public final class OtlpReceiver implements AutoCloseable {
     return http.port();
   }
 
-  /** Bytes of requests received and not yet answered. */
+  /** The bytes reserved for requests that have no response yet. */
   public long inFlightBytes() {
     return ingestion.inFlight().reservedBytes();
   }
 
-  /** Takes no new requests, answers those under way, then closes the ports. */
+  /** Stops accepting requests, completes those in flight, then closes the ports. */
   @Override
   public void close() {
     try {

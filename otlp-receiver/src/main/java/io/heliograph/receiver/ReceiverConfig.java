@@ -5,16 +5,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How the receiver listens and what it admits.
+ * The receiver's addresses and limits.
  *
- * @param grpcAddress of OTLP/gRPC; port 0 takes a free one
- * @param httpAddress of OTLP/HTTP; port 0 takes a free one
- * @param maxRequestBytes limit of one request after decompression
- * @param maxInFlightBytes limit of all requests that are received and not yet answered, each with
- *     its copies
- * @param requestTimeout within which a request must have arrived whole
- * @param allowedOrigins origins that browsers may send from; {@code *} for any
- * @param workerThreads threads that decompress and validate
+ * @param grpcAddress the OTLP/gRPC address; port 0 picks a free port
+ * @param httpAddress the OTLP/HTTP address; port 0 picks a free port
+ * @param maxRequestBytes maximum size of one request after decompression
+ * @param maxInFlightBytes maximum total size of the requests in flight, including their copies
+ * @param requestTimeout the time in which a request must arrive completely
+ * @param allowedOrigins the CORS origins that browsers may send from; {@code *} for any
+ * @param workerThreads the number of threads that decompress and validate
  */
 public record ReceiverConfig(
     InetSocketAddress grpcAddress,
@@ -28,10 +27,10 @@ public record ReceiverConfig(
   /** OTLP's recommendation. */
   public static final int DEFAULT_MAX_REQUEST_BYTES = 64 << 20;
 
-  /** Holds one request of the greatest size and many usual ones in a 512 MiB heap. */
+  /** Allows one maximum-size request and many typical ones in a 512 MiB heap. */
   public static final long DEFAULT_MAX_IN_FLIGHT_BYTES = 128L << 20;
 
-  /** An exporter's own timeout is 10 s by default; slower senders are dead or hostile. */
+  /** An exporter's own timeout is 10 s by default, so slower clients are dead or malicious. */
   public static final Duration DEFAULT_REQUEST_TIMEOUT = Duration.ofSeconds(60);
 
   public ReceiverConfig {

@@ -51,7 +51,7 @@ record ReceiverThreads(
     return workers;
   }
 
-  /** Ends the threads; waits for what was handed to the workers. */
+  /** Stops the threads, after the workers have finished their queued tasks. */
   void end() {
     timer.shutdownNow();
     workers.close();

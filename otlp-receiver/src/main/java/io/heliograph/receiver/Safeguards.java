@@ -3,10 +3,13 @@ package io.heliograph.receiver;
 import io.heliograph.receiver.connection.PortGuard;
 import io.heliograph.receiver.ingest.IngestPolicy;
 
-/** The receiver's checks: of connections and senders at each port, and of data before the log. */
+/**
+ * The receiver's protections: TLS and access control on each port, and the policy that data passes
+ * before the log.
+ */
 public record Safeguards(PortGuard grpc, PortGuard http, IngestPolicy policy) {
 
-  /** Nothing. */
+  /** No protections. */
   public static final Safeguards NONE =
       new Safeguards(PortGuard.NONE, PortGuard.NONE, IngestPolicy.NONE);
 }

@@ -1,11 +1,11 @@
 /**
- * OTLP in, over gRPC and HTTP: validate, admit or push back, append the raw bytes to the ingest
- * log, acknowledge.
+ * The OTLP receiver for gRPC and HTTP. It validates requests, admits them or applies backpressure,
+ * appends their raw bytes to the ingest log, and acknowledges them.
  *
  * <p>Starting point: {@link io.heliograph.receiver.OtlpReceiver}, which opens both servers. Network
- * threads only move bytes; decompression, validation and the hand-over to the log run on the
- * receiver's own workers; an answer is sent when the log reports that the bytes are durable.
- * Another protocol is translated into OTLP before the log.
+ * threads read the bytes. Decompression, validation and appending run on the receiver's workers,
+ * except for small uncompressed gRPC requests. The response is sent when the log reports that the
+ * bytes are durable. Other protocols are translated into OTLP before the log.
  */
 @NullMarked
 package io.heliograph.receiver;

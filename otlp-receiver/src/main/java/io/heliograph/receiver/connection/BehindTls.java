@@ -8,9 +8,9 @@ import io.netty.handler.ssl.SslHandler;
 import java.util.Objects;
 
 /**
- * Puts a handler where it reads what the client has sent: behind TLS if the connection has it, else
- * in the place of this one. It waits for the first bytes, since gRPC sets up TLS only when a
- * connection is active.
+ * Installs a handler where it sees the client's plaintext: after the TLS handler if there is one,
+ * otherwise in place of this handler. Waits for the first bytes, because gRPC sets up TLS only when
+ * a connection is active.
  *
  * <p>Confined to the channel's event loop.
  */

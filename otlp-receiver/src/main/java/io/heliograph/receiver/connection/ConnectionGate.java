@@ -6,10 +6,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Stands in the pipeline of a listening channel: closes connections beyond the allowed number, and
- * guards the others, which are to speak HTTP/2 from their first byte, or the first inside TLS.
+ * A handler for a listening channel. Closes connections above the limit and adds protective
+ * handlers to the others, which must use HTTP/2 from the first plaintext byte.
  *
- * <p>Confined to the listening channel's event loop, but for the count.
+ * <p>Confined to the listening channel's event loop, except for the connection count.
  */
 public final class ConnectionGate extends ChannelInboundHandlerAdapter {
 

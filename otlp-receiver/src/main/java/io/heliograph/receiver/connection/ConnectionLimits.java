@@ -5,9 +5,9 @@ import java.time.Duration;
 /**
  * The limits on one port's connections.
  *
- * @param maxConnections at a time; more are closed as they come
- * @param firstBytesTimeout within which a connection must have brought the beginning of a request
- * @param idleTimeout after which a connection without a request is closed
+ * @param maxConnections maximum concurrent connections; further ones are closed immediately
+ * @param firstBytesTimeout the time in which a connection must send the start of a request
+ * @param idleTimeout the time after which a connection without a request is closed
  */
 public record ConnectionLimits(
     int maxConnections, Duration firstBytesTimeout, Duration idleTimeout) {
@@ -15,18 +15,24 @@ public record ConnectionLimits(
   /** Many more than exporters and their proxies open; each may hold a flow-control window. */
   private static final int MAX_CONNECTIONS = 10_000;
 
-  /** A sender needs one round trip. */
+  /** A client needs only one round trip. */
   private static final Duration MOST_FOR_FIRST_BYTES = Duration.ofSeconds(10);
 
-  /** Keeps the connection of an exporter that sends once in a request timeout, or somewhat less. */
+  /**
+   * The idle timeout in request timeouts. Keeps the connection of an exporter that sends about once
+   * per request timeout.
+   */
   private static final int IDLE_REQUEST_TIMEOUTS = 3;
 
-  /** After this a connection is drained, so that senders spread anew over the servers there are. */
+  /** The age at which a connection is drained, so that clients rebalance across the servers. */
   public Duration maxAge() {
     return Duration.ofMinutes(30);
   }
 
-  /** Calls that a client may cancel in a {@link #resetWindow}; beyond, the connection is closed. */
+  /**
+   * The number of calls that a client may cancel per {@link #resetWindow} before its connection is
+   * closed.
+   */
   public int maxResets() {
     return 400;
   }
@@ -39,8 +45,8 @@ public record ConnectionLimits(
   /**
    * The limits of a server that waits {@code requestTimeout} for a request to arrive.
    *
-   * <p>An idle time just as long as an exporter's interval would close connections on which the
-   * next request is already on its way.
+   * <p>An idle timeout equal to an exporter's interval would close connections on which the next
+   * request is already in transit.
    */
   public static ConnectionLimits forRequestTimeout(Duration requestTimeout) {
     Duration firstBytes =

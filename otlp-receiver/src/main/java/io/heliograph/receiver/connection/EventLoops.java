@@ -16,11 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * Event loops that end at once when they are told to.
+ * Event loops that shut down without a quiet period.
  *
- * <p>Netty's default is to wait until a loop has had nothing to do for two seconds, in case someone
- * still has a task for it. Here requests are drained before, so each stop would only be two seconds
- * longer. Thread-safe.
+ * <p>By default, Netty waits until a loop has been idle for two seconds, in case more tasks arrive.
+ * The server drains its requests first, so that wait would only delay each shutdown. Thread-safe.
  */
 public final class EventLoops extends MultiThreadIoEventLoopGroup {
 
@@ -30,16 +29,16 @@ public final class EventLoops extends MultiThreadIoEventLoopGroup {
 
   /**
    * @param threads number of loops, each of which is a daemon thread
-   * @param name of the threads, before their number
+   * @param name the prefix of the thread names
    */
   public static EventLoopGroup start(int threads, String name) {
     return start(threads, name, factory -> factory);
   }
 
   /**
-   * The same with other threads.
+   * Starts event loops with custom threads.
    *
-   * @param change makes their factory of the usual one
+   * @param change wraps the default thread factory
    */
   public static EventLoopGroup start(
       int threads, String name, UnaryOperator<ThreadFactory> change) {
@@ -50,7 +49,7 @@ public final class EventLoops extends MultiThreadIoEventLoopGroup {
     return Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
   }
 
-  /** A channel for these loops to listen with. */
+  /** Creates a listening channel that is compatible with these loops. */
   public static ServerChannel newServerChannel() {
     return Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
   }

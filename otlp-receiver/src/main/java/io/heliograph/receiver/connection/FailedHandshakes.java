@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells of the failed TLS handshakes of a port in one line a minute. Left to the servers, anybody
- * could have a stack trace written for each connection, with the bytes of a plain request and its
- * credential in it. Thread-safe.
+ * Logs a port's failed TLS handshakes, at most one line per minute. By default, any client could
+ * make the server log a stack trace per connection, containing the bytes of a plaintext request and
+ * its credential. Thread-safe.
  */
 public final class FailedHandshakes {
 
@@ -25,13 +25,13 @@ public final class FailedHandshakes {
 
   private final AtomicLong quietUntilNanos = new AtomicLong(System.nanoTime());
 
-  /** For each new connection. */
+  /** Installs the handler. Called for each new connection. */
   public void watch(ChannelPipeline pipeline) {
     pipeline.addFirst(new BehindTls(new Watch()));
   }
 
   private void report(Channel channel, Throwable cause) {
-    // Probes of load balancers only connect and go.
+    // Ignore load balancer probes, which only connect and disconnect.
     if (!(cause instanceof SSLException) || cause instanceof SslHandshakeTimeoutException) {
       return;
     }

@@ -9,18 +9,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes a connection whose first bytes come too slowly to be a request, and then leaves the
- * pipeline. Later bytes have deadlines of their own. A TLS handshake uses up the time, and its
- * bytes do not count.
+ * Closes a connection whose first bytes do not arrive in time, and removes itself from the pipeline
+ * once they have. Later bytes have their own deadlines. A TLS handshake counts against the time,
+ * but its bytes do not count.
  *
  * <p>Confined to the channel's event loop.
  */
 public final class FirstBytesDeadline extends ChannelInboundHandlerAdapter {
 
-  /** Shorter than the head of any OTLP request over HTTP/1.1. */
+  /** Shorter than the headers of any OTLP request over HTTP/1.1. */
   public static final int HTTP_BYTES = 64;
 
-  /** HTTP/2's connection preface; a client may wait for its first call after that. */
+  /** The length of HTTP/2's connection preface. A client may then idle before its first call. */
   public static final int HTTP2_BYTES = 24;
 
   private final int leastBytes;
@@ -28,7 +28,7 @@ public final class FirstBytesDeadline extends ChannelInboundHandlerAdapter {
   private @Nullable ScheduledFuture<?> deadline;
 
   /**
-   * @param leastBytes that must have come within {@code timeout}
+   * @param leastBytes the number of bytes that must arrive within {@code timeout}
    */
   public FirstBytesDeadline(int leastBytes, Duration timeout) {
     this.leastBytes = leastBytes;

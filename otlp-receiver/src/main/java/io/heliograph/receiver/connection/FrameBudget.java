@@ -6,14 +6,14 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
 
 /**
- * Closes an HTTP/2 connection that sends many frames and little in them.
+ * Closes an HTTP/2 connection that sends many frames with little data.
  *
  * <p>A frame costs the server far more than its bytes: grpc-java keeps an object for each piece of
- * an unfinished message, empty ones too, and neither the flow-control window nor the limit of a
- * message counts those. So each frame takes a fixed amount out of a budget, and only whole requests
- * and their data fill it up again. Exporters are always far on the good side.
+ * an unfinished message, even an empty one, and neither the flow-control window nor the message
+ * size limit counts these objects. Each frame therefore deducts a fixed amount from a budget, which
+ * only data and completed requests replenish. Normal exporters stay far within the budget.
  *
- * <p>Reads the plain bytes of a connection that began with HTTP/2's preface. Confined to the
+ * <p>Reads the plaintext of a connection that started with HTTP/2's preface. Confined to the
  * channel's event loop.
  */
 final class FrameBudget extends ChannelInboundHandlerAdapter {
@@ -47,7 +47,7 @@ final class FrameBudget extends ChannelInboundHandlerAdapter {
     context.fireChannelRead(message);
   }
 
-  /** Counts the frames that begin in {@code bytes}, and leaves its indexes as they are. */
+  /** Charges for the frames that start in {@code bytes}, without changing the buffer's indexes. */
   boolean affords(ByteBuf bytes) {
     int position = bytes.readerIndex();
     int end = bytes.writerIndex();

@@ -4,12 +4,12 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.flush.FlushConsolidationHandler;
 
 /**
- * Has answers, pings and window updates that are ready together go out in one write.
+ * Combines responses, pings and window updates that are ready together into one write.
  *
- * <p>Netty's own handler also flushes the moment a channel has too much to send. That moment can be
- * in the middle of an HTTP/2 frame, whose head and payload are written one after the other: the
- * flush makes room, the streams that waited for it write at once, and their frames end up between
- * the two. Here the flush that is due comes when it would have come anyway.
+ * <p>Netty's own handler also flushes as soon as a channel becomes unwritable. That can happen
+ * between the header and the payload of an HTTP/2 frame: the flush frees buffer space, waiting
+ * streams write immediately, and their frames end up inside the unfinished one. This handler omits
+ * that extra flush.
  *
  * <p>Confined to the channel's event loop.
  */

@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 /** The TLS and the access control in front of a port's services. */
 public interface PortGuard {
 
-  /** Plain text, and everybody. */
+  /** No TLS and no access control. */
   PortGuard NONE =
       new PortGuard() {
         @Override
@@ -19,9 +19,9 @@ public interface PortGuard {
         public void protect(NettyServerBuilder builder) {}
       };
 
-  /** Has an HTTP server listen on the address, and guards all its routes. */
+  /** Makes an HTTP server listen on the address, and guards all its routes. */
   void listen(ServerBuilder builder, InetSocketAddress address);
 
-  /** Guards all methods of a gRPC server, which has its address already. */
+  /** Guards all methods of a gRPC server whose address is already set. */
   void protect(NettyServerBuilder builder);
 }

@@ -4,8 +4,9 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 
 /**
- * Reads nothing from a connection whose answers are not taken: they would pile up in memory, be it
- * only the acknowledgements of pings. TCP then holds the sender back.
+ * Stops reading from a connection while the client does not read its responses. Otherwise
+ * responses, even ping acknowledgements, would accumulate in memory. TCP flow control then applies
+ * backpressure to the client.
  *
  * <p>Confined to the channel's event loop.
  */

@@ -7,14 +7,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends calls whose request does not arrive whole in time.
+ * Times out calls whose request does not arrive completely in time.
  *
- * <p>Nearly every request is whole at once, so calls are looked through now and then: a timer for
- * each would wake the timer's thread with each request. Thread-safe.
+ * <p>Nearly all requests arrive immediately, so the calls are scanned periodically. A timer per
+ * call would wake the timer thread for each request. Thread-safe.
  */
 final class ArrivalWatch {
 
-  /** How often in a timeout calls are looked through; so much later may a call be ended. */
+  /** Scans per timeout period. A call may time out up to one scan interval late. */
   private static final int CHECKS_PER_TIMEOUT = 8;
 
   private final Set<ExportCall> waiting = ConcurrentHashMap.newKeySet();
@@ -27,10 +27,10 @@ final class ArrivalWatch {
   }
 
   /**
-   * Watches from now on.
+   * Starts the periodic scan.
    *
    * @param timer runs the checks until it is shut down
-   * @param timeout within which a request must be whole
+   * @param timeout the time in which a request must arrive completely
    */
   static ArrivalWatch start(ScheduledExecutorService timer, Duration timeout) {
     ArrivalWatch watch = new ArrivalWatch(timer, timeout);

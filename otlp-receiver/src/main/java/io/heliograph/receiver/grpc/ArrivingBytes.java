@@ -9,11 +9,11 @@ import io.heliograph.receiver.ingest.RequestMemory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reserves the bytes of one call's message while they arrive.
+ * Reserves memory for one call's message while it arrives.
  *
- * <p>grpc-java collects a message before anyone sees it, and its flow control does not count what
- * it has collected: without this, many calls whose messages are nearly whole could hold any amount
- * of memory. Guarded by its own lock, as messages are read and calls closed on several threads.
+ * <p>grpc-java buffers a whole message before delivering it, and its flow control does not count
+ * the buffered bytes. Without this class, many nearly complete messages could use unlimited memory.
+ * Guarded by its own lock, because messages are read and calls are closed on several threads.
  */
 final class ArrivingBytes extends ServerStreamTracer {
 
@@ -42,7 +42,7 @@ final class ArrivingBytes extends ServerStreamTracer {
     };
   }
 
-  /** The arriving bytes of the call that the current thread works for. */
+  /** The instance for the current thread's call. */
   static ArrivingBytes current() {
     return KEY.get();
   }
@@ -53,10 +53,10 @@ final class ArrivingBytes extends ServerStreamTracer {
   }
 
   /**
-   * Says what is to be told, on the connection's event loop.
+   * Sets the callbacks, which run on the connection's event loop.
    *
-   * @param refusal there is no room for more of the message
-   * @param tooLarge grpc-java has refused the message for its length, or the call's owner has
+   * @param refusal runs when there is no memory for more of the message
+   * @param tooLarge runs when grpc-java or the call's owner has rejected the message for its size
    */
   void tell(Runnable refusal, Runnable tooLarge) {
     synchronized (lock) {
@@ -81,7 +81,7 @@ final class ArrivingBytes extends ServerStreamTracer {
     }
   }
 
-  /** The message is whole. Keeps what is reserved for who reads it, and returns the rest. */
+  /** Transfers the reservation of the complete message to its reader, who releases the surplus. */
   RequestMemory handOver() {
     synchronized (lock) {
       memory.keep(reserved);

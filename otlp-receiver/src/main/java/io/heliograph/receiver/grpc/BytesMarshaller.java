@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 
-/** A response message that is already encoded. Immutable. */
+/** Passes through a response message that is already encoded. Immutable. */
 final class BytesMarshaller implements Marshaller<byte[]> {
 
   @Override
@@ -26,7 +26,7 @@ final class BytesMarshaller implements Marshaller<byte[]> {
     }
   }
 
-  /** Spares grpc-java a buffer for copying. */
+  /** Lets grpc-java write the bytes without an intermediate buffer. */
   private static final class EncodedStream extends ByteArrayInputStream
       implements KnownLength, Drainable {
     EncodedStream(byte[] bytes) {

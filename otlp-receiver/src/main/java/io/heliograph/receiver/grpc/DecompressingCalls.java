@@ -8,8 +8,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has calls with compressed messages run by the workers: a message is decompressed where it is
- * read. The others stay on their event loop, where reading is one copy. Thread-safe.
+ * Runs calls with compressed messages on the workers, because a message is decompressed on the
+ * thread that reads it. Other calls stay on their event loop, where reading is a single copy.
+ * Thread-safe.
  */
 final class DecompressingCalls implements ServerCallExecutorSupplier {
 

@@ -12,13 +12,13 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Stream;
 
 /**
- * Lets a client finish sending a request that was answered before it had arrived. The bytes are
- * thrown away.
+ * Lets a client finish sending a request that the server has already responded to. The bytes are
+ * discarded.
  *
- * <p>grpc-java neither resets such a stream nor opens its window again, and its own client does not
- * give up either: it would keep the rest of each refused request in memory, and the stream open,
- * for as long as the connection lives. A reset would make the frames that are still under way look
- * like a flood. Confined to the connection's event loop.
+ * <p>grpc-java neither resets such a stream nor reopens its flow-control window, and the grpc-java
+ * client does not give up either: it would keep the stream open and the rest of each rejected
+ * request in memory for the life of the connection. A reset would make the frames still in flight
+ * look like a flood. Confined to the connection's event loop.
  */
 final class EarlyAnswers extends ChannelInboundHandlerAdapter {
 
@@ -28,7 +28,7 @@ final class EarlyAnswers extends ChannelInboundHandlerAdapter {
     this.requestBytesMax = requestBytesMax;
   }
 
-  /** For the pipeline of a listening channel. */
+  /** Returns a handler for a listening channel that installs an instance on each connection. */
   static ChannelHandler forEachConnection(int requestBytesMax) {
     return new ChannelInboundHandlerAdapter() {
       @Override
@@ -41,7 +41,9 @@ final class EarlyAnswers extends ChannelInboundHandlerAdapter {
     };
   }
 
-  /** gRPC's handler is not in the pipeline before the connection is active and TLS is agreed on. */
+  /**
+   * gRPC's handler joins the pipeline only after the connection is active and TLS is negotiated.
+   */
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     Http2ConnectionHandler http2 = context.pipeline().get(Http2ConnectionHandler.class);
@@ -58,7 +60,7 @@ final class EarlyAnswers extends ChannelInboundHandlerAdapter {
           @Override
           public void onStreamHalfClosed(Http2Stream stream) {
             if (stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) {
-              // Not in the middle of the write that has ended the answer.
+              // Deferred, so that it does not run inside the write that ended the response.
               channel.eventLoop().execute(() -> openWindow(connection, stream, channel));
             }
           }

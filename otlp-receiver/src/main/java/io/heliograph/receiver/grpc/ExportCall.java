@@ -19,20 +19,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One Export call from its headers to its answer.
+ * One Export call, from its headers to its response.
  *
- * <p>grpc-java calls the listener methods one after another, on the connection's event loop unless
- * the request is compressed; the outcome arrives on a thread of the log. The request's bytes are
- * returned exactly once: by the outcome, or by a cancellation that comes before the request was
- * handed on.
+ * <p>grpc-java calls the listener methods sequentially, on the connection's event loop unless the
+ * request is compressed. The outcome arrives on a thread of the log. The request's memory is
+ * released exactly once: with the outcome, or on a cancellation that precedes the start of
+ * ingestion.
  */
 final class ExportCall extends ServerCall.Listener<RawRequest> {
 
   private static final byte[] EMPTY = {};
 
   /**
-   * A request up to this is done with sooner than another thread is woken for it, unless it is
-   * redacted: patterns may take any time.
+   * Requests up to this size are handled inline, which is faster than waking a worker. Redacted
+   * requests always go to a worker, because patterns can be arbitrarily slow.
    */
   private static final int INLINE_BYTES_MAX = 32 << 10;
 
@@ -62,7 +62,7 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
     this.workers = workers;
   }
 
-  /** Takes the request from now on. */
+  /** Starts receiving the request. */
   ExportCall start() {
     arrivals.add(this);
     ArrivingBytes.current().tell(this::refuseOverloaded, this::noteTooLarge);
@@ -82,14 +82,14 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
     ingestion.refuseOverloaded(nothing(), this::answer);
   }
 
-  /** grpc-java has answered already. */
+  /** Records an oversized request, to which grpc-java has already responded. */
   private void noteTooLarge() {
     if (closed.compareAndSet(false, true)) {
       ingestion.refuseTooLarge(nothing(), outcome -> {});
     }
   }
 
-  /** The request before any of it was read. */
+  /** An empty request, for reporting a rejection before the message was read. */
   private IngestRequest nothing() {
     RequestBuffer empty = new RequestBuffer(ingestion.inFlight(), ingestion.limits().maxBytes());
     return new IngestRequest(signal, tenant, empty, PeerNames.of(call), "grpc");
@@ -142,7 +142,7 @@ final class ExportCall extends ServerCall.Listener<RawRequest> {
     end();
   }
 
-  /** Also the end of a call that was closed here before its request was whole. */
+  /** Also called for a call that the server closed before its request was complete. */
   @Override
   public void onComplete() {
     end();

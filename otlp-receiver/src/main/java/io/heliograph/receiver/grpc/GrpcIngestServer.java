@@ -37,8 +37,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * The OTLP/gRPC port: Export of the three signals, health and reflection. Thread-safe.
  *
- * <p>grpc-java enforces the size limit itself and answers RESOURCE_EXHAUSTED without RetryInfo;
- * {@link ExportCall} counts that.
+ * <p>grpc-java enforces the size limit itself and responds with RESOURCE_EXHAUSTED without
+ * RetryInfo; {@link ExportCall} counts that.
  */
 public final class GrpcIngestServer implements AutoCloseable {
 
@@ -54,7 +54,7 @@ public final class GrpcIngestServer implements AutoCloseable {
   private static final Duration MAX_CONNECTION_AGE_GRACE = Duration.ofSeconds(30);
   private static final Duration LEAST_KEEPALIVE_INTERVAL = Duration.ofSeconds(10);
 
-  /** When a client is asked whether it is still there; NATs forget connections after minutes. */
+  /** The interval of keepalive pings. NATs drop idle connections after a few minutes. */
   private static final Duration KEEPALIVE = Duration.ofMinutes(1);
 
   private final Server server;
@@ -70,7 +70,7 @@ public final class GrpcIngestServer implements AutoCloseable {
    *
    * @param acceptors accept connections
    * @param loops read and write them
-   * @param workers decompress, and do what is too much for an event loop
+   * @param workers decompress, and do work that is too slow for an event loop
    * @param timer fires deadlines
    * @throws IOException when the address cannot be bound
    */
@@ -126,7 +126,7 @@ public final class GrpcIngestServer implements AutoCloseable {
     return new GrpcIngestServer(server, health);
   }
 
-  @SuppressWarnings("deprecation") // many clients know no other version
+  @SuppressWarnings("deprecation") // many clients support no other version
   private static BindableService alphaReflection() {
     return io.grpc.protobuf.services.ProtoReflectionService.newInstance();
   }
@@ -198,7 +198,7 @@ public final class GrpcIngestServer implements AutoCloseable {
     return server.getPort();
   }
 
-  /** Takes no new calls and waits for those under way. Does nothing when called again. */
+  /** Stops accepting calls and waits for those in flight. Idempotent. */
   public void drain(Duration patience) throws InterruptedException {
     if (server.isShutdown()) {
       return;

@@ -7,7 +7,7 @@ import io.grpc.ServerTransportFilter;
 import java.net.InetSocketAddress;
 import java.util.Objects;
 
-/** Names the other end of a connection once, for all its calls. Thread-safe. */
+/** Formats a connection's peer address once, for all its calls. Thread-safe. */
 final class PeerNames extends ServerTransportFilter {
 
   private static final Attributes.Key<String> NAME = Attributes.Key.create("peer-name");

@@ -2,7 +2,7 @@ package io.heliograph.receiver.grpc;
 
 import io.heliograph.receiver.ingest.RequestBuffer;
 
-/** A request message that was not parsed: its bytes, or why they were not taken. */
+/** An unparsed request message: its bytes, or the reason why they could not be read. */
 record RawRequest(RequestBuffer buffer, Reading reading) {
 
   /** The outcome of reading the message. */
@@ -10,7 +10,7 @@ record RawRequest(RequestBuffer buffer, Reading reading) {
     COMPLETE,
     TOO_LARGE,
     OVERLOADED,
-    /** The compressed stream is broken. */
+    /** The compressed stream is corrupt. */
     BROKEN
   }
 }

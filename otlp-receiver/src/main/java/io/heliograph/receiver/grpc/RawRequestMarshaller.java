@@ -9,7 +9,9 @@ import io.heliograph.receiver.ingest.RequestMemory;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Takes a message's bytes as they are and reserves them in the bytes in flight. Thread-safe. */
+/**
+ * Reads a message's bytes without parsing them, and counts them as bytes in flight. Thread-safe.
+ */
 final class RawRequestMarshaller implements Marshaller<RawRequest> {
 
   private final int maxRequestBytes;
@@ -39,7 +41,7 @@ final class RawRequestMarshaller implements Marshaller<RawRequest> {
     } catch (IOException e) {
       return new RawRequest(buffer, Reading.BROKEN);
     } catch (StatusRuntimeException e) {
-      // grpc-java's own limit after decompression; thrown on, it would end the call as UNKNOWN.
+      // grpc-java's own limit after decompression. Rethrowing would end the call with UNKNOWN.
       return new RawRequest(buffer, Reading.TOO_LARGE);
     } catch (RuntimeException | Error e) {
       buffer.close();

@@ -8,7 +8,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * zstd as a gRPC message encoding. OTLP does not ask for it; the Collector and many agents use it.
+ * zstd as a gRPC message encoding. OTLP does not require it, but the Collector and many agents use
+ * it.
  *
  * <p>Immutable.
  */

@@ -11,17 +11,17 @@ import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 
 /**
- * Takes a request's body piece by piece into a {@link RequestBuffer}, and stops at the first piece
- * that is too much, or when the sender is too slow to be meant.
+ * Reads a request's body chunk by chunk into a {@link RequestBuffer}. Stops at the first chunk that
+ * exceeds a limit, or when the client is too slow.
  *
- * <p>Over HTTP/2 the rest of a body that was too much is read and dropped. Else the server would
- * cancel the stream, and a client that is still sending would lose the answer with it.
+ * <p>With HTTP/2, the rest of a rejected body is read and discarded. Otherwise the server would
+ * cancel the stream, and a client that is still sending would lose the response.
  *
  * <p>Confined to the request's event loop.
  */
 final class BodyCollector implements Subscriber<HttpObject> {
 
-  /** Grace after which a body must have come at the least rate on average. */
+  /** The grace period after which a body must meet the minimum average rate. */
   private static final long GRACE_NANOS = 5_000_000_000L;
 
   private static final long LEAST_BYTES_PER_SECOND = 1_024;
@@ -31,7 +31,7 @@ final class BodyCollector implements Subscriber<HttpObject> {
     COMPLETE,
     TOO_LARGE,
     OVERLOADED,
-    /** The sender went away, or sent less than it said. */
+    /** The client disconnected, was too slow, or sent less than it announced. */
     BROKEN
   }
 
@@ -43,7 +43,7 @@ final class BodyCollector implements Subscriber<HttpObject> {
   private boolean isCancelled;
 
   /**
-   * @param dropsRest whether a body that is refused is read to its end
+   * @param dropsRest whether a rejected body is read to its end
    */
   BodyCollector(RequestBuffer buffer, boolean dropsRest) {
     this.buffer = buffer;
@@ -54,13 +54,13 @@ final class BodyCollector implements Subscriber<HttpObject> {
     return result;
   }
 
-  /** Whether a body that has been arriving for {@code nanos} comes too slowly. */
+  /** Whether a body that has been arriving for {@code nanos} is too slow. */
   boolean isTooSlow(long nanos, RequestLimits limits) {
     long expected = (nanos - GRACE_NANOS) / 1_000_000_000L * LEAST_BYTES_PER_SECOND;
     return nanos > limits.timeout().toNanos() || (nanos > GRACE_NANOS && arrivedBytes < expected);
   }
 
-  /** Keeps no more of the body. */
+  /** Rejects the body and stops buffering it. */
   void refuse(Result reason) {
     result.complete(reason);
     if (!dropsRest) {
@@ -68,7 +68,7 @@ final class BodyCollector implements Subscriber<HttpObject> {
     }
   }
 
-  /** Reads no more of the body. */
+  /** Stops reading the body. */
   void cancel() {
     result.complete(Result.BROKEN);
     isCancelled = true;

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** The content encodings that are understood. */
+/** The supported content encodings. */
 public enum BodyEncoding {
   IDENTITY,
   GZIP,
   ZSTD;
 
-  /** The encoding that a Content-Encoding header names; empty for one that is not understood. */
+  /** The encoding that a Content-Encoding header names; empty if it is unsupported. */
   public static Optional<BodyEncoding> ofHeader(@Nullable String value) {
     if (value == null) {
       return Optional.of(IDENTITY);

@@ -4,7 +4,7 @@ import com.linecorp.armeria.common.MediaType;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How a request, and so its answer, is written. */
+/** The encoding of a request, and thus of its response. */
 enum BodyFormat {
   PROTOBUF("http/protobuf"),
   JSON("http/json");

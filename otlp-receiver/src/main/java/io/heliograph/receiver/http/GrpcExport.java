@@ -32,7 +32,7 @@ final class GrpcExport {
   private final BodyEncoding encoding;
 
   /**
-   * @param encoding of the message, if its prefix says that it is compressed
+   * @param encoding the message's compression, if its prefix marks it as compressed
    */
   GrpcExport(Signal signal, BodyEncoding encoding) {
     this.signal = signal;
@@ -82,7 +82,7 @@ final class GrpcExport {
         headers().build(), HttpData.wrap(framed.array()), HttpHeaders.of("grpc-status", "0"));
   }
 
-  /** An answer that is trailers only. */
+  /** Returns a trailers-only response. */
   static HttpResponse failure(Status status) {
     return HttpResponse.of(
         headers()

@@ -27,10 +27,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one place where an outcome becomes an HTTP answer: 200 for full and partial success, 400 for
- * a malformed request, 413 for one too large, 503 with Retry-After if a retry may succeed, 429 with
- * it for a tenant over its rate; every error with a {@code google.rpc.Status} in the request's own
- * format.
+ * Converts outcomes to OTLP/HTTP responses: 200 for full and partial success, 400 for a malformed
+ * request, 413 for an oversized one, 503 with Retry-After if a retry may succeed, and 429 with
+ * Retry-After for a rate-limited tenant. Every error has a {@code google.rpc.Status} in the
+ * request's format.
  */
 final class HttpAnswers {
 
@@ -57,7 +57,7 @@ final class HttpAnswers {
     };
   }
 
-  /** An error that is no outcome of ingestion: a wrong path, method or content type. */
+  /** Returns an error that precedes ingestion: a wrong path, method or content type. */
   static HttpResponse error(HttpStatus httpStatus, Status status, @Nullable BodyFormat format) {
     return error(httpStatus, status, format, null);
   }
@@ -176,7 +176,7 @@ final class HttpAnswers {
     return text.toString();
   }
 
-  /** The status of a request that is no OTLP request. */
+  /** Creates the status for a request that is not a valid OTLP call. */
   static Status status(Code code, String message) {
     return Status.newBuilder().setCode(code.getNumber()).setMessage(message).build();
   }

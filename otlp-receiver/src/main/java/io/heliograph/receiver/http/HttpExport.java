@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * One export over HTTP in the terms of its protocol: how its body becomes OTLP protobuf, and how it
- * is answered. Used by one thread at a time.
+ * The protocol-specific parts of one export over HTTP: converting its body to OTLP protobuf, and
+ * building its response. Used by one thread at a time.
  */
 public final class HttpExport {
 
@@ -25,7 +25,7 @@ public final class HttpExport {
   private final List<Step> steps;
   private final Function<IngestOutcome, HttpResponse> answers;
 
-  /** Invalid items are found later, by validation. */
+  /** The items that translation dropped. Validation finds invalid items later. */
   private LeftOut leftOut = LeftOut.NOTHING;
 
   /** An export whose body is OTLP protobuf once it is decoded. */
@@ -45,7 +45,7 @@ public final class HttpExport {
   /**
    * An export that is decompressed, then translated into OTLP protobuf.
    *
-   * @param decompression nothing if the body is as it is
+   * @param decompression empty if the body is not compressed
    */
   public static HttpExport translated(
       Signal signal,
@@ -77,17 +77,17 @@ public final class HttpExport {
     return protocol;
   }
 
-  /** Bytes that the protocol puts around a request, which the limit on its size leaves out. */
+  /** The protocol's framing bytes around a request, which do not count towards the size limit. */
   int framingBytes() {
     return framingBytes;
   }
 
-  /** The steps that make OTLP protobuf of the body, in order; none if the body is that already. */
+  /** The steps that convert the body to OTLP protobuf, in order; empty if none is needed. */
   List<Step> steps() {
     return steps;
   }
 
-  /** The items that the steps could not keep. */
+  /** The items that the steps dropped. */
   LeftOut leftOut() {
     return leftOut;
   }
@@ -96,28 +96,28 @@ public final class HttpExport {
     return answers.apply(outcome);
   }
 
-  /** Writes a body in another form. */
+  /** Converts a body to another form. */
   @FunctionalInterface
   public interface Step {
 
     /**
      * Writes {@code source} to {@code target}.
      *
-     * @throws IOException when the source is not what it should be; the sender gets the message
+     * @throws IOException if the source is malformed; the client receives the message
      */
     Fill write(RequestBuffer source, RequestBuffer target) throws IOException;
   }
 
-  /** Makes an OTLP request of a body. */
+  /** Translates a body into an OTLP request. */
   @FunctionalInterface
   public interface Translation {
 
     /**
      * Writes the request to {@code target}.
      *
-     * @return the items that could not be kept
-     * @throws FullException when the target does not take it
-     * @throws IOException when the body is not what it should be; the sender gets the message
+     * @return the dropped items
+     * @throws FullException if the target is full
+     * @throws IOException if the body is malformed; the client receives the message
      */
     LeftOut translate(Slice body, RequestBuffer target) throws IOException;
   }

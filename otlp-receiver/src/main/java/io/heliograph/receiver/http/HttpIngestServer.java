@@ -43,8 +43,8 @@ public final class HttpIngestServer implements AutoCloseable {
    * Listens on {@code address}.
    *
    * @param loops read and write connections
-   * @param allowedOrigins of browsers; {@code *} for any, empty for none
-   * @param drainPatience how long a stop waits for requests under way
+   * @param allowedOrigins the CORS origins; {@code *} for any, empty for none
+   * @param drainPatience how long shutdown waits for requests in flight
    * @throws java.util.concurrent.CompletionException when the address cannot be bound
    */
   public static HttpIngestServer open(
@@ -83,9 +83,9 @@ public final class HttpIngestServer implements AutoCloseable {
   }
 
   /**
-   * Begins a route for requests of any length. Requests that are too large are refused by the
-   * service, which counts them and answers in their protocol; by default the server would refuse
-   * them first, by a limit of its own.
+   * Starts a route without a request size limit. The service rejects oversized requests itself, so
+   * that it can count them and respond in their protocol. The server's default limit would reject
+   * them first.
    */
   public static ServiceBindingBuilder route(ServerBuilder builder) {
     return builder.route().maxRequestLength(0);
@@ -103,10 +103,10 @@ public final class HttpIngestServer implements AutoCloseable {
   }
 
   /**
-   * The CORS headers that let a page of these origins send.
+   * Adds the CORS headers that let pages from these origins export.
    *
-   * <p>{@code sendBeacon} always sends credentials, and its request fails unless they are allowed;
-   * exporters add whatever headers they are configured with, and wait as long as they are told.
+   * <p>{@code sendBeacon} always sends credentials, and fails unless they are allowed. Exporters
+   * send arbitrary configured headers, and need to read Retry-After.
    */
   private static Function<? super HttpService, CorsService> cors(List<String> allowedOrigins) {
     CorsServiceBuilder cors =
@@ -136,7 +136,7 @@ public final class HttpIngestServer implements AutoCloseable {
     return server.activeLocalPort();
   }
 
-  /** Takes no new requests, waits for those under way, and closes. */
+  /** Stops accepting requests, waits for those in flight, and closes. */
   @Override
   public void close() {
     server.stop().join();

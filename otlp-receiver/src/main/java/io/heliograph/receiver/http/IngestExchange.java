@@ -18,9 +18,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One export over HTTP on its way from the first byte of its body to the answer.
+ * One export over HTTP, from the first byte of its body to the response.
  *
- * <p>The event loop takes the body, a worker makes OTLP of it and hands that to the ingestion.
+ * <p>The event loop reads the body. A worker converts it to OTLP and passes it to ingestion.
  */
 public final class IngestExchange {
 
@@ -63,9 +63,9 @@ public final class IngestExchange {
         (long) ingestion.limits().maxBytes() + export.framingBytes(), 0, Integer.MAX_VALUE);
   }
 
-  /** Begins to take the body; the answer follows when its items are durable, or refused. */
+  /** Starts reading the body. The response completes when the items are durable or rejected. */
   public HttpResponse start() {
-    // The watch below ends a body that does not end, also after its answer.
+    // The speed check below ends a body that never finishes, even after the response.
     context.clearRequestTimeout();
     context.setRequestAutoAbortDelayMillis(Long.MAX_VALUE);
     if (request.headers().contentLength() > maxBodyBytes()) {
@@ -94,7 +94,8 @@ public final class IngestExchange {
     if (collector.isTooSlow(System.nanoTime() - startNanos, ingestion.limits())) {
       collector.cancel();
       if (!context.sessionProtocol().isMultiplex()) {
-        // Else the sender could go on at its pace, and hold the connection after its answer.
+        // Otherwise the client could keep sending slowly and hold the connection after the
+        // response.
         var _ = context.initiateConnectionShutdown();
       }
     }
@@ -114,7 +115,7 @@ public final class IngestExchange {
     }
   }
 
-  /** Ingests what the steps that are left make of {@code current}. */
+  /** Applies the remaining steps to {@code current} and ingests the result. */
   private void ingest(IngestRequest current, Iterator<Step> steps) {
     if (!steps.hasNext()) {
       ingestion.ingest(current, export.leftOut(), this::answer);

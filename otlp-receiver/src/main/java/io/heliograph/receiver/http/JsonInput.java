@@ -14,19 +14,21 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the JSON of a request token by token. Errors say where something is and what was expected
- * there.
+ * Reads a request's JSON token by token. Errors give the location and the expected value.
  *
- * <p>There is always a current value. An object is entered by {@link #enterObject}, then each
- * {@link #nextField} moves to the value of a field, which is read, entered or {@link #skip}ped; an
- * array likewise. Confined to one thread.
+ * <p>There is always a current value. Enter an object with {@link #enterObject}. Each {@link
+ * #nextField} then moves to a field's value, which the caller reads, enters or passes with {@link
+ * #skip}. Arrays work the same way. Confined to one thread.
  */
 public final class JsonInput {
 
-  /** Deeper than any valid item: attributes nest at most 32 deep, each of two messages. */
+  /** Deeper than any valid item: attributes nest at most 32 deep, with two messages per level. */
   private static final int MAX_DEPTH = 200;
 
-  /** Digits and zeros that a whole number of 64 bits may have, however it is written. */
+  /**
+   * The maximum number of characters, and the maximum exponent, of a 64-bit integer in any
+   * notation.
+   */
   private static final int MAX_NUMBER_CHARS = 40;
 
   private static final JsonFactory JSON =
@@ -49,16 +51,17 @@ public final class JsonInput {
     this.parser = parser;
   }
 
-  /** Reads the value that a text consists of. */
+  /** Reads the top-level value of a JSON document. */
   @FunctionalInterface
   public interface Reading {
     void read(JsonInput json) throws IOException;
   }
 
   /**
-   * Reads a text that is one value, or empty.
+   * Reads a document that is empty or has one value.
    *
-   * @throws IOException when it is not what {@code reading} expects, or no JSON at all
+   * @throws IOException if it is not JSON, or does not have the structure that {@code reading}
+   *     expects
    */
   public static void read(Slice text, Reading reading) throws IOException {
     try (JsonParser parser = JSON.createParser(text.array(), text.offset(), text.length())) {
@@ -80,7 +83,7 @@ public final class JsonInput {
         : " at line " + location.getLineNr() + " column " + location.getColumnNr();
   }
 
-  /** Whether the text has no value. */
+  /** Whether the document is empty. */
   public boolean isEmpty() {
     return parser.currentToken() == null;
   }
@@ -89,7 +92,7 @@ public final class JsonInput {
     expect(JsonToken.START_OBJECT, "an object");
   }
 
-  /** Moves to the next field of the object that is not null; false at the object's end. */
+  /** Moves to the object's next non-null field; returns false at the end of the object. */
   public boolean nextField() throws IOException {
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       if (parser.nextToken() != JsonToken.VALUE_NULL) {
@@ -104,7 +107,7 @@ public final class JsonInput {
     return parser.currentName();
   }
 
-  /** Shows the name of the field in {@code into}, as UTF-8. */
+  /** Sets {@code into} to the field's name, as UTF-8. */
   public void name(Slice into) throws IOException {
     into.wrapUtf8(name());
   }
@@ -118,12 +121,12 @@ public final class JsonInput {
     return parser.nextToken() != JsonToken.END_ARRAY;
   }
 
-  /** Passes over the value. */
+  /** Skips the value. */
   public void skip() throws IOException {
     parser.skipChildren();
   }
 
-  /** Passes over the value and shows its text in {@code into}, to be read later. */
+  /** Skips the value and sets {@code into} to its JSON source, for reading later. */
   public void skip(Slice into) throws IOException {
     int from = (int) parser.currentTokenLocation().getByteOffset();
     parser.skipChildren();
@@ -131,12 +134,12 @@ public final class JsonInput {
     into.wrap(text.array(), text.offset() + from, to - from);
   }
 
-  /** How many objects and arrays are entered. */
+  /** The current nesting depth of objects and arrays. */
   public int depth() {
     return parser.getParsingContext().getNestingDepth();
   }
 
-  /** Passes over the rest of all objects and arrays that were entered below {@code depth}. */
+  /** Skips the rest of all open objects and arrays that are nested deeper than {@code depth}. */
   public void leave(int depth) throws IOException {
     while (depth() > depth) {
       parser.nextToken();
@@ -148,12 +151,12 @@ public final class JsonInput {
     return parser.getText();
   }
 
-  /** Shows a text in {@code into}, as UTF-8. */
+  /** Sets {@code into} to a string value, as UTF-8. */
   public void text(Slice into) throws IOException {
     into.wrapUtf8(text());
   }
 
-  /** Shows a text in {@code into}, or a number or boolean as it is written. */
+  /** Sets {@code into} to a string value, or to the source of a number or boolean. */
   public void scalar(Slice into) throws IOException {
     if (!parser.currentToken().isScalarValue()) {
       throw unexpected("a text");
@@ -161,7 +164,7 @@ public final class JsonInput {
     into.wrapUtf8(parser.getText());
   }
 
-  /** Shows a text in {@code into}, or any other value as it is written. */
+  /** Sets {@code into} to a string value, or to the JSON source of any other value. */
   public void written(Slice into) throws IOException {
     if (parser.currentToken().isScalarValue()) {
       into.wrapUtf8(parser.getText());
@@ -178,7 +181,7 @@ public final class JsonInput {
     };
   }
 
-  /** A number, also one that is written as a text. */
+  /** Reads a number, which may be written as a string. */
   public double decimal() throws IOException {
     return switch (parser.currentToken()) {
       case VALUE_NUMBER_FLOAT, VALUE_NUMBER_INT -> parser.getDoubleValue();
@@ -201,7 +204,7 @@ public final class JsonInput {
     }
   }
 
-  /** A whole number of 64 bits without a sign, also one that is written as a text. */
+  /** Reads an unsigned 64-bit integer, which may be written as a string. */
   long unsigned64() throws IOException {
     BigInteger value = wide("a whole number from 0 to 18446744073709551615");
     if (value.signum() < 0 || value.compareTo(MAX_UINT64) > 0) {
@@ -210,7 +213,7 @@ public final class JsonInput {
     return value.longValue();
   }
 
-  /** A whole number of 64 bits, also one that is written as a text. */
+  /** Reads a signed 64-bit integer, which may be written as a string. */
   public long signed64() throws IOException {
     BigInteger value = wide("a whole number of 64 bits");
     if (value.bitLength() > 63) {
@@ -219,7 +222,7 @@ public final class JsonInput {
     return value.longValue();
   }
 
-  /** A whole number in a range, also one that is written as a text. */
+  /** Reads an integer within a range, which may be written as a string. */
   public long integer(long least, long most) throws IOException {
     BigInteger value = wide("a whole number from " + least + " to " + most);
     if (value.bitLength() > 63 || value.longValue() < least || value.longValue() > most) {
@@ -249,7 +252,10 @@ public final class JsonInput {
     }
   }
 
-  /** The number that a text such as 1.5e3 is; a few characters may stand for gigabytes. */
+  /**
+   * Parses an integer such as 1.5e3. Limits the exponent, because a few characters could expand to
+   * gigabytes.
+   */
   private static BigInteger whole(String text) {
     BigDecimal number = new BigDecimal(text.length() > MAX_NUMBER_CHARS ? "x" : text);
     if (Math.abs((long) number.scale()) > MAX_NUMBER_CHARS) {
@@ -268,12 +274,12 @@ public final class JsonInput {
     }
   }
 
-  /** Where the value is, as a JSON pointer. */
+  /** The location of the current value, as a JSON pointer. */
   String path() {
     return parser.getParsingContext().pathAsPointer().toString();
   }
 
-  /** Says where the value is, what it is and what it should be. */
+  /** Returns an exception with the location, the actual value and the expected value. */
   public IOException unexpected(String expected) throws IOException {
     String found = parser.currentToken() == null ? "the end" : parser.getText();
     String shown = found.length() > 60 ? found.substring(0, 60) + "…" : found;

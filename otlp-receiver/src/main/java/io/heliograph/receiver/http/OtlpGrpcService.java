@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * Export of one signal over gRPC, for a server that has other services too: Jaeger writes to its
- * remote storage where it reads. Thread-safe.
+ * Exports one signal over gRPC on a server that also has other services, because Jaeger uses one
+ * endpoint to read and write its remote storage. Thread-safe.
  *
- * <p>Armeria's own gRPC would collect a message before its bytes are counted as in flight, so the
- * call takes the way of the other exports over HTTP.
+ * <p>Armeria's gRPC support would buffer a message before its bytes count as in flight, so the call
+ * is handled like the other exports over HTTP.
  */
 public final class OtlpGrpcService implements HttpService {
 

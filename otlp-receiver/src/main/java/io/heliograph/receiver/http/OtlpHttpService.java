@@ -37,7 +37,7 @@ public final class OtlpHttpService implements HttpService {
     this.workers = workers;
   }
 
-  /** The path that OTLP gives this signal. */
+  /** The OTLP path of this signal. */
   public static String path(Signal signal) {
     return switch (signal) {
       case TRACES -> "/v1/traces";

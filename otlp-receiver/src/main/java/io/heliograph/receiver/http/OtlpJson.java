@@ -25,18 +25,17 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Turns OTLP JSON into OTLP protobuf without building messages, driven by the generated
+ * Converts OTLP JSON to OTLP protobuf without building messages, driven by the generated
  * descriptors.
  *
- * <p>The rules are OTLP's (specification, "JSON Protobuf Encoding"): unknown keys ignored, trace
- * and span IDs hexadecimal in either case, 64-bit integers as numbers or texts, everything else as
- * in proto3's JSON. An ID that is neither hexadecimal nor base64 becomes one of a wrong length, so
- * that validation rejects its item and keeps the others.
+ * <p>It follows the OTLP specification ("JSON Protobuf Encoding"): unknown keys are ignored, trace
+ * and span IDs are hexadecimal in either case, 64-bit integers are numbers or strings, and
+ * everything else is as in proto3 JSON. An ID that is neither hexadecimal nor base64 is converted
+ * to an ID of the wrong length, so that validation rejects its item and keeps the others.
  *
- * <p>OTLP has only keys in lowerCamelCase and numbers for enums. Libraries for protobuf write more
- * than that, and it is read as they and the OpenTelemetry Collector read it: keys as the .proto
- * files have them, names of enum values, IDs in base64; and the keys of OTLP before 0.19, which
- * called a scope an instrumentation library.
+ * <p>OTLP allows only lowerCamelCase keys and numeric enums. Like protobuf libraries and the
+ * OpenTelemetry Collector, this class also accepts the field names of the .proto files, enum names,
+ * base64 IDs, and the keys of OTLP before 0.19, which called a scope an instrumentation library.
  *
  * <p>Confined to one thread; used once.
  */
@@ -62,9 +61,10 @@ final class OtlpJson {
   /**
    * Writes a request to {@code target} as protobuf.
    *
-   * @return no items, but what is wrong if unknown keys take their place
-   * @throws FullException when the target does not take it
-   * @throws IOException when it is not OTLP JSON; the message says where and what was expected
+   * @return no dropped items, but a warning if the request has unknown keys and no items
+   * @throws FullException if the target is full
+   * @throws IOException if the body is not OTLP JSON; the message gives the location and the
+   *     expected value
    */
   static LeftOut translate(Signal signal, Slice body, RequestBuffer target) throws IOException {
     UnknownKeys unknownKeys = new UnknownKeys(item(signal));
@@ -193,7 +193,7 @@ final class OtlpJson {
   }
 
   private byte[] bytes(FieldDescriptor field, String text) throws IOException {
-    // 8 or 16 bytes are no multiple of three: in base64 they end in a sign that is no digit.
+    // 8 and 16 are not multiples of three, so a base64 ID ends in padding, unlike a hexadecimal ID.
     boolean isId = ID_FIELDS.contains(field.getName());
     if (isId && !text.endsWith("=")) {
       return hex(text);
@@ -210,7 +210,7 @@ final class OtlpJson {
     }
   }
 
-  /** The bytes of the pairs of digits up to the first that is none. */
+  /** Decodes pairs of hexadecimal digits up to the first invalid character. */
   private static byte[] hex(String text) {
     int digits = 0;
     while (digits < text.length() && Character.digit(text.charAt(digits), 16) >= 0) {

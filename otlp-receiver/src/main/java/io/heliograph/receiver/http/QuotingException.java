@@ -2,7 +2,9 @@ package io.heliograph.receiver.http;
 
 import java.io.IOException;
 
-/** Says what is wrong with a body by quoting from it, which under redaction nobody may see. */
+/**
+ * An error whose message quotes the request body. The quotes must be omitted if redaction applies.
+ */
 final class QuotingException extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -14,7 +16,7 @@ final class QuotingException extends IOException {
     this.withoutQuotes = withoutQuotes;
   }
 
-  /** The message with nothing of the body in it. */
+  /** The message without any content from the body. */
   String withoutQuotes() {
     return withoutQuotes;
   }

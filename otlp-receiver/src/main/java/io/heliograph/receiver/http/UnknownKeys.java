@@ -6,8 +6,9 @@ import io.heliograph.receiver.ingest.LeftOut;
 import java.util.stream.Collectors;
 
 /**
- * The keys of a JSON request that OTLP does not have. They are from the future and ignored, unless
- * there is nothing else: then the sender has them wrong, and must be told that nothing was kept.
+ * Tracks the keys of a JSON request that OTLP does not define. They are ignored for forward
+ * compatibility. If the request has no items, however, the keys are probably misspelled, and the
+ * client is warned that nothing was stored.
  *
  * <p>Confined to one thread.
  */
@@ -16,23 +17,23 @@ final class UnknownKeys {
   private final Descriptor item;
   private boolean hasItems;
 
-  /** The first, and what would be a key there; empty as long as there is none. */
+  /** The first unknown key and the valid keys at its location; empty if there is none. */
   private String first = "";
 
   /**
-   * @param item what a request is made of
+   * @param item the message type of the request's items
    */
   UnknownKeys(Descriptor item) {
     this.item = item;
   }
 
-  /** Takes note of a message. */
+  /** Records the start of a message. */
   @SuppressWarnings("ReferenceEquality") // There is one descriptor of each type.
   void enter(Descriptor type) {
     hasItems |= type == item;
   }
 
-  /** Takes note of the key that {@code json} is at, in a message of {@code type}. */
+  /** Records the unknown key at the position of {@code json}, in a message of {@code type}. */
   void add(JsonInput json, Descriptor type) {
     if (first.isEmpty()) {
       first =
@@ -42,7 +43,9 @@ final class UnknownKeys {
     }
   }
 
-  /** The warning for the sender: no item was left out, as there is none. */
+  /**
+   * The warning for the client, if any. It counts no dropped items, because the request has none.
+   */
   LeftOut leftOut() {
     String problem = "there is no " + item.getName() + ", but an unknown key";
     return hasItems || first.isEmpty()

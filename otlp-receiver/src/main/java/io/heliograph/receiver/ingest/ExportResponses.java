@@ -10,7 +10,7 @@ import io.opentelemetry.proto.collector.trace.v1.ExportTracePartialSuccess;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
 
 /**
- * The OTLP answers to an accepted request. Full success is the empty message: {@code
+ * Builds the OTLP response to an accepted request. Full success is the empty message: {@code
  * partial_success} stays unset.
  */
 public final class ExportResponses {

@@ -3,7 +3,7 @@ package io.heliograph.receiver.ingest;
 import io.heliograph.receiver.ingest.RequestBuffer.Fill;
 import java.io.IOException;
 
-/** Ends the writing of a request: its buffer takes no more. */
+/** Thrown when a request's buffer cannot grow any further. */
 public final class FullException extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -15,14 +15,14 @@ public final class FullException extends IOException {
     this.fill = fill;
   }
 
-  /** Throws unless {@code fill} says that all was taken. */
+  /** Throws unless {@code fill} reports that all bytes were accepted. */
   public static void check(Fill fill) throws FullException {
     if (fill != Fill.COMPLETE) {
       throw new FullException(fill);
     }
   }
 
-  /** Why it takes no more. */
+  /** Why the buffer cannot grow. */
   public Fill fill() {
     return fill;
   }

@@ -3,18 +3,18 @@ package io.heliograph.receiver.ingest;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds the memory of requests: received or being received, not yet answered. {@link
- * RequestMemory} says what each counts.
+ * Limits the memory of requests in flight, from their first byte to their response. {@link
+ * RequestMemory} defines how much each request counts.
  *
- * <p>A refused reservation is back-pressure: the client is told to come back later.
+ * <p>A failed reservation results in backpressure: the client is told to retry later.
  *
  * <p>Thread-safe.
  */
 public final class InFlightBytes {
 
   /**
-   * A request may pass the limit while all others have no more than one part of it in this many:
-   * one of the greatest size gets through whatever the limit is, and two never pass it together.
+   * A request may exceed the limit while all others together use at most the limit divided by this.
+   * A maximum-size request thus succeeds with any limit, and two never exceed the limit together.
    */
   private static final int OTHERS_PART = 8;
 
@@ -29,7 +29,7 @@ public final class InFlightBytes {
   /**
    * Reserves {@code bytes}, or returns false and reserves nothing.
    *
-   * @param own what the same request has already
+   * @param own the bytes that the same request has already reserved
    */
   boolean tryReserve(long bytes, long own) {
     long before;
@@ -43,21 +43,21 @@ public final class InFlightBytes {
   }
 
   /**
-   * One that has more than all others together may, too: else large requests that arrive side by
-   * side could each be refused shortly before its end, for ever.
+   * A request that is larger than all others together may also exceed the limit. Otherwise
+   * concurrent large requests could all be rejected just before completion, indefinitely.
    */
   private boolean mayPassLimit(long own, long others) {
     return others <= limitBytes / OTHERS_PART || own > others;
   }
 
-  /** Returns what a successful {@link #tryReserve} took. */
+  /** Releases bytes that {@link #tryReserve} reserved. */
   void release(long bytes) {
     long left = reservedBytes.addAndGet(-bytes);
     assert left >= 0 : "released more than was reserved: " + left;
     line.next();
   }
 
-  /** Where requests wait for a moment that come while there is little room. */
+  /** The queue in which new requests wait briefly while memory is scarce. */
   public WaitingLine line() {
     return line;
   }

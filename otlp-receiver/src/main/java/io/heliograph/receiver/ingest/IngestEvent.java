@@ -4,15 +4,15 @@ import io.heliograph.ingestlog.Signal;
 import java.util.Optional;
 
 /**
- * One request as the receiver saw it, for the people who wonder what became of their data.
+ * A summary of one request and its outcome, for users who troubleshoot ingestion.
  *
- * @param receivedUnixNanos when its first byte was handled
- * @param peer address of the sender
+ * @param receivedUnixNanos when the request was received
+ * @param peer the client's address
  * @param protocol as in {@link IngestRequest}
- * @param signal empty where the request did not say
- * @param tenant whose request it was
- * @param sizeBytes of the OTLP protobuf; 0 where it could not be read
- * @param sampleTraceId 32 hexadecimal digits of one trace in an accepted request, else empty
+ * @param signal empty if the request did not specify one
+ * @param tenant the request's tenant
+ * @param sizeBytes the size of the OTLP protobuf; 0 if it could not be read
+ * @param sampleTraceId 32 hexadecimal digits of one trace in an accepted request, otherwise empty
  */
 public record IngestEvent(
     long receivedUnixNanos,

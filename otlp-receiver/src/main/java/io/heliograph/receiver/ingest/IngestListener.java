@@ -1,7 +1,7 @@
 package io.heliograph.receiver.ingest;
 
 /**
- * Told of every request just before the receiver answers it. Called on many threads; must not
+ * Notified of every request just before the receiver responds. Called on many threads; must not
  * block.
  */
 @FunctionalInterface

@@ -5,7 +5,7 @@ import java.util.List;
 /** The rate limit and the redaction that a tenant's requests pass before the log. Thread-safe. */
 public record IngestPolicy(RateLimit rates, Redaction redaction) {
 
-  /** Takes everything as it is. */
+  /** No rate limit and no redaction. */
   public static final IngestPolicy NONE = new IngestPolicy(RateLimit.NONE, Redaction.NONE);
 
   /** The counts of redactions in a tenant's data on this server since it started. */

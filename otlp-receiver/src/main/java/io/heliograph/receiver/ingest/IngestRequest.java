@@ -4,21 +4,21 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 
 /**
- * A request whose bytes are here.
+ * A request that has been received.
  *
- * @param buffer the OTLP protobuf; closed by {@link Ingestion} when the request is answered
- * @param peer address of the sender
- * @param protocol {@code grpc}, {@code http/protobuf} or {@code http/json}; else the name that the
- *     translated protocol gives, such as {@code remote-write/2.0} or {@code zipkin/json}
+ * @param buffer the OTLP protobuf; {@link Ingestion} closes it when it responds
+ * @param peer the client's address
+ * @param protocol {@code grpc}, {@code http/protobuf}, {@code http/json}, or the name of a
+ *     translated protocol, such as {@code remote-write/2.0} or {@code zipkin/json}
  */
 public record IngestRequest(
     Signal signal, String tenant, RequestBuffer buffer, String peer, String protocol) {
 
   /**
-   * The frame that the log is given.
+   * Creates the frame to append to the log.
    *
    * @param payload the request, or a part of it
-   * @param isFlawless whether all items of the payload are valid and keep everything they have
+   * @param isFlawless whether all items of the payload are valid and lose no fields
    */
   IngestFrame frame(RequestBuffer payload, long receivedUnixNanos, boolean isFlawless) {
     return new IngestFrame(

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 
 /**
  * The last step of every protocol: redacts and validates a request, appends its bytes to the ingest
- * log, and tells the outcome when they are durable. Whatever the outcome, the request's buffer is
- * closed and the listener told, once.
+ * log, and reports the outcome when they are durable. For every outcome, the request's buffer is
+ * closed and the listener is notified, exactly once.
  *
  * <p>Thread-safe. Outcomes of appended requests arrive on the log's thread.
  */
@@ -52,7 +52,7 @@ public final class Ingestion {
     return inFlight;
   }
 
-  /** The time, as requests are stamped with it. */
+  /** The current time, from the clock that timestamps requests. */
   public long nowUnixNanos() {
     return UnixNanos.of(clock.instant());
   }
@@ -63,9 +63,9 @@ public final class Ingestion {
   }
 
   /**
-   * Validates and appends what was translated into OTLP.
+   * Validates and appends a request that was translated into OTLP.
    *
-   * @param leftOut by the translation; counts as rejected
+   * @param leftOut the items that the translation dropped, which count as rejected
    */
   public void ingest(IngestRequest request, LeftOut leftOut, Consumer<IngestOutcome> answer) {
     if (refuseIfLimited(request, answer)) {
@@ -91,7 +91,7 @@ public final class Ingestion {
     append(once.request, check, isRedacted ? leftOut.redacted() : leftOut, once);
   }
 
-  /** Whether such requests are redacted. Then no answer may quote from them. */
+  /** Whether such requests are redacted. If so, responses must not quote from them. */
   public boolean redacts(String tenant, Signal signal) {
     return policy.redaction().appliesTo(tenant, signal);
   }
@@ -148,7 +148,9 @@ public final class Ingestion {
     };
   }
 
-  /** Answers a request if its tenant is over its rate, before work is spent on it. */
+  /**
+   * Rejects a request early if its tenant is over its rate limit. Returns whether it was rejected.
+   */
   public boolean refuseIfLimited(IngestRequest request, Consumer<IngestOutcome> answer) {
     Optional<IngestOutcome.Limited> limited =
         policy.rates().tryTake(request.tenant(), RateLimit.Amount.NOTHING);
@@ -158,18 +160,18 @@ public final class Ingestion {
     return limited.isPresent();
   }
 
-  /** Answers a request that is longer than allowed. */
+  /** Rejects a request that exceeds the size limit. */
   public void refuseTooLarge(IngestRequest request, Consumer<IngestOutcome> answer) {
     new Answer(request, answer).give(new IngestOutcome.TooLarge(limits.maxBytes()));
   }
 
-  /** Answers a request that cannot be understood before it is OTLP at all. */
+  /** Rejects a request that cannot be decoded into OTLP protobuf. */
   public void refuseMalformed(
       IngestRequest request, String field, String description, Consumer<IngestOutcome> answer) {
     new Answer(request, answer).give(new IngestOutcome.Malformed(field, description));
   }
 
-  /** Answers a request for which there is no room now. */
+  /** Rejects a request because too many bytes are in flight. */
   public void refuseOverloaded(IngestRequest request, Consumer<IngestOutcome> answer) {
     new Answer(request, answer).give(overloaded());
   }
@@ -178,7 +180,9 @@ public final class Ingestion {
     return refusedForNow("too many bytes in flight");
   }
 
-  /** Answers a request that did not arrive whole, as the network may have it: the next one may. */
+  /**
+   * Rejects an incomplete request. The error is retryable, because the network may be the cause.
+   */
   public void refuseUnfinished(IngestRequest request, Consumer<IngestOutcome> answer) {
     new Answer(request, answer)
         .give(refusedForNow("the body did not arrive whole, or came too slowly"));
@@ -202,7 +206,7 @@ public final class Ingestion {
     return new IngestOutcome.Refused(reason, retryAfter);
   }
 
-  /** Closes the buffer, tells the listener, answers. */
+  /** Completes a request: closes its buffer, notifies the listener and responds. */
   private final class Answer {
 
     private IngestRequest request;
@@ -219,7 +223,7 @@ public final class Ingestion {
       this.answer = answer;
     }
 
-    /** Goes on with the request as it may be stored. */
+    /** Replaces the request with its redacted form. */
     void redact() throws FullException {
       Redaction.Redacted redacted = policy.redaction().redact(request);
       countRedactions = redacted.count();
@@ -232,7 +236,7 @@ public final class Ingestion {
               request.protocol());
     }
 
-    /** Counts the request against its tenant's rates, or answers it. */
+    /** Counts the request against its tenant's rate limits, or rejects it. */
     boolean admit(RateLimit.Amount amount) {
       Optional<IngestOutcome.Limited> limited = policy.rates().tryTake(request.tenant(), amount);
       if (limited.isPresent()) {
@@ -257,7 +261,10 @@ public final class Ingestion {
       }
     }
 
-    /** Before the answer, so that a client finds its request in what is counted. */
+    /**
+     * Runs before the response, so that the statistics include the request once the client has its
+     * response.
+     */
     private void tellListener(IngestOutcome outcome) {
       listener.onRequest(
           new IngestEvent(

@@ -1,17 +1,17 @@
 package io.heliograph.receiver.ingest;
 
 /**
- * Items of a request in another protocol that OTLP cannot say, or that were wrong there already.
+ * The items that translation dropped, because they were invalid or OTLP cannot represent them.
  *
- * @param items how many no retry would make valid
- * @param message what is wrong with them; empty when there are none
- * @param withoutQuotes the same with nothing of the request in it
+ * @param items the number of permanently rejected items
+ * @param message the reasons or a warning; empty if there is nothing to report
+ * @param withoutQuotes the message without any content from the request
  */
 public record LeftOut(long items, String message, String withoutQuotes) {
 
   public static final LeftOut NOTHING = new LeftOut(0, "", "");
 
-  /** The same without quoted data, for tenants with rules of redaction. */
+  /** Returns this report without quoted data, for tenants with redaction rules. */
   LeftOut redacted() {
     return new LeftOut(items, withoutQuotes, withoutQuotes);
   }

@@ -12,7 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Appends export requests that the server has made itself, cut as received ones are. */
+/**
+ * Appends export requests that the server generates itself, splitting them like received requests.
+ */
 public final class OwnRequests {
 
   private static final Logger logger = LoggerFactory.getLogger(OwnRequests.class);
@@ -20,11 +22,11 @@ public final class OwnRequests {
   private OwnRequests() {}
 
   /**
-   * Appends a request as one frame, or as several if it is longer than the log takes. An item that
-   * is too long by itself is left out with a warning.
+   * Appends a request as one frame, or as several if it exceeds the log's payload limit. An item
+   * that exceeds the limit by itself is dropped with a warning.
    *
    * @param request OTLP as protobuf
-   * @return completed when all frames are durable, or with why one is not; empty if they are
+   * @return a future that completes empty when all frames are durable, or else with a rejection
    */
   public static CompletableFuture<Optional<AppendResult.Refused>> append(
       IngestLog log, Signal signal, String tenant, long receivedUnixNanos, byte[] request) {

@@ -2,7 +2,7 @@ package io.heliograph.receiver.ingest;
 
 import java.util.Optional;
 
-/** How much each tenant may send. Implementations are thread-safe and do not block. */
+/** The per-tenant rate limits. Implementations are thread-safe and do not block. */
 public interface RateLimit {
 
   /** Admits everything. */
@@ -18,20 +18,20 @@ public interface RateLimit {
       };
 
   /**
-   * A request's cost against the rate.
+   * A request's cost against the rate limits.
    *
-   * @param bytes of OTLP protobuf, not compressed
-   * @param items spans, log records or data points
+   * @param bytes the size of the uncompressed OTLP protobuf
+   * @param items the number of spans, log records or data points
    */
   record Amount(long bytes, long items) {
 
-    /** Asks whether a request would be admitted, before work is spent on it. */
+    /** The amount for checking whether a request would be admitted, before processing it. */
     public static final Amount NOTHING = new Amount(0, 0);
   }
 
-  /** Counts a request, or counts nothing and says why. */
+  /** Counts a request, or counts nothing and returns the rejection. */
   Optional<IngestOutcome.Limited> tryTake(String tenant, Amount amount);
 
-  /** Takes back a request that was counted but not kept: its sender will repeat it. */
+  /** Refunds a request that was counted but not stored, because the client will retry it. */
   void giveBack(String tenant, Amount amount);
 }

@@ -4,10 +4,10 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.wire.MalformedOtlpException;
 import java.util.List;
 
-/** Takes out of requests what must not be stored. Implementations are thread-safe. */
+/** Removes data that must not be stored from requests. Implementations are thread-safe. */
 public interface Redaction {
 
-  /** Leaves everything as it is. */
+  /** Redacts nothing. */
   Redaction NONE =
       new Redaction() {
         @Override
@@ -27,10 +27,12 @@ public interface Redaction {
       };
 
   /**
-   * A request as it may be stored.
+   * A redacted request.
    *
-   * @param buffer the request's own if nothing is changed; else a new one, and the other is closed
-   * @param count counts what was done; run once the request is kept, so that a retry counts once
+   * @param buffer the request's own buffer if nothing changed; otherwise a new one, and the
+   *     original is closed
+   * @param count updates the redaction counters; run only once the request is stored, so that
+   *     retries are not counted twice
    */
   record Redacted(RequestBuffer buffer, Runnable count) {}
 
@@ -38,13 +40,13 @@ public interface Redaction {
   boolean appliesTo(String tenant, Signal signal);
 
   /**
-   * Applies the rules. After an exception the request's buffer is still open, and no other.
+   * Applies the rules. After an exception, only the request's own buffer is still open.
    *
-   * @throws FullException if the changed request is too long, or there is no memory for it now
+   * @throws FullException if the redacted request is too large, or no memory is available for it
    * @throws MalformedOtlpException if the bytes are not protobuf
    */
   Redacted redact(IngestRequest request) throws FullException;
 
-  /** The counts of redactions in a tenant's data, in the order of the rules; none is zero. */
+  /** The nonzero counts of redactions in a tenant's data, in the order of the rules. */
   List<RedactionCount> counts(String tenant);
 }

@@ -5,11 +5,11 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Takes the bytes of one request while they arrive or are decompressed, and reserves them as it
+ * Collects the bytes of one request as they arrive or are decompressed, and reserves memory as it
  * grows.
  *
- * <p>The creator closes it, which returns the reservation; bytes handed to the log are not used
- * after that. Confined to one thread at a time.
+ * <p>The creator closes the buffer, which releases the reservation. Bytes passed to the log are not
+ * used after that. Confined to one thread at a time.
  */
 public final class RequestBuffer implements AutoCloseable {
 
@@ -28,36 +28,36 @@ public final class RequestBuffer implements AutoCloseable {
   }
 
   /**
-   * @param memory what the request has
+   * @param memory the request's memory reservation
    */
   public RequestBuffer(RequestMemory memory, int maxBytes) {
     this.memory = memory;
     this.maxBytes = maxBytes;
   }
 
-  /** Another buffer, for the same request in another form. */
+  /** Creates another buffer for the same request, such as for its decompressed form. */
   public RequestBuffer another() {
     return another(maxBytes);
   }
 
-  /** The same for a form that has another limit. */
+  /** Creates another buffer for the same request, with a different size limit. */
   public RequestBuffer another(int limitBytes) {
     return new RequestBuffer(memory, limitBytes);
   }
 
-  /** Why a buffer took no more. */
+  /** The result of writing to a buffer. */
   public enum Fill {
-    /** All of it is here. */
+    /** All bytes were written. */
     COMPLETE,
-    /** It is longer than a request may be. */
+    /** The request exceeds the size limit. */
     TOO_LARGE,
     /** Too many bytes are in flight. */
     OVERLOADED
   }
 
   /**
-   * Announces how long the request will be, so that no more is reserved for it. Nothing is reserved
-   * for what is only announced.
+   * Sets the expected length, so that the buffer does not grow beyond it unnecessarily. Reserves no
+   * memory itself.
    *
    * @param count negative if it is not known
    */
@@ -68,8 +68,8 @@ public final class RequestBuffer implements AutoCloseable {
   /**
    * Reads {@code in} to its end.
    *
-   * @param expectedBytes a guess of the length, which saves copying; 0 where there is none
-   * @throws IOException when the stream is broken, for example not what its encoding says
+   * @param expectedBytes an estimate of the length, which saves copying; 0 if unknown
+   * @throws IOException if the stream is corrupt, for example if it does not match its encoding
    */
   public Fill readFully(InputStream in, int expectedBytes) throws IOException {
     if (expectedBytes > maxBytes) {
@@ -100,7 +100,7 @@ public final class RequestBuffer implements AutoCloseable {
     }
   }
 
-  /** Appends a piece. */
+  /** Appends bytes. */
   public Fill append(byte[] source, int offset, int count) {
     Fill fill = extend(count);
     if (fill == Fill.COMPLETE) {
@@ -136,7 +136,7 @@ public final class RequestBuffer implements AutoCloseable {
     return fill;
   }
 
-  /** Puts {@code count} bytes in place of {@code replaced} ones at {@code position}. */
+  /** Replaces {@code replaced} bytes at {@code position} with {@code count} new bytes. */
   public Fill replace(int position, int replaced, byte[] source, int count) {
     int moved = length - position - replaced;
     Fill fill = extend(Math.max(0, count - replaced));
@@ -159,7 +159,8 @@ public final class RequestBuffer implements AutoCloseable {
   }
 
   /**
-   * Bytes taken so far; the array belongs to this buffer and may be longer than {@link #length}.
+   * The bytes written so far; the array belongs to this buffer and may be longer than {@link
+   * #length}.
    */
   public byte[] bytes() {
     return bytes;

@@ -10,13 +10,16 @@ import java.util.HexFormat;
 /**
  * The result of validating a request. Immutable.
  *
- * @param accepted valid items
- * @param rejected items that are not kept
- * @param message what is wrong with the rejected ones, or what valid ones lose; empty when nothing
+ * @param accepted the number of valid items
+ * @param rejected the number of rejected items
+ * @param message why items were rejected, or which fields valid items lose; empty if neither
+ *     applies
  */
 record RequestCheck(long accepted, long rejected, String message) {
 
-  /** Field numbers on the way to a span: resource_spans, scope_spans, spans, trace_id. */
+  /**
+   * Field numbers of the path to a span's trace ID: resource_spans, scope_spans, spans, trace_id.
+   */
   private static final int[] TRACE_ID_PATH = {1, 2, 2, 1};
 
   private static final int TRACE_ID_BYTES = 16;
@@ -40,18 +43,20 @@ record RequestCheck(long accepted, long rejected, String message) {
     return new RequestCheck(validation.accepted(), validation.rejected(), message(validation));
   }
 
-  /** The same after valid items had to be left out. */
+  /** Returns this result with some valid items counted as rejected. */
   RequestCheck without(long items, String why) {
     return new RequestCheck(
         accepted - items, rejected + items, message.isEmpty() ? why : message + "; " + why);
   }
 
-  /** Whether all items are valid and keep everything they have. */
+  /** Whether all items are valid and lose no fields. */
   boolean isFlawless() {
     return message.isEmpty();
   }
 
-  /** The outcome once the accepted items are durable, and others were left out before. */
+  /**
+   * The outcome once the accepted items are durable, including the items that translation dropped.
+   */
   IngestOutcome.Accepted outcome(LeftOut leftOut) {
     String separator = leftOut.message().isEmpty() || message.isEmpty() ? "" : "; ";
     return new IngestOutcome.Accepted(

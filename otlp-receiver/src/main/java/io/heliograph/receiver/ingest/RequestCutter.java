@@ -8,18 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Cuts an export request at its items into requests that are no longer than a limit; resource,
- * scope and metric are repeated in each. A metric is cut at its points if it doesn't fit as it is.
+ * Splits an export request at item boundaries into requests within a size limit. The resource,
+ * scope and metric are repeated in each part. A metric that does not fit is split between its data
+ * points.
  *
- * <p>At most half of a part is repeated, so that all parts together have at most four times the
- * bytes of the request. Confined to one thread.
+ * <p>Repeated fields take at most half of a part, so all parts together are at most four times the
+ * size of the request. Confined to one thread.
  */
 final class RequestCutter {
 
   /*
-   * The messages on the way to an item are levels: resource, scope; for points also the metric and
-   * its data. The fields of a level that don't lead to items are copied once, and from there to each
-   * part that gets an item below. Nothing is decoded, so fields that are not known stay, too.
+   * The messages that enclose an item are called levels: resource and scope, and for data points
+   * also the metric and its data. A level's fields that contain no items are copied once, and from
+   * there into each part with an item of that level. Nothing is decoded, so unknown fields are
+   * preserved.
    */
 
   private static final int RESOURCE = 0;
@@ -27,7 +29,7 @@ final class RequestCutter {
   private static final int METRIC = 2;
   private static final int LEVELS = 4;
 
-  /** The most bytes that the tags and lengths of all levels take. */
+  /** The maximum size of the tags and lengths of all levels. */
   private static final int FRAMING_BYTES = 10 * LEVELS;
 
   private final Signal signal;
@@ -42,22 +44,22 @@ final class RequestCutter {
 
   private String firstLeftOut = "";
 
-  /** A message that holds others, down to the items. */
+  /** A message that encloses items, directly or indirectly. */
   private static final class Level {
 
     private final WireCursor fields = new WireCursor();
 
-    /** All fields but those that lead to items. */
+    /** All fields except those that contain items. */
     private final WireWriter repeated = new WireWriter();
 
     private int tag;
 
-    /** Which one it is in the message above, from 0. */
+    /** The zero-based index in the parent message. */
     private int index;
   }
 
   /**
-   * @param bytesMax of a part
+   * @param bytesMax the maximum size of a part
    */
   RequestCutter(Signal signal, RequestBuffer request, int bytesMax) {
     this.signal = signal;
@@ -71,7 +73,7 @@ final class RequestCutter {
   /**
    * The parts, in order; the caller closes them.
    *
-   * @throws FullException if there is no memory for them now
+   * @throws FullException if no memory is available for them
    */
   List<RequestBuffer> cut() throws FullException {
     boolean isDone = false;
@@ -92,13 +94,13 @@ final class RequestCutter {
     }
   }
 
-  /** Where the first item is that was left out because it is too long; empty if none was. */
+  /** The location of the first item that was dropped for its size; empty if there was none. */
   String firstLeftOut() {
     return firstLeftOut;
   }
 
   /**
-   * @param message a cursor at the message to be cut
+   * @param message a cursor at the message to split
    */
   private void cut(int depth, WireCursor message, int index) throws FullException {
     closeTo(depth);
@@ -155,7 +157,7 @@ final class RequestCutter {
     };
   }
 
-  /** Whether a field that leads to items is a level, too; else it goes to a part as it is. */
+  /** Whether a field that contains items must be split further, instead of being copied whole. */
   private boolean isCut(int depth, WireCursor field, int bytes) {
     return switch (depth) {
       case RESOURCE, METRIC -> true;
@@ -164,7 +166,10 @@ final class RequestCutter {
     };
   }
 
-  /** Of data that a metric has twice not all counts, which no part alone would show. */
+  /**
+   * A metric with several data fields is not split: a later field can override an earlier one,
+   * which separate parts would not preserve.
+   */
   private static boolean hasDataOnce(WireCursor metric) {
     WireCursor fields = new WireCursor().reset(metric.array(), metric.offset(), metric.length());
     int count = 0;
@@ -175,7 +180,7 @@ final class RequestCutter {
   }
 
   /**
-   * @param depth how many levels the item is in
+   * @param depth the number of levels that enclose the item
    */
   private void add(int depth, int start, int end, int index) throws FullException {
     closeTo(depth);

@@ -3,9 +3,9 @@ package io.heliograph.receiver.ingest;
 import java.time.Duration;
 
 /**
- * The limits on one request's size and time.
+ * The limits on one request's size and duration.
  *
- * @param maxBytes after decompression
- * @param timeout within which it must have arrived whole
+ * @param maxBytes the maximum size after decompression
+ * @param timeout the time in which the request must arrive completely
  */
 public record RequestLimits(int maxBytes, Duration timeout) {}

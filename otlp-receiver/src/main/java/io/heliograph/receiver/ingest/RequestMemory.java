@@ -1,35 +1,32 @@
 package io.heliograph.receiver.ingest;
 
 /**
- * One request's share of the bytes in flight, from its first byte to its answer. Thread-safe.
+ * One request's share of the bytes in flight, from its first byte to its response. Thread-safe.
  *
  * <p>Each received byte counts {@value #COPIES} times, so that a request that has arrived is not
- * refused later for want of memory.
+ * rejected later for lack of memory.
  */
 public final class RequestMemory {
 
   /*
-   * Most of a request is there twice at most times:
+   * Most of a request is in memory twice most of the time. With gRPC it is in the network buffers
+   * and in the array that it is read into. With HTTP it is in the outgrown array and in the larger
+   * one. A compressed or translated request exists in both forms, which are counted separately.
+   * Every request also exists in the log's compressed form until it is durable.
    *
-   *   gRPC         in the network's buffers and in the array that it is read into
-   *   HTTP         in the array that has become too small and in the larger one
-   *   compressed,  as it came and as it becomes; each form counts by itself
-   *   translated
-   *   any          as it came and as the log compresses it, until it is durable
-   *
-   * For a request of 41 MB the receiver's threads allocate, one thing after the other: 88 MB by
-   * gRPC, 179 MB with gzip; 193 MB by HTTP, 200 MB with gzip, 220 MB in chunks. With eight senders
-   * of such requests at once the process held 175 MB of heap after a full collection at most, and
-   * 274 MB when each byte counted once.
+   * For a 41 MB request, the receiver's threads allocate in total: 88 MB with gRPC, 179 MB with
+   * gRPC and gzip, 193 MB with HTTP, 200 MB with HTTP and gzip, and 220 MB with chunked HTTP. With
+   * eight concurrent clients sending such requests, the heap after a full collection peaked at 175
+   * MB, compared with 274 MB when each byte counted once.
    */
   private static final int COPIES = 2;
 
   private final InFlightBytes inFlight;
 
-  /** Counted for buffers. */
+  /** The bytes reserved for current buffers. */
   private long usedBytes;
 
-  /** Counted for what comes next. */
+  /** The bytes kept reserved for the next buffer. */
   private long keptBytes;
 
   public RequestMemory(InFlightBytes inFlight) {
@@ -48,19 +45,19 @@ public final class RequestMemory {
     return true;
   }
 
-  /** Returns what a successful {@link #tryReserve} took. */
+  /** Releases bytes that {@link #tryReserve} reserved. */
   public synchronized void release(long length) {
     usedBytes -= COPIES * length;
     inFlight.release(COPIES * length);
   }
 
-  /** Keeps what {@link #tryReserve} took for the buffer that these bytes go to next. */
+  /** Keeps bytes from {@link #tryReserve} reserved for the buffer that they are copied to next. */
   public synchronized void keep(long length) {
     usedBytes -= COPIES * length;
     keptBytes += COPIES * length;
   }
 
-  /** Returns what was kept and not taken again. */
+  /** Releases the kept bytes that were not reused. */
   public synchronized void releaseKept() {
     inFlight.release(keptBytes);
     keptBytes = 0;

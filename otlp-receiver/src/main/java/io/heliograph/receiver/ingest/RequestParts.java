@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * A request that is longer than a frame of the log may be: becomes several frames, and is answered
- * when all of them are durable. If one is refused, the sender repeats them all.
+ * A request that exceeds the log's payload limit and is split into several frames. It succeeds when
+ * all of them are durable. If one is rejected, the client retries the whole request.
  */
 final class RequestParts implements AutoCloseable {
 
@@ -20,10 +20,10 @@ final class RequestParts implements AutoCloseable {
   private final RequestCheck check;
 
   /**
-   * @param whole what validation found in the request
-   * @param receivedUnixNanos when it was received
-   * @param bytesMax what a frame may hold
-   * @throws FullException if there is no memory for the parts now
+   * @param whole the validation result of the whole request
+   * @param receivedUnixNanos when the request was received
+   * @param bytesMax the maximum payload size of a frame
+   * @throws FullException if no memory is available for the parts
    */
   RequestParts(IngestRequest request, RequestCheck whole, long receivedUnixNanos, int bytesMax)
       throws FullException {
@@ -56,9 +56,10 @@ final class RequestParts implements AutoCloseable {
   }
 
   /**
-   * Appends them.
+   * Appends the frames.
    *
-   * @param listener is told once: that all are durable, or why one is not
+   * @param listener called once, with success if all frames are durable and otherwise with the
+   *     first rejection
    */
   void append(IngestLog log, Consumer<AppendResult> listener) {
     AtomicInteger left = new AtomicInteger(frames.size());
@@ -76,7 +77,7 @@ final class RequestParts implements AutoCloseable {
     }
   }
 
-  /** Returns the memory. */
+  /** Releases the parts' memory. */
   @Override
   public void close() {
     parts.forEach(RequestBuffer::close);

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * How long to ask a refused client to wait: longer the fuller the server is, spread so that clients
- * do not come back together. Thread-safe if its random generator is.
+ * Computes the retry delay for a rejected client. The delay grows with the server's load and has
+ * jitter, so that clients do not retry together. Thread-safe if its random generator is.
  */
 final class RetryDelay {
 
@@ -19,7 +19,7 @@ final class RetryDelay {
   }
 
   /**
-   * @param utilisation of what is short, 0 to 1
+   * @param utilisation the utilisation of the scarce resource, 0 to 1
    */
   Duration forUtilisation(double utilisation) {
     double bounded = Math.clamp(utilisation, 0, 1);

@@ -8,12 +8,12 @@ import com.google.rpc.RetryInfo;
 import com.google.rpc.Status;
 
 /**
- * The one place where an outcome becomes a {@code google.rpc.Status}.
+ * Converts outcomes to {@code google.rpc.Status}.
  *
- * <p>A status that invites a retry carries RetryInfo: UNAVAILABLE if the server has no room,
- * RESOURCE_EXHAUSTED if the tenant is over its rate. Without RetryInfo clients take the latter as
- * final, and do not repeat what is too large. INTERNAL and UNKNOWN are never used for a passing
- * fault: clients drop data on them.
+ * <p>A retryable status carries RetryInfo: UNAVAILABLE if the server is overloaded,
+ * RESOURCE_EXHAUSTED if the tenant is over its rate limit. Clients treat RESOURCE_EXHAUSTED without
+ * RetryInfo as permanent, so they do not retry oversized requests. INTERNAL and UNKNOWN are never
+ * used for transient errors, because clients drop data on them.
  */
 public final class RpcStatuses {
 
@@ -50,7 +50,8 @@ public final class RpcStatuses {
   }
 
   /**
-   * The sender's mistake: {@code field} is what is wrong, {@code description} what was expected.
+   * A client error: {@code field} names the invalid part and {@code description} explains the
+   * problem.
    */
   public static Status invalidArgument(String field, String description) {
     return Status.newBuilder()

@@ -3,7 +3,7 @@ package io.heliograph.receiver.ingest;
 import io.heliograph.storage.TenantName;
 import java.util.Optional;
 
-/** Whose data a request is: named by a header, else the default tenant. */
+/** Determines a request's tenant: the one named by a header, or else the default tenant. */
 public final class Tenants {
 
   /** Header (gRPC metadata key) that names the tenant. */
@@ -14,7 +14,7 @@ public final class Tenants {
 
   private Tenants() {}
 
-  /** The tenant that a header value names; empty when the value is no tenant's name. */
+  /** The tenant that a header value names; empty if the value is not a valid tenant name. */
   public static Optional<String> ofHeader(Optional<String> value) {
     if (value.isEmpty()) {
       return Optional.of(DEFAULT);
@@ -22,12 +22,12 @@ public final class Tenants {
     return value.filter(Tenants::canBeSentTo);
   }
 
-  /** Names that begin with an underscore are the server's own. */
+  /** Names that begin with an underscore are reserved for the server. */
   private static boolean canBeSentTo(String name) {
     return TenantName.isValid(name) && !name.startsWith("_");
   }
 
-  /** Tells the sender what is wrong with {@code value}. */
+  /** The error message for an invalid {@code value}. */
   public static String describeInvalid(String value) {
     String shown = value.length() > 80 ? value.substring(0, 80) + "…" : value;
     return HEADER

@@ -10,29 +10,28 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Requests that are not taken yet, because those before them need the memory. They begin one by one
- * as there is room, and at the latest when their patience ends: then they get what is left, or are
- * refused. Thread-safe.
+ * Queues new requests while earlier ones need the memory. They start one by one as memory is
+ * released, or at the latest after a timeout, when they either fit or are rejected. Thread-safe.
  */
 public final class WaitingLine {
 
-  /** Senders give up after 10 s; most of that is for the request itself. */
+  /** Exporters time out after 10 s, and the request itself needs most of that time. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   private final BooleanSupplier isRoomy;
   private final ConcurrentLinkedQueue<Waiting> waiting = new ConcurrentLinkedQueue<>();
 
-  /** Begins once. */
+  /** A queued request, which starts at most once. */
   private record Waiting(Runnable begin, Executor thread, AtomicBoolean hasBegun) {
 
     boolean start() {
       boolean isFirst = hasBegun.compareAndSet(false, true);
       if (isFirst) {
-        // Not here: the thread that ends a request may hold its locks.
+        // Not on this thread, which may hold the locks of a request that it is completing.
         try {
           thread.execute(begin);
         } catch (RejectedExecutionException e) {
-          // The server stops, and has closed the request's connection.
+          // The server is shutting down and has closed the request's connection.
         }
       }
       return isFirst;
@@ -44,9 +43,9 @@ public final class WaitingLine {
   }
 
   /**
-   * Begins to take a request, at once if there is room.
+   * Starts a request immediately if there is room, and otherwise queues it.
    *
-   * @param begin must not wait; runs on the calling thread or the timer's
+   * @param begin must not block; runs on the calling thread or the timer's
    */
   public void enter(Runnable begin, ScheduledExecutorService timer) {
     if (waiting.isEmpty() && isRoomy.getAsBoolean()) {
@@ -67,7 +66,7 @@ public final class WaitingLine {
     next();
   }
 
-  /** Lets the next one begin if there is room. */
+  /** Starts the next queued request if there is room. */
   void next() {
     while (!waiting.isEmpty() && isRoomy.getAsBoolean()) {
       Waiting first = waiting.poll();

@@ -4,12 +4,12 @@ import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** How zstd is read from a network, whatever the protocol. */
+/** Decodes zstd from untrusted clients, for all protocols. */
 public final class ZstdDecoding {
 
   /**
-   * 8 MiB, the window that the zstd format asks every decoder to support: a frame header cannot
-   * make the decoder allocate gigabytes.
+   * 8 MiB, the window that the zstd format recommends for every decoder. With this limit, a frame
+   * header cannot make the decoder allocate gigabytes.
    */
   private static final int MAX_WINDOW_LOG = 23;
 

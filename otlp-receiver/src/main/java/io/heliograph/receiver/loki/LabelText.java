@@ -6,9 +6,8 @@ import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.wire.Slice;
 
 /**
- * Reads the labels of a stream where they are one text: {@code {app="shop", env="dev"}}. Values are
- * in the quotation marks of Go, names end where they do and are not checked. Confined to one
- * thread.
+ * Parses a stream's labels from a string such as {@code {app="shop", env="dev"}}. Values use Go's
+ * quoting. A name ends at an equals sign or a space, and is not validated. Confined to one thread.
  */
 final class LabelText {
 
@@ -25,7 +24,7 @@ final class LabelText {
   /**
    * Adds the labels that {@code text} lists.
    *
-   * @throws DefectException if it is no such list
+   * @throws DefectException if the syntax is invalid
    */
   static void read(Slice text, LabelSet into) throws DefectException {
     LabelText labels = new LabelText(text);
@@ -84,7 +83,7 @@ final class LabelText {
     position++;
   }
 
-  /** The first byte that is no space; 0 at the end. */
+  /** The next non-space byte; 0 at the end. */
   private int next() {
     skipSpace();
     return position < end ? array[position] : 0;

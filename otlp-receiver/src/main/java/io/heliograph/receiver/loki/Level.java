@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How severe a line is, as its labels or its structured metadata say.
+ * A log line's severity, taken from its labels or structured metadata.
  *
- * @param name as it was sent
- * @param severity the number in OTLP, from 1 on; 0 if nothing is known
+ * @param name the level as it was sent
+ * @param severity the OTLP severity number; 0 if unknown
  */
 record Level(Slice name, int severity) {
 
@@ -27,7 +27,7 @@ record Level(Slice name, int severity) {
 
   private static final int NAME_BYTES_MAX = 16;
 
-  /** The level that labels tell: valid as long as these are. */
+  /** Returns the level in the labels. The result is valid as long as the labels are. */
   static Level of(LabelSet labels) {
     for (AttributeKey key : KEYS) {
       Slice name = key.valueIn(labels);
@@ -39,7 +39,7 @@ record Level(Slice name, int severity) {
     return UNKNOWN;
   }
 
-  /** OTLP's mapping of the names that syslog and logging libraries have. */
+  /** Maps the level names of syslog and logging libraries to OTLP severity numbers. */
   private static int severity(Slice name) {
     if (name.isEmpty() || name.length() > NAME_BYTES_MAX) {
       return 0;

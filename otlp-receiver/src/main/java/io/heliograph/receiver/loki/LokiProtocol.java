@@ -12,13 +12,13 @@ import io.heliograph.receiver.translation.UnsupportedContentException;
 import java.util.List;
 
 /**
- * Loki's push API: protobuf, which is always in Snappy, or JSON. Thread-safe.
+ * Loki's push API: Snappy-compressed protobuf, or JSON. Thread-safe.
  *
- * <p>Of a request that is bad in part the rest is kept.
+ * <p>If a request is partly invalid, its valid lines are stored.
  */
 public final class LokiProtocol implements PushProtocol {
 
-  /** Where Loki has it, below the root of its API here. */
+  /** Loki's push path, below the root of this server's Loki API. */
   public static final String PATH = "/loki/loki/api/v1/push";
 
   private static final String SNAPPY = "snappy";
@@ -48,7 +48,7 @@ public final class LokiProtocol implements PushProtocol {
     return new UnsupportedContentException("Content-Encoding", encoding, expected);
   }
 
-  /** Old clients name no type when they send protobuf. */
+  /** Old clients send protobuf without a Content-Type. */
   private static boolean isJson(RequestHeaders headers) throws UnsupportedContentException {
     if (!headers.contains(HttpHeaderNames.CONTENT_TYPE)) {
       return false;

@@ -10,14 +10,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest pushes of which only a part was kept. Loki drops lines that it has, so clients that
- * take the answer for a failure and repeat the push expect no line twice.
+ * Remembers recent pushes that were only partly accepted. Loki deduplicates lines, so clients that
+ * treat the response as a failure and retry the push expect no duplicates.
  *
  * <p>Thread-safe.
  */
 final class PartialPushes {
 
-  /** A client repeats at once or after a pause, and others push meanwhile. */
+  /** Enough to cover the pushes of other clients during one client's retry backoff. */
   private static final int REMEMBERED = 1_000;
 
   private final Map<Push, LeftOut> pushes =
@@ -30,13 +30,13 @@ final class PartialPushes {
         }
       };
 
-  /** Whether there is any: most clients send nothing wrong, and their pushes need no hash. */
+  /** Avoids hashing pushes in the common case that no push was partly invalid. */
   private volatile boolean isEmpty = true;
 
   /**
-   * A push as it is known again.
+   * The identity of a push.
    *
-   * @param hash of its body
+   * @param hash the hash of its body
    */
   record Push(String tenant, ByteString hash) {
 
@@ -51,7 +51,7 @@ final class PartialPushes {
     }
   }
 
-  /** The items left out of an earlier copy of this push; null if there was none. */
+  /** The items dropped from an earlier copy of this push; null if there was none. */
   @Nullable LeftOut find(String tenant, Slice body) {
     if (isEmpty) {
       return null;

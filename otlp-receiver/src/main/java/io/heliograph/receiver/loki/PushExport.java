@@ -17,8 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One push. If it repeats one that was kept in part, it is answered like that, and nothing is kept
- * again.
+ * One push. A retry of a partly accepted push gets the same response, and nothing is stored again.
  */
 final class PushExport {
 
@@ -27,11 +26,11 @@ final class PushExport {
   private final PartialPushes partialPushes;
   private LeftOut leftOut = LeftOut.NOTHING;
 
-  /** Set if lines of this push are left out, and the others are not there yet. */
+  /** Set if lines of this push were dropped and it is not a retry. */
   private @Nullable Push partial;
 
   /**
-   * @param partialPushes of all clients
+   * @param partialPushes shared by all clients
    */
   PushExport(String tenant, Translation translation, PartialPushes partialPushes) {
     this.tenant = tenant;
@@ -41,7 +40,7 @@ final class PushExport {
 
   /**
    * @param protocol the name that the ingest feed shows
-   * @param decompression nothing if the body is as it is
+   * @param decompression empty if the body is not compressed
    */
   HttpExport export(String protocol, List<Step> decompression) {
     return HttpExport.translated(
@@ -60,7 +59,7 @@ final class PushExport {
     return leftOut;
   }
 
-  /** Only what is durable need not be kept again. */
+  /** Remembers a partial push only once it is durable, because otherwise a retry must be stored. */
   private HttpResponse answer(IngestOutcome outcome) {
     Push push = partial;
     if (push != null && outcome instanceof IngestOutcome.Accepted) {

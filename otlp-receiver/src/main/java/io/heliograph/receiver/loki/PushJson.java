@@ -29,8 +29,8 @@ final class PushJson {
   /**
    * Writes the streams in {@code body} to {@code target} as an OTLP request.
    *
-   * @return the lines that could not be kept
-   * @throws IOException when the body is not what Loki takes
+   * @return the dropped lines
+   * @throws IOException if the body is not a valid push request
    */
   static LeftOut translate(Slice body, RequestBuffer target) throws IOException {
     StreamTranslation translation = new StreamTranslation(target);
@@ -53,7 +53,7 @@ final class PushJson {
     }
   }
 
-  /** Labels may stand behind the lines, but what a line becomes depends on them. */
+  /** The labels may follow the lines in the JSON, but are needed to translate the lines. */
   private void readStream(JsonInput json) throws IOException {
     Slice earlyValues = new Slice();
     boolean isBegun = false;

@@ -30,8 +30,8 @@ final class PushProtobuf {
   /**
    * Writes the streams in {@code body} to {@code target} as an OTLP request.
    *
-   * @return the lines that could not be kept
-   * @throws IOException when the body is no PushRequest
+   * @return the dropped lines
+   * @throws IOException if the body is not a PushRequest
    */
   static LeftOut translate(Slice body, RequestBuffer target) throws IOException {
     StreamTranslation translation = new StreamTranslation(target);

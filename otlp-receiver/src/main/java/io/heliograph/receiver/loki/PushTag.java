@@ -4,7 +4,7 @@ import static io.heliograph.wire.WireType.BITS;
 import static io.heliograph.wire.WireType.LENGTH_DELIMITED;
 import static io.heliograph.wire.WireType.VARINT;
 
-/** The tags (field number and wire type) of the messages that Loki is sent. */
+/** The tags (field number and wire type) of Loki's push messages. */
 final class PushTag {
 
   private PushTag() {}

@@ -7,8 +7,8 @@ import io.heliograph.wire.Slice;
 import java.io.ByteArrayOutputStream;
 
 /**
- * A text in double quotation marks, with Go's escapes. Escaped bytes may or may not form
- * characters. Confined to one thread.
+ * A double-quoted string with Go's escapes. Escaped bytes need not be valid UTF-8. Confined to one
+ * thread.
  */
 final class QuotedText {
 
@@ -21,7 +21,7 @@ final class QuotedText {
     this.out = new ByteArrayOutputStream(quoted.length());
   }
 
-  /** Shows the text that is meant in {@code into}. */
+  /** Sets {@code into} to the unescaped string. */
   void unquote(Slice into) throws DefectException {
     while (position < quoted.length()) {
       byte next = quoted.byteAt(position++);

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The labels of a stream as attributes of a resource.
+ * Converts a stream's labels to resource attributes.
  *
- * <p>Loki makes labels of some attributes when it is sent OTLP, with underscores for dots. These
- * get their names back, so that lines have the same resource whichever way they came. Other labels
- * keep theirs.
+ * <p>When Loki receives OTLP, it turns some attributes into labels and replaces dots with
+ * underscores. This class restores those names, so that log lines have the same resource with
+ * either protocol. Other labels keep their names.
  */
 final class ResourceLabels {
 

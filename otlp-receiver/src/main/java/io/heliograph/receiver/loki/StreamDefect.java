@@ -2,7 +2,7 @@ package io.heliograph.receiver.loki;
 
 import io.heliograph.receiver.translation.Defect;
 
-/** Why a line, or a whole stream of them, is not kept. */
+/** Why a line or a whole stream is dropped. */
 enum StreamDefect implements Defect {
   MALFORMED_LABELS("the labels are not of the form {name=\"value\", name=\"value\"}"),
   NO_LABELS("there are no labels"),

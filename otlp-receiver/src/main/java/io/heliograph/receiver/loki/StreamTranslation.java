@@ -11,8 +11,8 @@ import io.heliograph.receiver.translation.RequestPieces;
 import io.heliograph.wire.Slice;
 
 /**
- * Makes an OTLP logs request of streams, as they are read. An invalid stream or line is left out,
- * and the rest is kept.
+ * Translates streams into an OTLP logs request as they are read. Invalid streams and lines are
+ * dropped, and the rest is kept.
  *
  * <p>Used once. Confined to one thread.
  */
@@ -26,7 +26,7 @@ final class StreamTranslation {
   private long kept;
 
   /**
-   * @param target takes the OTLP request
+   * @param target receives the OTLP request
    */
   StreamTranslation(RequestBuffer target) {
     this.pieces = new RequestPieces(target);
@@ -34,8 +34,8 @@ final class StreamTranslation {
   }
 
   /**
-   * Begins a stream with the labels that were read: the lines that follow are its. A label that is
-   * wrong must not cost them.
+   * Starts a stream for the lines that follow. Repairs invalid labels, so that they do not cause
+   * the lines to be dropped.
    */
   void begin(LabelSet labels) throws DefectException {
     labels.replaceInvalid();
@@ -58,26 +58,26 @@ final class StreamTranslation {
   }
 
   /**
-   * Counts lines that are not kept.
+   * Counts dropped lines.
    *
-   * @param stream whose text tells which it is
+   * @param stream its string form identifies the stream in the error message
    */
   void leaveOut(long lines, Defect defect, Object stream) {
     defects.leaveOut(lines, defect, stream);
   }
 
-  /** Moves what was written. More can follow. */
+  /** Flushes the output to the target. More streams can follow. */
   void finish() throws FullException {
     writer.finish();
     pieces.move();
   }
 
-  /** The lines that were left out. */
+  /** The dropped lines. */
   LeftOut leftOut() {
     return defects.leftOut(kept);
   }
 
-  /** Unix nanoseconds that OTLP can say. */
+  /** Checks that OTLP can represent a time in Unix nanoseconds, and returns it. */
   static long unixNanos(long nanos) throws DefectException {
     if (nanos <= 0) {
       throw new DefectException(StreamDefect.TIME_OUT_OF_RANGE);

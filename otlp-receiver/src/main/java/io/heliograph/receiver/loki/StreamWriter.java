@@ -13,10 +13,10 @@ import io.heliograph.wire.WireWriter;
 import java.util.HexFormat;
 
 /**
- * Writes streams of Loki as an OTLP logs request: each is a resource, each line a record with the
- * line as its body.
+ * Writes Loki streams as an OTLP logs request. Each stream becomes a resource, and each line a log
+ * record with the line as its body.
  *
- * <p>After {@link #finish} what was written is a whole request, and more can follow. Confined to
+ * <p>After {@link #finish} the output is a complete request, and more can be appended. Confined to
  * one thread.
  */
 final class StreamWriter {
@@ -34,7 +34,7 @@ final class StreamWriter {
     this.out = out;
   }
 
-  /** Begins a stream: the lines that follow are its. The labels must stay as they are meanwhile. */
+  /** Starts a stream for the lines that follow. The labels must not change until it ends. */
   void begin(LabelSet stream) {
     finish();
     labels = stream;
@@ -58,7 +58,7 @@ final class StreamWriter {
     out.end();
   }
 
-  /** Loki takes any bytes for a line, and shows what is no UTF-8 as replaced. */
+  /** Like Loki, accepts any bytes as a line and replaces invalid UTF-8. */
   private void writeBody(Slice line) {
     out.begin(OtlpTag.LogRecord.BODY);
     if (Utf8.isValid(line.array(), line.offset(), line.length())) {
@@ -79,7 +79,9 @@ final class StreamWriter {
     }
   }
 
-  /** Whether a text is an ID of so many bytes in hexadecimal; {@link #id} shows it then. */
+  /**
+   * Whether a string is a hexadecimal ID of the given byte length. If so, {@link #id} holds the ID.
+   */
   private boolean isId(Slice text, int length) {
     if (text.length() != 2 * length) {
       return false;
@@ -92,7 +94,7 @@ final class StreamWriter {
     return OtlpId.isTraceId(id) || OtlpId.isSpanId(id);
   }
 
-  /** Ends all messages. */
+  /** Closes all open messages. */
   void finish() {
     if (isOpen) {
       out.end().end();

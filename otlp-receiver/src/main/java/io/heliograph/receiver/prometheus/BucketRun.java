@@ -8,23 +8,27 @@ import io.heliograph.wire.WireType;
 import io.heliograph.wire.validation.ItemValidator;
 
 /**
- * The buckets on one side of a histogram: spans with gaps between them in remote write, one row
- * without gaps in OTLP.
+ * The positive or negative buckets of a histogram. Converts the sparse spans of remote write to the
+ * dense array of OTLP.
  *
- * <p>Mutable and reused: {@link #clear}, add what was sent, {@link #join}. Confined to one thread.
+ * <p>Mutable and reused: call {@link #clear}, add the received fields, then call {@link #join}.
+ * Confined to one thread.
  */
 final class BucketRun {
 
-  /** The least double that is no signed integer of 64 bits any more. */
+  /** The smallest double that exceeds the range of a signed 64-bit integer. */
   private static final double TOO_GREAT = 0x1p63;
 
-  /** Of each span the gap before it, or the index of the first one's first bucket; its length. */
+  /**
+   * Two values per span: the gap before it (for the first span, its first bucket's index) and its
+   * length.
+   */
   private final Longs spans = new Longs();
 
-  /** How much each bucket has more than the one before, of histograms that count in integers. */
+  /** Each bucket's difference from the previous one, for integer histograms. */
   private final Longs deltas = new Longs();
 
-  /** The count of each bucket, for histograms that count in doubles. */
+  /** Each bucket's count, for float histograms. */
   private final Doubles counts = new Doubles();
 
   private final Longs joined = new Longs();
@@ -84,7 +88,7 @@ final class BucketRun {
   }
 
   /**
-   * Makes one row of the spans.
+   * Joins the spans into one dense array.
    *
    * @param isFloat whether the buckets are counts, not deltas
    */
@@ -127,7 +131,7 @@ final class BucketRun {
     }
   }
 
-  /** A number of observations that was sent as a double, which OTLP has as an integer only. */
+  /** Converts a count that was sent as a double, because OTLP supports only integer counts. */
   static long wholeCount(double count) throws DefectException {
     if (!(count >= 0 && count < TOO_GREAT) || count != Math.rint(count)) {
       throw new DefectException(SeriesDefect.FRACTIONAL_COUNT);
@@ -135,7 +139,7 @@ final class BucketRun {
     return (long) count;
   }
 
-  /** A number of type sint64, whose sign is in the lowest bit. */
+  /** Decodes a ZigZag-encoded sint64. */
   private static long signed(long encoded) {
     return (encoded >>> 1) ^ -(encoded & 1);
   }

@@ -9,7 +9,7 @@ import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireWriter;
 
-/** The labels of exemplars in OTLP, where IDs of traces and spans have fields of their own. */
+/** Converts exemplar labels to OTLP, which has dedicated fields for trace and span IDs. */
 final class ExemplarLabels {
 
   private static final byte[] TRACE_ID = "trace_id".getBytes(UTF_8);
@@ -17,7 +17,7 @@ final class ExemplarLabels {
 
   private ExemplarLabels() {}
 
-  /** Writes the fields of an OTLP exemplar that the labels make. */
+  /** Writes the labels as fields of an OTLP exemplar. */
   static void write(LabelSet labels, WireWriter out) {
     for (int i = 0; i < labels.size(); i++) {
       Label label = labels.at(i);
@@ -32,8 +32,8 @@ final class ExemplarLabels {
   }
 
   /**
-   * Whether a label has an ID as OpenTelemetry writes it: in lower case, and not all zeros. Others
-   * would not come back as they were.
+   * Whether a label has an ID as OpenTelemetry writes it: in lower case, and not all zeros. Other
+   * values would not survive the round trip.
    */
   private static boolean isId(Label label, byte[] name, int bytes) {
     if (label.value().length() != 2 * bytes || !label.isNamed(name)) {

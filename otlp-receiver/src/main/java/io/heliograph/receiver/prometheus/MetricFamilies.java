@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The metadata that senders of remote write 1.0 have sent. They repeat it every minute or so, apart
- * from the samples; until then a metric is of unknown type.
+ * Caches the metadata from remote write 1.0 clients, which send it about once per minute,
+ * separately from the samples. A metric's type is unknown until its metadata arrives.
  *
  * <p>Thread-safe.
  */
 final class MetricFamilies {
 
-  /** Some times what a large installation has; the least recently used make room. */
+  /** Several times the number in a large installation. The least recently used are evicted. */
   private static final int FAMILIES_MAX = 1 << 15;
 
-  /** Longer texts are not kept. */
+  /** Longer strings are not cached. */
   private static final int TEXT_CHARS_MAX = 1 << 10;
 
   /** The suffixes that the names of series add to their family's name. */
@@ -24,8 +24,8 @@ final class MetricFamilies {
       List.of("_total", "_bucket", "_count", "_sum", "_created", "_info", "_gcount", "_gsum");
 
   /**
-   * Targets may describe a metric differently, and senders tell all of it in any order. One of them
-   * must win each time, or the metric would be another one each minute.
+   * Targets may describe a metric differently, and clients send all versions in any order. The same
+   * version must always win, or the metric's identity would change every minute.
    */
   private static final Comparator<MetricMetadata> PREFERRED =
       Comparator.comparing((MetricMetadata metadata) -> metadata.type() == PrometheusType.UNKNOWN)
@@ -44,7 +44,7 @@ final class MetricFamilies {
         }
       };
 
-  /** Notes what a sender says of a metric; without texts that are too long. */
+  /** Records a metric's metadata, omitting strings that are too long. */
   void describe(String tenant, String name, MetricMetadata told) {
     if (name.length() > TEXT_CHARS_MAX) {
       return;
@@ -61,7 +61,7 @@ final class MetricFamilies {
   /**
    * The known metadata of a metric.
    *
-   * @param name of a series: the metric's own, or one with a suffix such as _bucket
+   * @param name a series name: the metric's name, with or without a suffix such as _bucket
    */
   MetricMetadata metadata(String tenant, String name) {
     synchronized (described) {

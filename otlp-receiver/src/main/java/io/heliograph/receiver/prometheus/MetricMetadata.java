@@ -3,7 +3,7 @@ package io.heliograph.receiver.prometheus;
 /**
  * A metric's metadata, as sent.
  *
- * @param help a sentence on what it is; may be empty
+ * @param help the description; may be empty
  * @param unit in words, such as seconds; may be empty
  */
 record MetricMetadata(PrometheusType type, String help, String unit) {

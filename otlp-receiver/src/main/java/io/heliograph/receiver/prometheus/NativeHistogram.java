@@ -10,17 +10,17 @@ import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.validation.ItemValidator;
 
 /**
- * A native histogram as remote write has it, and as a data point of OTLP: an exponential one, or an
- * explicit one if its bounds are a list.
+ * Converts a native histogram from remote write to an OTLP data point: an exponential histogram, or
+ * an explicit-bucket histogram if it has custom bounds.
  *
- * <p>It is valid by the same rules as in Prometheus. Mutable and reused. Confined to one thread.
+ * <p>Validation follows the rules of Prometheus. Mutable and reused. Confined to one thread.
  */
 final class NativeHistogram {
 
   private static final int CUSTOM_SCHEMA = -53;
   private static final int SCHEMA_MIN = -4;
 
-  /** The powers of two that doubles reach to. */
+  /** The range of a double's binary exponent. */
   private static final int EXPONENT_MIN = -1074;
 
   private static final int EXPONENT_MAX = 1024;
@@ -116,7 +116,7 @@ final class NativeHistogram {
     }
   }
 
-  /** Whether it only says that its series has ended. */
+  /** Whether this is a staleness marker. */
   boolean isStale() {
     return sumBits == SeriesWriter.STALE_MARKER_BITS;
   }
@@ -197,7 +197,7 @@ final class NativeHistogram {
     }
   }
 
-  /** Writes the fields of a HistogramDataPoint that are its value. */
+  /** Writes the value fields of a HistogramDataPoint. */
   void writeExplicit(WireWriter out) {
     out.fixed64(OtlpTag.HistogramPoint.COUNT, count);
     out.fixed64(OtlpTag.HistogramPoint.SUM, sumBits);
@@ -209,7 +209,7 @@ final class NativeHistogram {
     out.end().packedFixed64(OtlpTag.HistogramPoint.EXPLICIT_BOUNDS_PACKED, bounds);
   }
 
-  /** Writes the fields of an ExponentialHistogramDataPoint that are its value. */
+  /** Writes the value fields of an ExponentialHistogramDataPoint. */
   void writeExponential(WireWriter out) {
     out.fixed64(OtlpTag.ExponentialHistogramPoint.COUNT, count);
     out.fixed64(OtlpTag.ExponentialHistogramPoint.SUM, sumBits);

@@ -9,8 +9,8 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
 
 /**
- * The texts of 1.0: labels are in the series, and metadata comes apart from them, mostly in
- * requests of its own.
+ * Reads the labels and metadata of remote write 1.0. Labels are inside the series; metadata is sent
+ * separately, usually in its own requests.
  *
  * <p>Confined to one thread.
  */

@@ -5,9 +5,9 @@ import io.heliograph.wire.OtlpTag;
 /** The kind of OTLP points that a series becomes. */
 enum PointKind {
   GAUGE(OtlpTag.Metric.GAUGE, OtlpTag.NumberPoint.ATTRIBUTES, OtlpTag.NumberPoint.FLAGS),
-  /** A sum that can fall. */
+  /** A non-monotonic sum. */
   SUM(OtlpTag.Metric.SUM, OtlpTag.NumberPoint.ATTRIBUTES, OtlpTag.NumberPoint.FLAGS),
-  /** A sum that only rises. */
+  /** A monotonic sum. */
   COUNTER(OtlpTag.Metric.SUM, OtlpTag.NumberPoint.ATTRIBUTES, OtlpTag.NumberPoint.FLAGS),
   HISTOGRAM(
       OtlpTag.Metric.HISTOGRAM, OtlpTag.HistogramPoint.ATTRIBUTES, OtlpTag.HistogramPoint.FLAGS),
@@ -15,7 +15,7 @@ enum PointKind {
       OtlpTag.Metric.EXPONENTIAL_HISTOGRAM,
       OtlpTag.ExponentialHistogramPoint.ATTRIBUTES,
       OtlpTag.ExponentialHistogramPoint.FLAGS),
-  /** Exemplars alone: remote write sends them apart from the samples they belong to. */
+  /** Only exemplars, which remote write sends separately from their samples. */
   EXEMPLARS(OtlpTag.Metric.GAUGE, OtlpTag.NumberPoint.ATTRIBUTES, OtlpTag.NumberPoint.FLAGS);
 
   private final int dataTag;

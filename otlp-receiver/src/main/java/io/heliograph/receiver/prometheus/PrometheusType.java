@@ -1,6 +1,6 @@
 package io.heliograph.receiver.prometheus;
 
-/** The types of metrics that Prometheus knows, in the order of their numbers in remote write. */
+/** The Prometheus metric types, in the order of their numbers in remote write. */
 enum PrometheusType {
   UNKNOWN("unknown"),
   COUNTER("counter"),
@@ -19,12 +19,12 @@ enum PrometheusType {
     this.text = text;
   }
 
-  /** The type with a number; {@link #UNKNOWN} if it is a new one. */
+  /** The type with a number; {@link #UNKNOWN} if the number is not recognized. */
   static PrometheusType of(long number) {
     return number >= 0 && number < BY_NUMBER.length ? BY_NUMBER[(int) number] : UNKNOWN;
   }
 
-  /** The name that Prometheus gives it. */
+  /** The type's name in Prometheus. */
   String text() {
     return text;
   }

@@ -17,7 +17,7 @@ import io.heliograph.wire.Slice;
 import java.io.IOException;
 import java.util.List;
 
-/** One request of remote write: decompressed, then translated into OTLP. */
+/** One remote write request, which is decompressed and then translated into OTLP. */
 final class RemoteWriteExport {
 
   private static final String WRITTEN_HEADER = "x-prometheus-remote-write-%s-written";
@@ -62,7 +62,10 @@ final class RemoteWriteExport {
     }
   }
 
-  /** Answers of remote write say how much was written, which is nothing unless it was accepted. */
+  /**
+   * Builds the response, whose headers report the written counts: zero unless the request was
+   * accepted.
+   */
   private HttpResponse answer(IngestOutcome outcome) {
     WriteTally written = outcome instanceof IngestOutcome.Accepted ? tally : new WriteTally();
     HttpHeaders counts =

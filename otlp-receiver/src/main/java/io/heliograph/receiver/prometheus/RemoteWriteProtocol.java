@@ -7,13 +7,13 @@ import io.heliograph.receiver.translation.PushProtocol;
 import io.heliograph.receiver.translation.UnsupportedContentException;
 
 /**
- * Prometheus's remote write, 1.0 and 2.0: protobuf in Snappy. Thread-safe.
+ * Prometheus remote write 1.0 and 2.0: Snappy-compressed protobuf. Thread-safe.
  *
- * <p>Of a request that is bad in part the rest is kept.
+ * <p>If a request is partly invalid, its valid samples are stored.
  */
 public final class RemoteWriteProtocol implements PushProtocol {
 
-  /** Where Prometheus has it, below the root of its API here. */
+  /** Prometheus's remote write path, below the root of this server's Prometheus API. */
   public static final String PATH = "/prometheus/api/v1/write";
 
   private static final String SNAPPY = "snappy";

@@ -6,8 +6,8 @@ import static io.heliograph.wire.WireType.LENGTH_DELIMITED;
 import static io.heliograph.wire.WireType.VARINT;
 
 /**
- * The tags (field number and wire type) of remote write's messages. A message that both versions
- * have, and in which they agree on the fields, has one class.
+ * The tags (field number and wire type) of remote write's messages. Messages with compatible fields
+ * in both versions share one class.
  */
 final class RemoteWriteTag {
 
@@ -67,7 +67,7 @@ final class RemoteWriteTag {
     private Sample() {}
   }
 
-  /** Tags of Exemplar, beside its labels. */
+  /** Tags of Exemplar, other than its labels. */
   static final class Exemplar {
     static final int VALUE = 2 << BITS | FIXED64;
     static final int TIMESTAMP = 3 << BITS | VARINT;
@@ -94,7 +94,7 @@ final class RemoteWriteTag {
     private Metadata() {}
   }
 
-  /** Tags of Histogram. Deltas and counts are packed, but need not be. */
+  /** Tags of Histogram. Deltas and counts may be packed or unpacked. */
   static final class Histogram {
     static final int COUNT_INT = 1 << BITS | VARINT;
     static final int COUNT_FLOAT = 2 << BITS | FIXED64;

@@ -12,8 +12,8 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
 
 /**
- * Makes an OTLP metrics request of one remote write request. An invalid series or sample is left
- * out, and the rest is kept.
+ * Translates one remote write request into an OTLP metrics request. Invalid series and samples are
+ * dropped, and the rest is kept.
  *
  * <p>Used once. Confined to one thread.
  */
@@ -36,8 +36,8 @@ final class RemoteWriteTranslation {
 
   /**
    * @param body the message
-   * @param texts of the request
-   * @param target takes the OTLP request
+   * @param texts reads the request's labels and metadata
+   * @param target receives the OTLP request
    */
   RemoteWriteTranslation(
       RemoteWriteVersion version,
@@ -56,8 +56,8 @@ final class RemoteWriteTranslation {
   /**
    * Translates the message.
    *
-   * @throws FullException when the target does not take it
-   * @throws io.heliograph.wire.MalformedOtlpException if it is not well-formed
+   * @throws FullException if the target is full
+   * @throws io.heliograph.wire.MalformedOtlpException if the message is malformed
    */
   void translate() throws FullException {
     WireCursor request = new WireCursor().reset(body);
@@ -107,7 +107,9 @@ final class RemoteWriteTranslation {
     labels.complete();
   }
 
-  /** The labels of a series that has begun. Those of a usual one are read only for this. */
+  /**
+   * The current series' labels for an error message. A fast-path series has them read only here.
+   */
   private LabelSet labelsToReport(Slice message) {
     if (labels.size() == 0) {
       try {

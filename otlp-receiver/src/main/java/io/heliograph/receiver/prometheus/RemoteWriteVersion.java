@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The versions of remote write, and where their messages differ in the numbers of fields. */
+/** The versions of remote write, with the field numbers in which they differ. */
 enum RemoteWriteVersion {
   V1(
       "prometheus.WriteRequest",
@@ -41,8 +41,8 @@ enum RemoteWriteVersion {
   }
 
   /**
-   * The version that the Content-Type names by its parameter {@code proto}: 1.0 if it has none;
-   * empty if it is no type of remote write.
+   * The version that the {@code proto} parameter of the Content-Type names; 1.0 without that
+   * parameter; empty if the type is not remote write.
    */
   static Optional<RemoteWriteVersion> of(RequestHeaders headers) {
     if (!headers.contains(HttpHeaderNames.CONTENT_TYPE)) {

@@ -6,7 +6,7 @@ import io.heliograph.receiver.translation.DefectException;
  * When a sample was taken.
  *
  * @param unixNanos greater than 0
- * @param startUnixNanos when what it counts began; 0 if that is not known
+ * @param startUnixNanos the start time of a cumulative value; 0 if that is not known
  */
 record SampleTime(long unixNanos, long startUnixNanos) {
 
@@ -14,7 +14,7 @@ record SampleTime(long unixNanos, long startUnixNanos) {
   private static final long MILLIS_MAX = Long.MAX_VALUE / NANOS_PER_MILLI;
 
   /**
-   * The time of Unix milliseconds.
+   * Creates a time from Unix milliseconds.
    *
    * @param startUnixMillis 0 if it is not known
    */

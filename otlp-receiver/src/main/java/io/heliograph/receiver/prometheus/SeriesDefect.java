@@ -2,7 +2,7 @@ package io.heliograph.receiver.prometheus;
 
 import io.heliograph.receiver.translation.Defect;
 
-/** Why a sample, or a whole series of them, is not kept. */
+/** Why a sample or a whole series is dropped. */
 enum SeriesDefect implements Defect {
   ODD_LABEL_REFERENCES("label references do not come in pairs"),
   NO_SUCH_SYMBOL("a reference points beyond the symbols"),

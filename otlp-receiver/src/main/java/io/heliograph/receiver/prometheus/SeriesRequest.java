@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * Builds an OTLP metrics request of samples that have Prometheus's labels, such as the results of
- * recording rules. PromQL shows them as they were added. Confined to one thread.
+ * Builds an OTLP metrics request from samples with Prometheus labels, such as the results of
+ * recording rules. PromQL returns them unchanged. Confined to one thread.
  */
 public final class SeriesRequest {
 
@@ -20,8 +20,8 @@ public final class SeriesRequest {
   /**
    * Adds a sample.
    *
-   * @param labels with {@code __name__}; one with an empty value is none
-   * @param value the NaN 0x7ff0000000000002 ends the series
+   * @param labels must include {@code __name__}; labels with an empty value are ignored
+   * @param value the NaN 0x7ff0000000000002 is a staleness marker
    * @throws IllegalArgumentException if there is no name, or the time is not from 1970 to 2262
    */
   public SeriesRequest add(SortedMap<String, String> labels, long unixMillis, double value) {

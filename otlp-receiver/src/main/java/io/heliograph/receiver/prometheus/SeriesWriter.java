@@ -18,18 +18,18 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes series of Prometheus as an OTLP metrics request.
+ * Writes Prometheus series as an OTLP metrics request.
  *
- * <p>The labels job and instance become the resource, the others attributes of the points, with
- * their names as they are. A metric's metadata says that it came from Prometheus, so that its name
- * gets no suffix when it is shown there.
+ * <p>The job and instance labels become the resource. Other labels become data point attributes
+ * with unchanged names. A metric's metadata records that it came from Prometheus, so that PromQL
+ * adds no suffix to its name.
  *
- * <p>Series that follow each other share the messages of their resource and metric. After {@link
- * #finish} what was written is a whole request, and more can follow. Confined to one thread.
+ * <p>Consecutive series share their resource and metric messages. After {@link #finish} the output
+ * is a complete request, and more can be appended. Confined to one thread.
  */
 final class SeriesWriter {
 
-  /** The value of a sample that says that its series has ended. */
+  /** The staleness marker: the sample value that ends a series. */
   static final long STALE_MARKER_BITS = 0x7ff0000000000002L;
 
   static final byte[] METRIC_NAME = "__name__".getBytes(UTF_8);
@@ -62,19 +62,19 @@ final class SeriesWriter {
   /** The indexes of the labels that are neither in the resource nor the metric's name. */
   private final Longs attributes = new Longs();
 
-  /** If not null, the series, in the place of its labels. */
+  /** The current series if it was read on the fast path, in place of its labels; otherwise null. */
   private @Nullable UsualSeries usual;
 
   private boolean isResourceOpen;
 
-  /** Of the metric that is open; null if none is. */
+  /** The kind of the open metric; null if none is open. */
   private @Nullable PointKind openKind;
 
   SeriesWriter(WireWriter out) {
     this.out = out;
   }
 
-  /** Begins a series: the points that follow are its. */
+  /** Starts a series for the points that follow. */
   void begin(LabelSet series, MetricMetadata described) throws DefectException {
     Slice newName = ABSENT;
     Slice newJob = ABSENT;
@@ -100,7 +100,7 @@ final class SeriesWriter {
     usual = null;
   }
 
-  /** Begins a series of which only samples follow. */
+  /** Starts a fast-path series, which has only samples. */
   void begin(UsualSeries series, MetricMetadata described) {
     begin(series.name(), series.job(), series.instance(), described);
     usual = series;
@@ -122,7 +122,7 @@ final class SeriesWriter {
   /**
    * Writes a sample.
    *
-   * @param valueBits of a double
+   * @param valueBits the raw bits of a double
    */
   void sample(SampleTime time, long valueBits) {
     PointKind kind = numberKind();
@@ -171,12 +171,13 @@ final class SeriesWriter {
   /**
    * Writes an exemplar of the series, on a point of its own.
    *
-   * @param valueBits of a double
+   * @param valueBits the raw bits of a double
    */
   void exemplar(SampleTime time, long valueBits, LabelSet exemplarLabels) {
     /*
-     * The point's time is the exemplar's millisecond and below that a hash of the exemplar. So two
-     * of one millisecond are two points, and one that is sent again is the same point.
+     * The point's time is the exemplar's millisecond, with a hash of the exemplar as the
+     * sub-millisecond part. Two exemplars in one millisecond thus become two points, and a resent
+     * exemplar becomes the same point.
      */
     open(PointKind.EXEMPLARS);
     out.begin(OtlpTag.MetricData.DATA_POINTS);
@@ -291,7 +292,7 @@ final class SeriesWriter {
     }
   }
 
-  /** Ends all messages. */
+  /** Closes all open messages. */
   void finish() {
     endMetric();
     if (isResourceOpen) {

@@ -18,13 +18,14 @@ import io.heliograph.wire.WireCursor;
 import io.heliograph.wire.validation.ItemValidator;
 
 /**
- * The texts of 2.0: the request lists each text once, and series refer to it by its index.
+ * Reads the labels and metadata of remote write 2.0. The request lists each string once in a symbol
+ * table, and series refer to strings by index.
  *
  * <p>Confined to one thread.
  */
 final class SymbolTexts implements SeriesTexts {
 
-  /** A request has some for each series; more would only fill the memory. */
+  /** Limits memory use. A normal request has only a few symbols per series. */
   private static final int SYMBOLS_MAX = 1 << 20;
 
   private final SliceList symbols = new SliceList();
@@ -134,7 +135,7 @@ final class SymbolTexts implements SeriesTexts {
     return latest;
   }
 
-  /** A text that may be missing: then the reference is 0. */
+  /** Resolves an optional string, whose reference is 0 if it is absent. */
   private String text(long reference) throws DefectException {
     if (reference == 0) {
       return "";

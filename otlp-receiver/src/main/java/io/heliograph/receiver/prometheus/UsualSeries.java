@@ -13,9 +13,9 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Reads a series of remote write 1.0 in one pass, if it has the form that nearly all have: short,
- * sorted, non-empty ASCII labels with a metric name, then samples and nothing else. Such a series
- * has no label defect. Any other is read into a LabelSet, with the same result.
+ * The fast path for remote write 1.0. Reads a series in one pass if it has the most common form:
+ * short, sorted, non-empty ASCII labels with a metric name, followed only by samples. Such a series
+ * cannot have invalid labels. Any other series is read into a LabelSet, with the same result.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -78,7 +78,7 @@ final class UsualSeries {
       if (at == NONE || at - from > LABEL_BYTES_MAX) {
         return NONE;
       }
-      // A Label has the tags of a KeyValue, with a string in the place of the AnyValue.
+      // A Label has the tags of a KeyValue, with a string in place of the AnyValue.
       int keyLength = UsualKeyValue.keyLength(array, label, at - label);
       int keyAt = UsualKeyValue.keyOffset(label);
       int valueAt = UsualKeyValue.valueOffset(label, keyLength);

@@ -28,7 +28,7 @@ final class WriteTally {
     exemplars++;
   }
 
-  /** Counts items of a series that are not kept. */
+  /** Counts the dropped items of a series. */
   void leaveOut(long items, Defect defect, LabelSet series) {
     defects.leaveOut(items, defect, series);
   }

@@ -3,8 +3,8 @@
  *
  * <p>Starting points: {@link io.heliograph.receiver.prometheus.RemoteWriteProtocol}, the endpoint,
  * and {@link io.heliograph.receiver.prometheus.SeriesWriter}, which decides what a series becomes
- * in OTLP. The translation loses nothing that PromQL shows: names, labels and values come back as
- * they were sent. It runs on the receiver's workers.
+ * in OTLP. The translation is lossless for PromQL: queries return names, labels and values as they
+ * were sent. It runs on the receiver's workers.
  */
 @NullMarked
 package io.heliograph.receiver.prometheus;

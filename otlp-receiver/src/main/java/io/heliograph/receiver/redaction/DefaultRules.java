@@ -12,7 +12,9 @@ public final class DefaultRules {
 
   private DefaultRules() {}
 
-  /** Of two that find the same words, the first counts them. */
+  /**
+   * Returns the default rules. If two rules match the same text, the first one counts the match.
+   */
   public static List<RedactionRule> all() {
     return List.of(
         new RedactionRule(

@@ -6,21 +6,25 @@ import io.heliograph.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request with changes, made from its first byte to its last. It is copied only from the first
- * change on. An <i>index</i> is in the request as it was sent, a <i>position</i> in the copy.
+ * Applies edits to a request, in order from its first byte to its last. The request is copied only
+ * once there is an edit. An <i>index</i> refers to the original request, a <i>position</i> to the
+ * copy.
  *
  * <p>Confined to one thread.
  */
 final class EditedRequest {
 
-  /** Room for masks and hashes that are longer than what they replace, as a part of the whole. */
+  /**
+   * The copy has the request's size divided by this as extra room, for replacements that are longer
+   * than the original.
+   */
   private static final int SLACK_PART = 8;
 
   private final RequestBuffer sent;
   private final WireWriter varint = new WireWriter(Long.BYTES * 2);
   private @Nullable RequestBuffer copy;
 
-  /** The index up to which the copy is made. */
+  /** The index up to which the original has been copied. */
   private int copied;
 
   private int changes;
@@ -34,12 +38,12 @@ final class EditedRequest {
     return changes;
   }
 
-  /** Where a byte after the last change will be, if there is no further change before it. */
+  /** The position of a byte after the last edit, assuming no further edit before it. */
   int positionOf(int index) {
     return (copy == null ? 0 : copy.length()) + index - copied;
   }
 
-  /** Puts other bytes in place of {@code [from, to)}, which lies after all earlier changes. */
+  /** Replaces {@code [from, to)}, which must lie after all earlier edits. */
   void replace(int from, int to, byte[] replacement) throws FullException {
     FullException.check(copyUpTo(from).append(replacement, 0, replacement.length));
     copied = to;
@@ -47,11 +51,11 @@ final class EditedRequest {
   }
 
   /**
-   * Corrects the length of a field in which something was changed.
+   * Corrects the length of a field whose content was edited.
    *
-   * @param lengthPosition of the field's length
-   * @param lengthBytes that this has so far
-   * @param end index at which the field ends
+   * @param lengthPosition the position of the field's length
+   * @param lengthBytes the current size of the encoded length
+   * @param end the index at which the field ends
    */
   void correctLength(int lengthPosition, int lengthBytes, int end) throws FullException {
     RequestBuffer target = copyUpTo(end);
@@ -59,7 +63,7 @@ final class EditedRequest {
     FullException.check(target.replace(lengthPosition, lengthBytes, varint.array(), varint.size()));
   }
 
-  /** The request with all changes. If that is a copy, what was sent is closed. */
+  /** Returns the edited request. If that is a copy, the original is closed. */
   RequestBuffer finish() throws FullException {
     if (copy == null) {
       return sent;
@@ -70,7 +74,7 @@ final class EditedRequest {
     return whole;
   }
 
-  /** Returns the memory of a copy that was not finished. */
+  /** Releases the memory of an unfinished copy. */
   void abandon() {
     if (copy != null) {
       copy.close();

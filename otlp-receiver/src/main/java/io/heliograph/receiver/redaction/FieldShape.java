@@ -15,8 +15,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The shape of a field of OTLP. Taken from the protocol's descriptors, so that no place for text is
- * forgotten, also when a later version adds one. Immutable once it is returned.
+ * The structure of an OTLP field. Derived from the protocol's descriptors, so that no string field
+ * is missed, even one that a later version adds. Immutable once it is returned.
  */
 final class FieldShape {
 
@@ -100,7 +100,9 @@ final class FieldShape {
     return kind;
   }
 
-  /** The shape of this message's field with that tag; with a wrong wire type it is unknown. */
+  /**
+   * The shape of this message's field with that tag. A field with the wrong wire type is unknown.
+   */
   FieldShape field(int tag) {
     return tag >= 0 && tag < fieldsByTag.length ? fieldsByTag[tag] : UNKNOWN;
   }

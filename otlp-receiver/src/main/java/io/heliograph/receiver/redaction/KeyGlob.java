@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
 
-/** A key in which {@code *} stands for any characters, whatever their letter case. Immutable. */
+/** A case-insensitive key pattern in which {@code *} matches any characters. Immutable. */
 final class KeyGlob {
 
   /** The literal parts between the stars, in lower case. */
@@ -14,7 +14,7 @@ final class KeyGlob {
     parts = Arrays.stream(glob.split("\\*", -1)).map(KeyGlob::fold).toArray(byte[][]::new);
   }
 
-  /** The UTF-8 of a text in lower case, whatever the locale and the neighbours of a letter. */
+  /** Converts a string to lower-case UTF-8, independently of the locale and of adjacent letters. */
   static byte[] fold(String text) {
     StringBuilder folded = new StringBuilder(text.length());
     text.codePoints()
@@ -33,7 +33,7 @@ final class KeyGlob {
   }
 
   /**
-   * @param key whose letters beyond ASCII are {@linkplain #fold folded}
+   * @param key a key whose non-ASCII letters are already {@linkplain #fold folded}
    */
   boolean matches(byte[] key, int from, int to) {
     byte[] last = parts[parts.length - 1];

@@ -2,16 +2,16 @@ package io.heliograph.receiver.redaction;
 
 import java.util.Locale;
 
-/** The action of a rule. Where rules meet, the action that comes first here is taken. */
+/** The action of a rule. If several rules match, the action that is listed first here wins. */
 public enum RedactionAction {
-  /** Removes the attribute, or the words. */
+  /** Removes the attribute or the matched text. */
   DROP,
-  /** Puts the same text in place of any value. */
+  /** Replaces any value with a fixed string. */
   MASK,
-  /** Puts a keyed hash in place of the value, so that equal values stay equal within a tenant. */
+  /** Replaces the value with a keyed hash, so that equal values stay equal within a tenant. */
   HASH;
 
-  /** The word in rules and counts. */
+  /** The action's name in rules and counts. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

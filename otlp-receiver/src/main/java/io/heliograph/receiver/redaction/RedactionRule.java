@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * An action, and the attributes or words that it applies to. Immutable.
+ * An action, and the attributes or text that it applies to. Immutable.
  *
- * @param tenants that it is for; empty for all
- * @param signals that it is for; empty for all
+ * @param tenants the tenants that it applies to; empty for all
+ * @param signals the signals that it applies to; empty for all
  */
 public record RedactionRule(
     String name, Set<String> tenants, Set<Signal> signals, Target target, RedactionAction action) {
@@ -33,9 +33,9 @@ public record RedactionRule(
   public sealed interface Target {}
 
   /**
-   * Attributes, and entries of maps, by their key in either letter case.
+   * Attributes and map entries, matched case-insensitively by key.
    *
-   * @param globs in which {@code *} stands for any characters
+   * @param globs patterns in which {@code *} matches any characters
    */
   public record Keys(List<String> globs) implements Target {
 
@@ -51,16 +51,17 @@ public record RedactionRule(
   public record CredentialKeys() implements Target {}
 
   /**
-   * Words in any text.
+   * Matches inside any string.
    *
-   * @param finders makes a new finder each time
+   * @param finders creates a new finder on each call
    */
   public record Words(Supplier<WordFinder> finders) implements Target {
 
     /**
      * The matches of a regular expression.
      *
-     * @throws IllegalArgumentException if it is none of RE2, or matches the empty text
+     * @throws IllegalArgumentException if the expression is not valid RE2, or matches the empty
+     *     string
      */
     public static Words matching(String expression) {
       Pattern pattern;

@@ -20,11 +20,11 @@ import java.util.List;
 final class RequestRedactor {
 
   /*
-   * The log keeps bytes, not what a parser makes of them. So every occurrence of every field is
-   * looked at: also one that a later one replaces, and those of items that will be rejected. What
-   * can't be looked into is removed: unknown fields, groups, and the content of
-   * values that are nested deeper than the validator reads. These stay as empty messages, for the
-   * validator to reject their items as before; that also bounds the recursion.
+   * The log stores the raw bytes, not the parsed message. Every occurrence of every field is
+   * therefore inspected, including fields that a later one overrides and items that will be
+   * rejected. Content that cannot be inspected is removed: unknown fields, groups, and values
+   * nested deeper than the validator reads. Such values remain as empty messages, so that the
+   * validator still rejects their items. The depth limit also bounds the recursion.
    */
 
   private static final byte[] KUBERNETES_PREFIX = "kube_".getBytes(US_ASCII);
@@ -48,7 +48,7 @@ final class RequestRedactor {
   private boolean isInKubernetesMetric;
 
   /**
-   * @param counts are added to: one for each rule, and a last one for unknown fields
+   * @param counts the counters to increment: one per rule, and a last one for unknown fields
    */
   RequestRedactor(RequestBuffer sent, RuleSet rules, TenantHash hash, long[] counts) {
     this.bytes = sent.bytes();
@@ -72,8 +72,8 @@ final class RequestRedactor {
   }
 
   /**
-   * @param depth of values, as the validator counts it
-   * @param keyRule that masks or hashes the value, if the message is a KeyValue
+   * @param depth the nesting depth of values, as the validator counts it
+   * @param keyRule the rule that masks or hashes the value, if the message is a KeyValue
    */
   private void message(FieldShape shape, int from, int to, int depth, int keyRule)
       throws FullException {
@@ -99,7 +99,7 @@ final class RequestRedactor {
     level--;
   }
 
-  /** The cursor's current, length-delimited field, whose tag is at {@code start}. */
+  /** Redacts the cursor's current length-delimited field, whose tag is at {@code start}. */
   private void field(FieldShape parent, WireCursor cursor, int start, int depth, int parentRule)
       throws FullException {
     FieldShape shape = parent.field(cursor.tag());
@@ -161,7 +161,7 @@ final class RequestRedactor {
     return false;
   }
 
-  /** The strongest rule for any key of a KeyValue, which may come after the value, and twice. */
+  /** The strongest rule for any key of a KeyValue. The key may follow the value or occur twice. */
   private int keyRule(int from, int to) {
     int rule = RuleSet.NONE;
     keys.reset(bytes, from, to - from);
@@ -182,7 +182,10 @@ final class RequestRedactor {
         from, to, value.reset().bytes(OtlpTag.AnyValue.STRING_VALUE, text).toByteArray());
   }
 
-  /** An ID of the wrong length may be any text. As zeros of that length it is as wrong. */
+  /**
+   * An ID of the wrong length may contain any text. If a rule matches, it is zeroed and stays
+   * invalid.
+   */
   private void id(int from, int to, int idBytes) throws FullException {
     if (to - from != idBytes) {
       matches.reset(bytes, from, to);

@@ -21,13 +21,13 @@ import java.util.function.Supplier;
 /** Redaction by a list of rules. Thread-safe. */
 public final class RuleRedaction implements Redaction {
 
-  /** The name under which what is removed because no rule can read it is counted. */
+  /** The counter name for content that is removed because rules cannot inspect it. */
   public static final String UNKNOWN_FIELDS = "unknown-fields";
 
-  /** Tenants that are counted each by itself; senders choose their names. */
+  /** The maximum number of tenants with their own counters, because clients choose tenant names. */
   private static final int COUNTED_TENANTS_MAX = 10_000;
 
-  /** Stands for the tenants beyond those. Nobody can send under this name. */
+  /** The name for all further tenants. Clients cannot use it. */
   private static final String OTHER_TENANTS = "_other";
 
   private final List<RedactionRule> rules;
@@ -38,7 +38,7 @@ public final class RuleRedaction implements Redaction {
   private final Map<String, AtomicLongArray> counts = new ConcurrentHashMap<>();
 
   /**
-   * @param key of the hashes; asked for at once if a rule hashes, else never
+   * @param key supplies the hash key; called immediately if a rule hashes, otherwise never
    */
   public RuleRedaction(List<RedactionRule> rules, Supplier<byte[]> key) {
     this.rules = List.copyOf(rules);

@@ -13,15 +13,15 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * The rules for one tenant and signal, arranged so that most keys and texts are done with at once.
- * Rules are known by their index among all rules. Immutable.
+ * The rules for one tenant and signal, indexed so that most keys and strings are ruled out quickly.
+ * A rule is identified by its index among all rules. Immutable.
  */
 final class RuleSet {
 
-  /** In place of a rule's index. */
+  /** The index that means no rule. */
   static final int NONE = -1;
 
-  /** The trigger bit of a text that may have {@link Colours}. */
+  /** The trigger bit of a string that may have {@link Colours}. */
   static final long MAY_BE_COLOURED = Long.MIN_VALUE;
 
   private static final int BYTE_VALUES = 256;
@@ -35,7 +35,10 @@ final class RuleSet {
   private final List<Integer> wordRules = new ArrayList<>();
   private final List<RedactionRule.Words> words = new ArrayList<>();
 
-  /** For each byte, a bit for each finder that it triggers. Beyond 63 finders share bits. */
+  /**
+   * For each byte, a bit for each finder that it triggers. With more than 63 finders, bits are
+   * shared.
+   */
   private final long[] triggers = new long[BYTE_VALUES];
 
   RuleSet(List<RedactionRule> rules, Predicate<RedactionRule> applies) {
@@ -87,7 +90,7 @@ final class RuleSet {
     return rules.get(rule).action();
   }
 
-  /** The one whose action hides more, else the earlier. Either may be {@link #NONE}. */
+  /** The rule whose action hides more, else the earlier. Either may be {@link #NONE}. */
   int stronger(int one, int other) {
     if (one == NONE || other == NONE) {
       return Math.max(one, other);
@@ -127,7 +130,7 @@ final class RuleSet {
     return NONE;
   }
 
-  /** A finder for each rule for words. */
+  /** Creates one finder for each rule that matches inside strings. */
   WordFinder[] newFinders() {
     return words.stream().map(target -> target.finders().get()).toArray(WordFinder[]::new);
   }
@@ -136,7 +139,7 @@ final class RuleSet {
     return wordRules.get(finder);
   }
 
-  /** Has the {@linkplain #bitOf bit} of each finder that may find something in a text. */
+  /** Returns a mask with the {@linkplain #bitOf bit} of each finder that may match in a string. */
   long triggered(byte[] array, int from, int to) {
     long bits = 0;
     for (int index = from; index < to; index++) {

@@ -37,7 +37,10 @@ final class TenantHash {
     return ("hash:" + HexFormat.of().formatHex(mac.doFinal(), 0, SHOWN_BYTES)).getBytes(US_ASCII);
   }
 
-  /** Of an AnyValue. A number has the hash of its text: senders differ in how they send an ID. */
+  /**
+   * Hashes an AnyValue. A number is hashed as its string form, because clients send IDs as either
+   * type.
+   */
   byte[] ofValue(byte[] array, int offset, int length) {
     WireCursor cursor = new WireCursor().reset(array, offset, length);
     String number = "";

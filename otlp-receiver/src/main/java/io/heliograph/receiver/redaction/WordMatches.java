@@ -5,8 +5,9 @@ import io.heliograph.receiver.redaction.words.WordFinder;
 import java.util.Arrays;
 
 /**
- * Steps over what all rules find in a text. Each rule sees the text as it was sent, and a coloured
- * text also without its colours. Words that overlap become one, under the strongest of their rules.
+ * Iterates over the matches of all rules in a string. Each rule sees the original string and, if
+ * that has terminal colours, also the string without them. Overlapping matches are merged under the
+ * strongest of their rules.
  *
  * <p>Mutable and reusable. Confined to one thread.
  */
@@ -17,11 +18,11 @@ final class WordMatches {
   private final int wordRules;
 
   /**
-   * One for each rule; after the first coloured text, a second one for each that ignores colours.
+   * One finder per rule. The first coloured string adds a second one per rule that ignores colours.
    */
   private WordFinder[] finders;
 
-  /** The first {@link #pendingCount} are the finders that are at a word. */
+  /** The first {@link #pendingCount} are the finders that have a current match. */
   private final int[] pending;
 
   private int pendingCount;

@@ -1,5 +1,6 @@
 /**
- * Drops, masks and hashes attributes and words in the protobuf bytes of a request, before the log.
+ * Drops, masks and hashes attributes and parts of strings in the protobuf bytes of a request,
+ * before the log.
  *
  * <p>Starting points: {@link io.heliograph.receiver.redaction.RuleRedaction}, made of {@link
  * io.heliograph.receiver.redaction.RedactionRule}s. The manual is {@code docs/redaction.md}.

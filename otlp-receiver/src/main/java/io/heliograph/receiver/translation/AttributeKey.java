@@ -6,7 +6,7 @@ import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireWriter;
 
-/** The key of an attribute that a translation knows. Immutable. */
+/** An attribute key that a translation reads or writes. Immutable. */
 public final class AttributeKey {
 
   private final byte[] utf8;
@@ -25,12 +25,12 @@ public final class AttributeKey {
     return labels.value(utf8);
   }
 
-  /** Writes an attribute in the field {@code tag}. */
+  /** Writes a string attribute in the field {@code tag}. */
   public void writeText(WireWriter out, int tag, Slice value) {
     begin(out, tag).bytes(OtlpTag.AnyValue.STRING_VALUE, value).end().end();
   }
 
-  /** Writes an attribute in the field {@code tag}. */
+  /** Writes an integer attribute in the field {@code tag}. */
   public void writeInteger(WireWriter out, int tag, long value) {
     begin(out, tag).varint(OtlpTag.AnyValue.INT_VALUE, value).end().end();
   }

@@ -1,8 +1,8 @@
 package io.heliograph.receiver.translation;
 
-/** Why an item is not kept. Each protocol has an enum of its own. */
+/** Why an item is dropped. Each protocol has its own enum. */
 public interface Defect {
 
-  /** The defect in English, as senders see it. */
+  /** The description that clients see. */
   String description();
 }

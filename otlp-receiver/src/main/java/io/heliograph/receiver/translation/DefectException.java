@@ -1,6 +1,6 @@
 package io.heliograph.receiver.translation;
 
-/** Ends the reading of an item that is not kept. The others go on. */
+/** Aborts reading an invalid item. The remaining items are still read. */
 public final class DefectException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -6,22 +6,23 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Counts the items of a request that are not kept, by reason. Used by one thread at a time. */
+/** Counts a request's dropped items, by reason. Used by one thread at a time. */
 public final class DefectTally {
 
   private final Map<Defect, Loss> losses = new LinkedHashMap<>();
 
   /**
-   * The items left out for one reason.
+   * The items dropped for one reason.
    *
-   * @param place of the first
+   * @param place the location of the first
    */
   private record Loss(long items, String place) {}
 
   /**
-   * Counts items that are not kept.
+   * Counts dropped items.
    *
-   * @param place where they are in the request; its text is shown if they are the first
+   * @param place their location in the request; its string form is reported if they are the first
+   *     with this defect
    */
   public void leaveOut(long items, Defect defect, Object place) {
     if (items > 0) {
@@ -35,9 +36,9 @@ public final class DefectTally {
   }
 
   /**
-   * The report for the sender.
+   * The report for the client.
    *
-   * @param kept number of the items that are kept
+   * @param kept the number of accepted items
    */
   public LeftOut leftOut(long kept) {
     if (losses.isEmpty()) {

@@ -10,7 +10,7 @@ public record Label(Slice name, Slice value) {
 
   static final int SHOWN_CHARS_MAX = 300;
 
-  /** Whether it has this name; most that have not differ in length already. */
+  /** Whether the label has this name. Compares lengths first, which rules out most names. */
   public boolean isNamed(byte[] text) {
     return name.length() == text.length && name.contentEquals(text);
   }
@@ -20,7 +20,7 @@ public record Label(Slice name, Slice value) {
     out.stringAttribute(tag, name, value);
   }
 
-  /** A text as it stands in messages: on one line, and only its beginning if it is long. */
+  /** Formats a string for an error message: escaped to one line, and truncated if it is long. */
   public static String shown(Slice text) {
     int bytes = Math.min(text.length(), SHOWN_CHARS_MAX);
     return new String(text.array(), text.offset(), bytes, UTF_8)

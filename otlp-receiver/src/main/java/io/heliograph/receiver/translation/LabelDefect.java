@@ -1,6 +1,6 @@
 package io.heliograph.receiver.translation;
 
-/** Why labels are none. */
+/** Why a label set is invalid. */
 public enum LabelDefect implements Defect {
   TOO_MANY_LABELS("labels take more than 1 MiB, or are more than 65536"),
   EMPTY_LABEL_NAME("a label has no name"),

@@ -6,14 +6,14 @@ import io.heliograph.wire.validation.ItemValidator;
 import java.util.Arrays;
 
 /**
- * The labels of a series, or whatever else has names and values, where the request has them.
+ * The labels of a series, or other name-value pairs, as slices of the request.
  *
- * <p>Mutable and reused: {@link #add} each label, then {@link #complete} the set, or {@link
- * #keepLast} where it has not the rules of Prometheus. Confined to one thread.
+ * <p>Mutable and reused: {@link #add} each label, then call {@link #complete}, or {@link #keepLast}
+ * if the rules of Prometheus do not apply. Confined to one thread.
  */
 public final class LabelSet {
 
-  /** Symbols are short to refer to: without a limit a small request could fill the memory. */
+  /** Symbol references are short, so without a limit a small request could exhaust memory. */
   private static final long BYTES_MAX = 1 << 20;
 
   private static final Slice NONE = new Slice();
@@ -65,7 +65,7 @@ public final class LabelSet {
     }
   }
 
-  /** Replaces what is no UTF-8 in names and values. */
+  /** Replaces invalid UTF-8 in names and values. */
   public void replaceInvalid() {
     for (int i = 0; i < size; i++) {
       replaceInvalid(labels[i].name());
@@ -94,7 +94,7 @@ public final class LabelSet {
     size = kept;
   }
 
-  /** Whether each name is greater than the one before, as it is if senders do as they should. */
+  /** Whether the names are strictly increasing, as clients are supposed to send them. */
   private boolean isOrdered() {
     for (int i = 1; i < size; i++) {
       if (compareNames(labels[i - 1], labels[i]) >= 0) {
@@ -161,7 +161,7 @@ public final class LabelSet {
     return NONE;
   }
 
-  /** {@inheritDoc} As Prometheus writes them, cut where it gets long. */
+  /** {@inheritDoc} Uses Prometheus notation, truncated if it is long. */
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder("{");

@@ -3,7 +3,7 @@ package io.heliograph.receiver.translation;
 import io.heliograph.wire.MalformedOtlpException;
 import java.io.IOException;
 
-/** A body is not the protobuf message that it should be. */
+/** Thrown when a body is not the expected protobuf message. */
 public final class MalformedMessageException extends IOException {
 
   private static final long serialVersionUID = 1L;

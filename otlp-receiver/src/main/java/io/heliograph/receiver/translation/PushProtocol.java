@@ -8,9 +8,9 @@ import io.heliograph.receiver.http.HttpExport;
 public interface PushProtocol {
 
   /**
-   * The export that a request's headers announce.
+   * Creates the export for a request's headers.
    *
-   * @throws UnsupportedContentException if they announce a type or an encoding that is not read
+   * @throws UnsupportedContentException if the content type or encoding is not supported
    */
   HttpExport export(RequestHeaders headers, String tenant) throws UnsupportedContentException;
 }

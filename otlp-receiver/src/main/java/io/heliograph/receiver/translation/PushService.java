@@ -13,7 +13,7 @@ import io.heliograph.receiver.ingest.Tenants;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** Takes what is posted in a protocol. A request is answered when it is durable. Thread-safe. */
+/** The HTTP endpoint of a push protocol. Acknowledges a request once it is durable. Thread-safe. */
 public final class PushService implements HttpService {
 
   private final PushProtocol protocol;

@@ -5,8 +5,8 @@ import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.wire.WireWriter;
 
 /**
- * Moves an OTLP request into its buffer while it is written, so that one that grows much larger
- * than what it is translated from is stopped on the way. Confined to one thread.
+ * Flushes an OTLP request to its buffer in pieces while it is written, so that the size limits stop
+ * a translation that expands greatly. Confined to one thread.
  */
 public final class RequestPieces {
 
@@ -35,15 +35,15 @@ public final class RequestPieces {
     return out;
   }
 
-  /** Whether what was written should be moved before more is. */
+  /** Whether the output should be flushed before more is written. */
   public boolean isDue() {
     return out.size() >= PIECE_BYTES;
   }
 
   /**
-   * Moves what was written, which must be a whole request by itself.
+   * Flushes the output, which must be a complete request by itself.
    *
-   * @throws FullException if the buffer does not take it
+   * @throws FullException if the buffer is full
    */
   public void move() throws FullException {
     FullException.check(target.append(out.array(), 0, out.size()));

@@ -6,7 +6,7 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.Snappy;
 import java.io.IOException;
 
-/** Decompresses a request in Snappy within the limits of its buffer. */
+/** Decompresses a Snappy block within the limits of the target buffer. */
 public final class SnappyBlock {
 
   private SnappyBlock() {}
@@ -14,7 +14,7 @@ public final class SnappyBlock {
   /**
    * Decodes {@code source} into {@code target}.
    *
-   * @throws IOException when it is no block, or not a whole one
+   * @throws IOException if the source is not a complete Snappy block
    */
   public static Fill decode(RequestBuffer source, RequestBuffer target) throws IOException {
     Slice block = new Slice().wrap(source.bytes(), 0, source.length());

@@ -12,24 +12,24 @@ import io.heliograph.receiver.ingest.IngestOutcome;
 import java.time.Duration;
 
 /**
- * The one place where an outcome becomes an answer of a status and a text: 400 if some or all of a
- * request is wrong and 413 if it is too large, since senders repeat neither, and 503 with
- * Retry-After for what may succeed later. A tenant over its rate gets 429 with Retry-After, which
- * clients of Loki repeat, and Prometheus with {@code retry_on_http_429}.
+ * Converts outcomes to plain-text HTTP responses. A partly or wholly invalid request gets 400 and
+ * an oversized one gets 413; clients retry neither. A transient failure gets 503 with Retry-After.
+ * A rate-limited tenant gets 429 with Retry-After, which Loki clients retry, as does Prometheus
+ * with {@code retry_on_http_429}.
  */
 public final class TextAnswers {
 
   private TextAnswers() {}
 
-  /** The answer to a request, without headers of the protocol's own. */
+  /** Returns the response for an outcome, without protocol-specific headers. */
   public static HttpResponse of(IngestOutcome outcome, HttpStatus success) {
     return of(outcome, success, HttpHeaders.of());
   }
 
   /**
-   * The answer to a request.
+   * Returns the response for an outcome.
    *
-   * @param success the status if all was kept
+   * @param success the status if all items were accepted
    * @param more headers that the protocol adds
    */
   public static HttpResponse of(IngestOutcome outcome, HttpStatus success, HttpHeaders more) {
@@ -65,7 +65,7 @@ public final class TextAnswers {
         .setLong(HttpHeaderNames.RETRY_AFTER, Math.ceilDiv(retryAfter.toMillis(), 1_000));
   }
 
-  /** Says that a request is none of the protocol. */
+  /** Returns an error for a request that is rejected before ingestion. */
   static HttpResponse error(HttpStatus status, String message) {
     return answer(ResponseHeaders.builder(status), message);
   }

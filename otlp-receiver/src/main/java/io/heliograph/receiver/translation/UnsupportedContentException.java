@@ -1,14 +1,14 @@
 package io.heliograph.receiver.translation;
 
-/** A request's content is of a type, or compressed in a way, that is not read. */
+/** Thrown when a request's content type or encoding is not supported. */
 public final class UnsupportedContentException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param header that says so
-   * @param value what it says
-   * @param expected what it could say instead
+   * @param header the header's name
+   * @param value the unsupported value
+   * @param expected the supported values
    */
   public UnsupportedContentException(CharSequence header, String value, String expected) {
     super(header + ": " + value + " (expected: " + expected + ")", null, false, false);

@@ -2,5 +2,5 @@ package io.heliograph.receiver.zipkin;
 
 import io.heliograph.wire.Slice;
 
-/** An event of a span, and when it was: 0 if that is not known. */
+/** A span event and its time, which is 0 if unknown. */
 record Annotation(long unixNanos, Slice value) {}

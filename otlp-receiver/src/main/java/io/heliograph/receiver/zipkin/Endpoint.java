@@ -3,8 +3,8 @@ package io.heliograph.receiver.zipkin;
 import io.heliograph.wire.Slice;
 
 /**
- * Where a span was recorded, or the other side of its connection. Texts are empty and the port is 0
- * if they are not known. Mutable and reused. Confined to one thread.
+ * Where a span was recorded, or the other side of its connection. Strings are empty and the port is
+ * 0 if they are not known. Mutable and reused. Confined to one thread.
  */
 final class Endpoint {
 

@@ -8,11 +8,11 @@ import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.zipkin.ZipkinKeys;
 
 /**
- * The key of the attribute that a value of an endpoint becomes.
+ * The attribute key for a field of an endpoint.
  *
- * <p>A tag that has this key already keeps it. Then the value is in the same key with {@code
- * zipkin.} before it, and that is there even if the endpoint has no such value: so it can be told
- * what was a tag. Immutable.
+ * <p>If a tag already has this key, the tag keeps it, and the field is written under the same key
+ * prefixed with {@code zipkin.}. The prefixed attribute is written even if the field is empty, so
+ * that readers can distinguish the tag from the field. Immutable.
  */
 final class EndpointKey {
 
@@ -34,7 +34,10 @@ final class EndpointKey {
     }
   }
 
-  /** Says that there is no value, whatever other attributes suggest. */
+  /**
+   * Records explicitly that the field is empty, so that readers do not infer it from other
+   * attributes.
+   */
   void writeNothing(WireWriter out) {
     evading.writeText(out, OtlpTag.Span.ATTRIBUTES, NOTHING);
   }

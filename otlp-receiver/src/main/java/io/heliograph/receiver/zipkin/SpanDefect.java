@@ -2,7 +2,7 @@ package io.heliograph.receiver.zipkin;
 
 import io.heliograph.receiver.translation.Defect;
 
-/** Why a span is not kept. */
+/** Why a span is dropped. */
 enum SpanDefect implements Defect {
   TRACE_ID("traceId is not 1 to 32 hexadecimal digits (8 or 16 bytes), or is zero"),
   SPAN_ID("id is not 1 to 16 hexadecimal digits (8 bytes), or is zero"),

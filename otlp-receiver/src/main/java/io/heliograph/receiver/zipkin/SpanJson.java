@@ -10,8 +10,7 @@ import java.io.IOException;
 import java.util.HexFormat;
 
 /**
- * Reads spans in Zipkin's JSON of version 2, and what version 1 has in common with it. Confined to
- * one thread.
+ * Reads spans in Zipkin's v2 JSON, and the fields that v1 shares with it. Confined to one thread.
  */
 final class SpanJson {
 
@@ -24,7 +23,7 @@ final class SpanJson {
     this.json = json;
   }
 
-  /** Reads an object into a span that is clear. */
+  /** Reads an object into a cleared span. */
   void read(ZipkinSpan span) throws IOException, DefectException {
     json.enterObject();
     while (json.nextField()) {
@@ -40,7 +39,7 @@ final class SpanJson {
     }
   }
 
-  /** Reads the current field if both versions have it, else passes over it. */
+  /** Reads the current field if both versions have it, otherwise skips it. */
   void readCommon(ZipkinSpan span) throws IOException, DefectException {
     switch (json.name()) {
       case "traceId" -> readTraceId(span);
@@ -75,7 +74,7 @@ final class SpanJson {
     }
   }
 
-  /** The nanoseconds of a number of microseconds. */
+  /** Reads microseconds and converts them to nanoseconds. */
   long readNanos() throws IOException, DefectException {
     return ZipkinSpan.nanos(json.signed64());
   }

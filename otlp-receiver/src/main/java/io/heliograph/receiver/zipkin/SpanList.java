@@ -9,7 +9,7 @@ import io.heliograph.wire.WireCursor;
 import java.io.IOException;
 
 /**
- * Reads a list of Zipkin's spans, in any of its formats. An invalid element is left out, and the
+ * Reads a list of Zipkin's spans, in any of its formats. An invalid element is dropped, and the
  * rest is read.
  *
  * <p>Used once. Confined to one thread.
@@ -24,15 +24,15 @@ final class SpanList {
     this.visitor = visitor;
   }
 
-  /** Reads an element of the list into the span, which is clear, and hands that on. */
+  /** Reads a list element into the cleared span and passes it to the visitor. */
   private interface Reading {
     void read() throws IOException, DefectException;
   }
 
   /**
-   * Hands the spans in {@code body} to {@code visitor}.
+   * Passes the spans in {@code body} to {@code visitor}.
    *
-   * @throws IOException when it is no such list
+   * @throws IOException if the body is not a list of spans
    */
   static void read(ZipkinFormat format, Slice body, SpanVisitor visitor) throws IOException {
     SpanList list = new SpanList(visitor);

@@ -20,7 +20,7 @@ final class SpanProtobuf {
   private final WireCursor cursor = new WireCursor();
   private final WireCursor part = new WireCursor();
 
-  /** Reads a message into a span that is clear. */
+  /** Reads a message into a cleared span. */
   void read(Slice message, ZipkinSpan span) throws DefectException {
     cursor.reset(message);
     while (cursor.nextField()) {

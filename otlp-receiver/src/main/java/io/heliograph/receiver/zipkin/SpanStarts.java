@@ -7,19 +7,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a start for spans without a timestamp, from the others of their request: the start that the
- * span's other side reports, else its parent's, else the trace's first. A span of a trace that
- * nothing is known of began when it was received.
+ * Infers a start time for spans without a timestamp from other spans in the request. It uses the
+ * start that the span's other side reports, or else the parent's start, or else the trace's
+ * earliest start. If none is known, it uses the receive time.
  *
- * <p>The request is read once more for that, and only if it has such a span. Confined to one
- * thread.
+ * <p>This needs a second pass over the request, which runs only if there is such a span. Confined
+ * to one thread.
  */
 final class SpanStarts {
 
-  /** More than any reporter sends at once; the rest is not remembered, to bound the memory. */
+  /** Limits memory use; further spans are ignored. No reporter sends this many at once. */
   private static final int SPANS_MAX = 100_000;
 
-  /** Of parents that have no timestamp either; bounds the time. */
+  /** The maximum number of ancestors that are searched for a timestamp, to limit the time. */
   private static final int PARENTS_MAX = 50;
 
   private final ZipkinFormat format;
@@ -33,13 +33,13 @@ final class SpanStarts {
     this.receivedUnixNanos = receivedUnixNanos;
   }
 
-  /** A span; 0 instead of its own ID stands for the whole trace. */
+  /** Identifies a span, or the whole trace if the span ID is 0. */
   private record Id(long traceIdHigh, long traceIdLow, long spanId) {}
 
   /** When a span began, 0 if that is not known, and its parent. */
   private record Start(long unixNanos, long parentId) {
 
-    /** The first that is known. */
+    /** Returns the earlier of the known starts. */
     Start or(Start other) {
       boolean isOtherFirst =
           other.unixNanos != 0 && (unixNanos == 0 || other.unixNanos < unixNanos);
@@ -47,7 +47,7 @@ final class SpanStarts {
     }
   }
 
-  /** When a span began that does not say it, in Unix nanoseconds; never 0. */
+  /** The inferred start of a span without a timestamp, in Unix nanoseconds; never 0. */
   long unixNanos(ZipkinSpan span) {
     Map<Id, Start> known = starts;
     if (known == null) {
@@ -83,7 +83,7 @@ final class SpanStarts {
             }
           });
     } catch (IOException e) {
-      // The translation comes to the same place, and tells the sender.
+      // The translation will hit the same error and report it to the client.
       return read;
     }
     return read;

@@ -10,7 +10,7 @@ import io.heliograph.receiver.translation.RequestPieces;
 import java.io.IOException;
 
 /**
- * Makes an OTLP trace request of a list of Zipkin's spans. An invalid span is left out, and the
+ * Translates a list of Zipkin spans into an OTLP trace request. Invalid spans are dropped, and the
  * rest is kept.
  *
  * <p>Used once. Confined to one thread.
@@ -24,8 +24,8 @@ final class SpanTranslation implements SpanVisitor {
   private long kept;
 
   /**
-   * @param target takes the OTLP request
-   * @param starts the time of spans that have none
+   * @param target receives the OTLP request
+   * @param starts infers the start of spans without a timestamp
    */
   SpanTranslation(RequestBuffer target, SpanStarts starts) {
     this.pieces = new RequestPieces(target);
@@ -52,13 +52,13 @@ final class SpanTranslation implements SpanVisitor {
     }
   }
 
-  /** Moves what was written. */
+  /** Flushes the output to the target. */
   void finish() throws FullException {
     writer.finish();
     pieces.move();
   }
 
-  /** The spans that were left out. */
+  /** The dropped spans. */
   LeftOut leftOut() {
     return defects.leftOut(kept);
   }

@@ -4,19 +4,22 @@ import io.heliograph.receiver.translation.Defect;
 import io.heliograph.receiver.translation.DefectException;
 import java.io.IOException;
 
-/** Takes the spans of a list, as a {@link SpanList} reads them. */
+/** Receives the spans of a list, as a {@link SpanList} reads them. */
 interface SpanVisitor {
 
-  /** Takes a span that is filled in and not complete yet; it is reused for the next. */
+  /**
+   * Receives a span that has been parsed but not yet completed. The object is reused for the next
+   * span.
+   */
   void visit(ZipkinSpan span) throws DefectException;
 
   /**
-   * Takes note that an element of the list is wrong.
+   * Called for an invalid list element.
    *
-   * @param index of the element
+   * @param index the element's index
    */
   default void leaveOut(long index, Defect defect) {}
 
-  /** Takes note that an element of the list is read. */
+  /** Called after each list element. */
   default void endElement() throws IOException {}
 }

@@ -13,14 +13,14 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Writes Zipkin's spans as an OTLP trace request.
+ * Writes Zipkin spans as an OTLP trace request.
  *
- * <p>Everything in a span has its place: in a field of OTLP, in an attribute of the semantic
- * conventions, or else in one whose key begins with {@code zipkin.}. So the gateway can make the
- * same Zipkin span of it.
+ * <p>Every part of a span maps to an OTLP field, an attribute of the semantic conventions, or an
+ * attribute whose key starts with {@code zipkin.}. The gateway can therefore reconstruct the
+ * original span.
  *
- * <p>Spans that follow each other share the messages of their resource and scope. After {@link
- * #finish} what was written is a whole request, and more can follow. Confined to one thread.
+ * <p>Consecutive spans share their resource and scope messages. After {@link #finish} the output is
+ * a complete request, and more can be appended. Confined to one thread.
  */
 final class SpanWriter {
 
@@ -40,7 +40,7 @@ final class SpanWriter {
   private final WireWriter out;
   private final ByteBuffer idBytes = ByteBuffer.allocate(OtlpId.TRACE_ID_BYTES);
 
-  /** Of the messages that are open. */
+  /** The service and scope of the open messages. */
   private final Slice service = new Slice();
 
   private final Slice scopeName = new Slice();
@@ -132,10 +132,10 @@ final class SpanWriter {
   }
 
   /**
-   * Writes the service name of the other side.
+   * Writes the remote service name.
    *
-   * <p>Where a caller names none, readers take the best of other attributes for it. If one of these
-   * is a tag, it must be said that there is no name.
+   * <p>If a caller's span has none, readers infer it from other attributes. If one of these is a
+   * tag, the missing name must be recorded explicitly.
    */
   private void writePeerService(ZipkinSpan span) {
     if (span.remote.serviceName.isEmpty()
@@ -160,7 +160,7 @@ final class SpanWriter {
         .end();
   }
 
-  /** Ends all messages. */
+  /** Closes all open messages. */
   void finish() {
     if (isOpen) {
       out.end().end();

@@ -5,7 +5,7 @@ import io.heliograph.receiver.translation.DefectException;
 import io.heliograph.wire.Slice;
 import java.io.IOException;
 
-/** Reads spans in Zipkin's JSON of version 1. Confined to one thread. */
+/** Reads spans in Zipkin's v1 JSON. Confined to one thread. */
 final class Version1Json {
 
   private final JsonInput json;
@@ -16,7 +16,7 @@ final class Version1Json {
     this.common = new SpanJson(json);
   }
 
-  /** Reads an object into a span that is clear. */
+  /** Reads an object into a cleared span. */
   void read(Version1Span span) throws IOException, DefectException {
     json.enterObject();
     while (json.nextField()) {

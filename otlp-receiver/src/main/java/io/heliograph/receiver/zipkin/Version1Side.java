@@ -4,8 +4,8 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.zipkin.ZipkinKind;
 
 /**
- * A side that may have written a span of version 1, and the annotations by which it is known: its
- * begin and end, and the address of the other side.
+ * A party that may have written a v1 span, and the annotations that identify it: its start, its end
+ * and the other party's address.
  */
 enum Version1Side {
   CLIENT(ZipkinKind.CLIENT, "cs", "cr", "sa"),
@@ -20,7 +20,7 @@ enum Version1Side {
   private final String end;
   private final String otherAddress;
 
-  /** {@code ""} stands for what there is not. */
+  /** {@code ""} means that the side has no such annotation. */
   Version1Side(ZipkinKind kind, String begin, String end, String otherAddress) {
     this.kind = kind;
     this.begin = begin;
@@ -44,7 +44,7 @@ enum Version1Side {
     return is(key, otherAddress);
   }
 
-  /** Codes are short, and most texts are not. */
+  /** Compares lengths first, because codes are short and most strings are not. */
   private static boolean is(Slice text, String code) {
     return !code.isEmpty() && text.length() == code.length() && text.utf8().equals(code);
   }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A span of version 1. It has no kind and no endpoints of its own: each annotation says who wrote
- * it, and the client and the server of a call write into the same span. {@link #sides} tells who
- * did, {@link #show} makes a span of version 2 for each.
+ * A v1 span. It has no kind or endpoints of its own: each annotation names its writer, and the
+ * client and the server of a call write to the same span. {@link #sides} returns the writers, and
+ * {@link #show} produces a v2 span for each.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -41,7 +41,7 @@ final class Version1Span {
   /**
    * A binary annotation: a tag, or an address.
    *
-   * @param endpoint that wrote the tag, or that is the address
+   * @param endpoint the writer of the tag, or the address itself
    */
   record Fact(Slice key, Slice value, Endpoint endpoint) {
 
@@ -50,7 +50,7 @@ final class Version1Span {
           && Arrays.stream(Version1Side.values()).anyMatch(side -> side.isOtherAddress(key));
     }
 
-    /** Whether it is there only to say who wrote the span. */
+    /** Whether the annotation only identifies the span's writer. */
     boolean isEmpty() {
       return value.isEmpty() && key.contentEquals(LOCAL_COMPONENT);
     }
@@ -69,7 +69,10 @@ final class Version1Span {
     return common;
   }
 
-  /** Adds an annotation; one that begins or ends a side's part is taken for that alone. */
+  /**
+   * Adds an annotation. One that marks a side's start or end is used only for that, not as an
+   * event.
+   */
   void add(Event event) throws DefectException {
     for (Version1Side side : Version1Side.values()) {
       if (side.isBegin(event.annotation.value())) {
@@ -105,7 +108,7 @@ final class Version1Span {
     return sides.isEmpty() ? List.of(Version1Side.LOCAL) : sides;
   }
 
-  /** Makes {@code span} what one of the {@link #sides} wrote. */
+  /** Fills {@code span} with the data that one of the {@link #sides} wrote. */
   void show(Version1Side side, ZipkinSpan span) throws DefectException {
     List<Version1Side> sides = sides();
     span.clear();
@@ -137,7 +140,10 @@ final class Version1Span {
         .orElse(UNKNOWN);
   }
 
-  /** The span's own times belong to the side that began it. A server that did not has joined it. */
+  /**
+   * The span's own times belong to the side that started it. A server that did not start it shares
+   * it.
+   */
   private void showTimes(Version1Side side, boolean isFirst, ZipkinSpan span) {
     long begin = unixNanos(begins, side);
     long length = begin == 0 ? 0 : Math.max(0, unixNanos(ends, side) - begin);

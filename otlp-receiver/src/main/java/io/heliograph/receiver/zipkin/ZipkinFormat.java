@@ -5,7 +5,7 @@ import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.wire.Slice;
 import java.io.IOException;
 
-/** The formats in which lists of spans are read. */
+/** The supported formats of span lists. */
 enum ZipkinFormat {
   JSON_2("zipkin/json"),
   PROTOBUF_2("zipkin/protobuf"),
@@ -25,8 +25,8 @@ enum ZipkinFormat {
   /**
    * Writes the spans in {@code body} to {@code target} as an OTLP request.
    *
-   * @param receivedUnixNanos the time of spans of which none is known
-   * @return the spans that could not be kept
+   * @param receivedUnixNanos the fallback start time for spans without one
+   * @return the dropped spans
    */
   LeftOut translate(Slice body, RequestBuffer target, long receivedUnixNanos) throws IOException {
     SpanTranslation translation =

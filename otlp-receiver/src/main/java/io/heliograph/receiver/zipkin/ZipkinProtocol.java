@@ -17,14 +17,14 @@ import java.util.function.LongSupplier;
 /**
  * Zipkin's collector over HTTP: lists of spans, in protobuf or JSON. Thread-safe.
  *
- * <p>A body whose type is not named, or is none that Zipkin has, is taken for JSON, as Zipkin does.
+ * <p>As in Zipkin, a body with a missing or unknown content type is treated as JSON.
  */
 public final class ZipkinProtocol implements PushProtocol {
 
-  /** Where Zipkin has version 2, below the root of its API here. Zipkin's queries share it. */
+  /** Zipkin's v2 path, below the root of this server's Zipkin API. Queries use the same path. */
   public static final String PATH_2 = "/zipkin/api/v2/spans";
 
-  /** Where Zipkin has version 1. */
+  /** Zipkin's v1 path. */
   public static final String PATH_1 = "/zipkin/api/v1/spans";
 
   private final ZipkinFormat json;
@@ -38,7 +38,7 @@ public final class ZipkinProtocol implements PushProtocol {
   /**
    * The protocol of {@link #PATH_2}.
    *
-   * @param unixNanos tells the time
+   * @param unixNanos supplies the current time
    */
   public static ZipkinProtocol version2(LongSupplier unixNanos) {
     return new ZipkinProtocol(ZipkinFormat.JSON_2, unixNanos);
@@ -47,7 +47,7 @@ public final class ZipkinProtocol implements PushProtocol {
   /**
    * The protocol of {@link #PATH_1}: JSON only.
    *
-   * @param unixNanos tells the time
+   * @param unixNanos supplies the current time
    */
   public static ZipkinProtocol version1(LongSupplier unixNanos) {
     return new ZipkinProtocol(ZipkinFormat.JSON_1, unixNanos);

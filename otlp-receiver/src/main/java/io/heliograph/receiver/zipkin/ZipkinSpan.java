@@ -9,9 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A span as Zipkin has it, whatever it was written in. Missing fields are 0, false or empty.
+ * A Zipkin span, independent of its encoding. Missing fields are 0, false or empty.
  *
- * <p>Mutable and reused: {@link #clear}, fill in, {@link #complete}. Confined to one thread.
+ * <p>Mutable and reused: call {@link #clear}, set the fields, then call {@link #complete}. Confined
+ * to one thread.
  */
 final class ZipkinSpan {
 
@@ -33,7 +34,7 @@ final class ZipkinSpan {
   final List<Annotation> annotations = new ArrayList<>();
   final LabelSet tags = new LabelSet();
 
-  /** When the span began, as well as that is known. */
+  /** The span's start time, which may be inferred. */
   private long startUnixNanos;
 
   void clear() {
@@ -69,9 +70,9 @@ final class ZipkinSpan {
   }
 
   /**
-   * Checks what every span must have, and orders the tags.
+   * Validates the required fields and sorts the tags.
    *
-   * @param starts the time of a span that has none
+   * @param starts infers the start of a span without a timestamp
    */
   void complete(SpanStarts starts) throws DefectException {
     if ((traceIdHigh | traceIdLow) == 0) {

@@ -1,15 +1,15 @@
 package io.heliograph.receiver.redaction.words;
 
 /**
- * Finds the numbers of payment cards: words of their own, in one piece or grouped as they are
- * printed, with an issuer's prefix and length and a right check digit (Luhn).
+ * Finds payment card numbers: separate words, contiguous or grouped as printed on cards, with an
+ * issuer's prefix and length and a valid Luhn check digit.
  *
- * <p>Times since 1970 begin with 1 and dates with 20, as no issuer does. Nineteen digits count only
- * in groups, since IDs of 64 bits have as many.
+ * <p>Unix timestamps start with 1 and dates with 20, which no issuer uses. A 19-digit number
+ * matches only in groups, because 64-bit IDs have the same length.
  */
 public final class CardNumberFinder extends WordFinder {
 
-  /** Digits in each group; the longer of two that begin alike comes first. */
+  /** The digits in each group. Of two layouts with the same start, the longer comes first. */
   private static final int[][] LAYOUTS = {
     {16}, {15}, {14}, {4, 4, 4, 4, 3}, {4, 4, 4, 4}, {4, 6, 5}, {4, 4, 4, 3}, {4, 6, 4}
   };

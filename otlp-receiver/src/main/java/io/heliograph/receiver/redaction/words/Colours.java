@@ -3,8 +3,8 @@ package io.heliograph.receiver.redaction.words;
 import java.util.List;
 
 /**
- * A text without the sequences that colour it in a terminal (ECMA-48). They may be raw, or escaped
- * as JSON, Python, shells and rsyslog write them.
+ * A view of a string without its terminal colour sequences (ECMA-48). The sequences may be raw, or
+ * escaped as JSON, Python, shells and rsyslog write them.
  *
  * <p>Mutable and reusable. Confined to one thread.
  */
@@ -17,7 +17,7 @@ public final class Colours extends TextView {
   private byte[] plain = new byte[0];
   private int plainLength;
 
-  /** Every coloured text has this byte. */
+  /** Whether this is the byte that every coloured string contains. */
   public static boolean isTrigger(int character) {
     return character == '[';
   }
@@ -48,7 +48,7 @@ public final class Colours extends TextView {
     return index;
   }
 
-  /** The index itself if no sequence starts there. */
+  /** The end of the sequence that starts at an index; the index itself if there is none. */
   private int endOfSequence(int index) {
     int start = afterEscape(index);
     if (start == index) {

@@ -1,6 +1,6 @@
 package io.heliograph.receiver.redaction.words;
 
-/** Finders of credentials that are known by their form. */
+/** Finders of credentials that are recognized by their format. */
 public final class CredentialFinders {
 
   private CredentialFinders() {}
@@ -77,7 +77,7 @@ public final class CredentialFinders {
       return false;
     }
 
-    /** The end of the last part that is not empty. A token that was cut off has fewer. */
+    /** The end of the last non-empty part. A truncated token has fewer parts. */
     private int endOfParts(int headerEnd) {
       int end = headerEnd;
       int index = headerEnd;
@@ -127,7 +127,10 @@ public final class CredentialFinders {
     }
   }
 
-  /** A private key as PEM (RFC 7468) or in OpenPGP's armor, up to its last line if it has one. */
+  /**
+   * A private key in PEM format (RFC 7468) or in OpenPGP's armor, up to its last line if it has
+   * one.
+   */
   public static final class PrivateKey extends WordFinder {
 
     private static final String BEGIN = "-----BEGIN ";
@@ -161,7 +164,7 @@ public final class CredentialFinders {
       return false;
     }
 
-    /** A key that was cut off ends with the string that it is in. */
+    /** The end of the key. A truncated key ends with its enclosing string. */
     private int endOfKey() {
       int from = position;
       while (mayHaveEnd && seek('-')) {

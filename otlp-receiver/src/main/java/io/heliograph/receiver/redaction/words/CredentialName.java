@@ -62,7 +62,7 @@ public enum CredentialName {
     this.ends = String.join(" ", ends);
   }
 
-  /** The kind of the name that ends at {@code end}; null if it names no credential. */
+  /** The kind of the name that ends at {@code end}; null if it is not a credential name. */
   public static @Nullable CredentialName endingAt(byte[] text, int from, int end) {
     int to = beforeIndex(text, from, end);
     if (to <= from || !TextView.isLetter(text[to - 1])) {

@@ -4,7 +4,7 @@ import io.heliograph.receiver.redaction.words.Parameter.Style;
 
 /**
  * Finds the end of header values that have several words: {@code Authorization} (RFC 9110) and
- * cookies (RFC 6265). Other fields of the line stay. Confined to one thread.
+ * cookies (RFC 6265). Other fields of the line are not included. Confined to one thread.
  */
 final class HeaderSyntax extends TextView {
 

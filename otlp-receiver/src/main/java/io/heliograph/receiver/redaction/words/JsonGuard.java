@@ -5,27 +5,27 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.util.HexFormat;
 
 /**
- * Adjusts replacements so that JSON stays valid, also JSON within a string: a number that is
+ * Adjusts replacements so that JSON stays valid, including JSON within a string: a number that is
  * replaced becomes a string, and no escape sequence is cut in two. Other text is not affected.
  *
  * <p>Mutable and reusable. Confined to one thread.
  */
 public final class JsonGuard extends TextView {
 
-  /** Of a Unicode escape. */
+  /** The number of digits in a Unicode escape. */
   private static final int HEX_DIGITS = 4;
 
   private final QuoteContext context = new QuoteContext();
   private int start;
   private int end;
 
-  /** The token of number characters around the last word. */
+  /** The run of number characters around the last match. */
   private int numberStart;
 
   private int numberEnd;
   private boolean startsNumber;
 
-  /** Starts with another text. */
+  /** Starts on a new string. */
   public void reset(byte[] array, int from, int to) {
     view(array, from, to);
     context.reset(array, from, to);
@@ -33,7 +33,7 @@ public final class JsonGuard extends TextView {
     numberEnd = from;
   }
 
-  /** Looks at the next word of the text. */
+  /** Adjusts the range of the next match. */
   public void moveTo(int from, int to) {
     start = Math.max(from, end);
     int previousEnd = end;
@@ -64,7 +64,7 @@ public final class JsonGuard extends TextView {
     return isDigit(c) || isOneOf(c, "+-.eE");
   }
 
-  /** A pattern takes the n of an escaped line break for a letter, and the backslash of a quote. */
+  /** A pattern can match the n of an escaped line break, or the backslash of an escaped quote. */
   private void avoidEscapes(int previousEnd) {
     start = Math.min(end, afterEscape(start, previousEnd));
     int backslashes = escapingBackslashes(end, start);
@@ -106,7 +106,7 @@ public final class JsonGuard extends TextView {
     return end;
   }
 
-  /** Whether the word is the first in a JSON number, which then needs {@link #quote}s. */
+  /** Whether the match is the first in a JSON number, which then needs {@link #quote}s. */
   public boolean startsNumber() {
     return startsNumber;
   }
@@ -119,7 +119,7 @@ public final class JsonGuard extends TextView {
     return numberEnd;
   }
 
-  /** A double quote, escaped as the word's surroundings require. */
+  /** A double quote, escaped for the nesting depth of the match. */
   public byte[] quote() {
     return ("\\".repeat(QuoteContext.backslashes(context.depth() + 1)) + '"').getBytes(US_ASCII);
   }

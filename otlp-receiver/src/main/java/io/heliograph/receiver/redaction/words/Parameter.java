@@ -1,9 +1,9 @@
 package io.heliograph.receiver.redaction.words;
 
 /**
- * The name of a credential in a text, and the surroundings that decide where its value ends.
+ * A credential's name in a string, and the context that determines where its value ends.
  *
- * @param depth of the strings around it, as {@link QuoteContext} counts them
+ * @param depth the nesting depth of the enclosing strings, as {@link QuoteContext} counts it
  * @param isCustomHeader whether the name starts with {@code X-}
  */
 record Parameter(

@@ -56,7 +56,7 @@ public final class ParameterFinder extends WordFinder {
     return false;
   }
 
-  /** Starts {@link #values} if the name of a credential and a sign meet at an index. */
+  /** Starts {@link #values} if the separator at an index follows a credential's name. */
   private boolean startValue(int sign) {
     int signEnd = endOfSign(sign);
     if (signEnd == sign) {
@@ -100,7 +100,7 @@ public final class ParameterFinder extends WordFinder {
     return isCredential;
   }
 
-  /** The end of the sign between a name and its value; the index itself if there is none. */
+  /** The end of the separator between a name and its value; the index itself if there is none. */
   private int endOfSign(int sign) {
     int next = at(sign + 1);
     return switch (text[sign]) {

@@ -46,9 +46,9 @@ final class ParameterValues extends WordFinder {
   }
 
   /**
-   * Starts after the sign that follows the parameter's name.
+   * Starts after the separator that follows the parameter's name.
    *
-   * @param isTight whether there is no space before that sign
+   * @param isTight whether there is no space before that separator
    */
   void startAt(int signEnd, boolean isTight, Parameter found) {
     parameter = found;

@@ -8,9 +8,10 @@ import io.heliograph.wire.Utf8;
 public final class PatternFinder extends WordFinder {
 
   /*
-   * One search of RE2 is linear, but a search for all matches is not: `a*b|a` reads a text of a's
-   * to its end for each of them. So the reads are counted, and when they are out of all proportion
-   * the rest of the text is taken for one word. That hides too much, never too little.
+   * A single RE2 search takes linear time, but finding all matches does not: `a*b|a` reads a string
+   * of a's to its end for each match. Reads are therefore counted, and when they exceed a linear
+   * budget, the rest of the string is treated as one match. This may redact too much, but never too
+   * little.
    */
 
   private static final String GROUP = "secret";
@@ -23,7 +24,7 @@ public final class PatternFinder extends WordFinder {
   private final Characters characters = new Characters();
   private final Matcher matcher;
 
-  /** The index among the characters of the one that begins at {@link #position}. */
+  /** The index of the character that starts at {@link #position}. */
   private int character;
 
   private long readsLeft;
@@ -43,7 +44,7 @@ public final class PatternFinder extends WordFinder {
   public void reset(byte[] array, int from, int to) {
     super.reset(array, from, to);
     character = 0;
-    // A literal prefix is compared anew at each place.
+    // A literal prefix is compared again at each position.
     readsLeft = (to - from + 1L) * (READS_PER_CHARACTER + pattern.pattern().length());
     characters.decode();
     matcher.reset(characters);
@@ -77,8 +78,8 @@ public final class PatternFinder extends WordFinder {
   }
 
   /**
-   * The text as UTF-16. A byte that is no UTF-8 is one U+FFFD: given bytes, the matcher would take
-   * the following bytes for a part of it.
+   * The text as UTF-16. Each invalid UTF-8 byte becomes one U+FFFD. On raw bytes, the matcher would
+   * treat the following bytes as part of the invalid sequence.
    */
   private final class Characters implements CharSequence {
 

@@ -37,7 +37,7 @@ final class QuoteContext extends TextView {
     json = at(from) == '[' && at(to - 1) == ']' ? 1 : 0;
   }
 
-  /** The level of a quote after so many backslashes. */
+  /** The level of a quote after this many backslashes. */
   static int level(int backslashes) {
     return Math.min(LEVEL_MAX, Integer.numberOfTrailingZeros(~backslashes) + 1);
   }

@@ -22,7 +22,7 @@ abstract class TextView {
     return index >= begin && index < limit ? text[index] & 0xFF : -1;
   }
 
-  /** The index after the last byte before {@code index} that is not of a kind. */
+  /** Skips backwards from {@code index} over bytes of a kind, and returns the start of that run. */
   final int skipBack(int index, IntPredicate kind) {
     int previous = index;
     while (previous > begin && kind.test(text[previous - 1] & 0xFF)) {
@@ -39,7 +39,7 @@ abstract class TextView {
     return skip(index, c -> c == '\\');
   }
 
-  /** The first index from {@code index} on whose byte is not of a kind. */
+  /** Skips bytes of a kind from {@code index} on, and returns the index after that run. */
   final int skip(int index, IntPredicate kind) {
     int next = index;
     while (next < limit && kind.test(text[next] & 0xFF)) {

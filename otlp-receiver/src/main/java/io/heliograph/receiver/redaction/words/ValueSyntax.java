@@ -3,9 +3,9 @@ package io.heliograph.receiver.redaction.words;
 import io.heliograph.receiver.redaction.words.Parameter.Style;
 
 /**
- * Finds where a single value of a {@link Parameter} ends. A sign such as {@code &} or {@code ,} may
- * be part of a password, so it ends a value only if the syntax around it says so. Every look-ahead
- * is bounded or consumed, which keeps the search linear.
+ * Finds where a single value of a {@link Parameter} ends. A character such as {@code &} or {@code
+ * ,} may be part of a password, so it ends a value only if the surrounding syntax makes it a
+ * separator. Every look-ahead is bounded or consumed, which keeps the search linear.
  *
  * <p>Confined to one thread.
  */
@@ -28,14 +28,14 @@ final class ValueSyntax extends TextView {
             : at(quote) == '\'' && parameter.isInSingleQuotes() && levelOf(quote) == 1);
   }
 
-  /** Whether a value starts with the quote at an index, as it does not in {@code "password=",}. */
+  /** Whether a value starts with the quote at an index. It does not in {@code "password=",}. */
   boolean opensString(int quote) {
     int next = at(quote + 1);
     return isQuote(at(quote))
         && !(closesSurroundings(quote) && (isBlank(next) || isOneOf(next, ",:;)]}\\\"")));
   }
 
-  /** The index of the quote that ends a string; the limit if the text is cut off. */
+  /** The index of the quote that ends a string; the limit if the text is truncated. */
   int closingQuote(int opening) {
     int level = levelOf(opening);
     for (int index = opening + 1; index < limit; index++) {
@@ -63,7 +63,7 @@ final class ValueSyntax extends TextView {
     return quote - (text[quote] == '"' ? escapes : escapes << shiftOfSingleQuote(quote));
   }
 
-  /** The index after a string, but before a quote that belongs to the surroundings. */
+  /** The index after a string, but before a quote that closes an enclosing string. */
   int afterString(int opening, int closing) {
     boolean isOwn = at(closing) == at(opening) && levelOf(closing) == levelOf(opening);
     return isOwn ? closing + 1 : beforeQuote(closing);
@@ -183,8 +183,8 @@ final class ValueSyntax extends TextView {
   }
 
   /**
-   * @param others characters that the name may also have
-   * @param signs that may follow the name
+   * @param others additional characters that the name may contain
+   * @param signs the separators that may follow the name
    */
   boolean startsPair(int index, String others, String signs) {
     int end = index;

@@ -1,14 +1,14 @@
 package io.heliograph.receiver.redaction.words;
 
 /**
- * Steps over the words of one kind in a text, from left to right. Words are not empty and do not
- * overlap. The text need not be valid UTF-8.
+ * Iterates from left to right over the matches (words) of one kind in a string. Matches are not
+ * empty and do not overlap. The string need not be valid UTF-8.
  *
  * <p>Mutable and reusable. Confined to one thread.
  */
 public abstract class WordFinder extends TextView {
 
-  /** Where the search goes on. */
+  /** The index at which the search continues. */
   int position;
 
   private int start;
@@ -16,7 +16,9 @@ public abstract class WordFinder extends TextView {
 
   WordFinder() {}
 
-  /** Whether this may be the byte that each word needs: a text without any is passed over. */
+  /**
+   * Whether a byte is a trigger. Every match needs one, so a string without triggers is skipped.
+   */
   public abstract boolean isTrigger(int character);
 
   /** Whether the finder needs the text without its {@link Colours}, instead of both versions. */
@@ -43,7 +45,7 @@ public abstract class WordFinder extends TextView {
     return end;
   }
 
-  /** Makes {@code [from, to)} the current word, and goes on after it. */
+  /** Makes {@code [from, to)} the current word, and continues after it. */
   final boolean found(int from, int to) {
     start = from;
     end = to;
@@ -51,7 +53,7 @@ public abstract class WordFinder extends TextView {
     return true;
   }
 
-  /** Moves past the next such character; false if there is none. */
+  /** Moves past the next occurrence of a character; false if there is none. */
   final boolean seek(char character) {
     int index = position;
     while (index < limit && text[index] != character) {

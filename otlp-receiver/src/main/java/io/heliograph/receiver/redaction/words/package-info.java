@@ -1,6 +1,6 @@
 /**
- * Finds words in UTF-8: by a pattern, or credentials and card numbers by their form. All take time
- * in proportion to the text.
+ * Finds sensitive text in UTF-8: matches of a pattern, credentials and card numbers. All finders
+ * run in linear time.
  *
  * <p>Starting point: {@link io.heliograph.receiver.redaction.words.WordFinder}.
  */
