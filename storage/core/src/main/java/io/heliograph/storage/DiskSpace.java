@@ -9,15 +9,16 @@ import java.util.function.LongSupplier;
 /**
  * The free space of the file system that holds the data directory. Thread-safe.
  *
- * @param usableBytes measures it; the greatest long if the file system does not report it
- * @param minFreeBytes below which export requests are rejected
+ * @param usableBytes measures the free space; returns {@code Long.MAX_VALUE} if the file system
+ *     does not report it
+ * @param minFreeBytes the free space below which export requests are rejected
  */
 public record DiskSpace(LongSupplier usableBytes, long minFreeBytes) {
 
   /** A disk that never fills. */
   public static final DiskSpace UNLIMITED = new DiskSpace(() -> Long.MAX_VALUE, 0);
 
-  /** Requests are already rejected when less than their size is left above the minimum. */
+  /** Headroom for one request: rejection starts this far above the minimum free space. */
   private static final long REQUEST_BYTES = 1 << 20;
 
   private static final long EXHAUSTED_BYTES_MIN = 256 << 10;
@@ -29,7 +30,7 @@ public record DiskSpace(LongSupplier usableBytes, long minFreeBytes) {
     return new DiskSpace(() -> usableBytes(store), minFreeBytes);
   }
 
-  /** The free space of a file system; the greatest long if it does not report it. */
+  /** Returns the free space of a file system, or {@code Long.MAX_VALUE} if it is unknown. */
   public static long usableBytes(FileStore store) {
     try {
       return store.getUsableSpace();
@@ -48,7 +49,7 @@ public record DiskSpace(LongSupplier usableBytes, long minFreeBytes) {
     return freeBytes() - REQUEST_BYTES < minFreeBytes;
   }
 
-  /** Whether so little is free that stores postpone their checkpoints, which would fail. */
+  /** Whether free space is so low that stores postpone checkpoints, which would fail. */
   public boolean isExhausted() {
     return freeBytes() < exhaustedBytes();
   }

@@ -18,7 +18,7 @@ public final class GuardedClock {
   /** Clocks that differ by no more than this agree. */
   private static final long TOLERANCE_NANOS = Duration.ofSeconds(30).toNanos();
 
-  /** Downtime up to this long is taken for a restart, and holds nothing. */
+  /** Downtime up to this long counts as a normal restart and does not delay retention. */
   private static final long RESTART_NANOS = Duration.ofMinutes(5).toNanos();
 
   /** A request that is appended this long after a disagreement may still carry a wrong time. */
@@ -48,12 +48,14 @@ public final class GuardedClock {
   private final LongSupplier nanoTime;
   private final long delayNanos;
 
-  /** Clocks are kept as their distance from the monotonic clock. Guarded by this, as all below. */
+  /**
+   * Clocks are stored as offsets from the monotonic clock. All mutable fields are guarded by this.
+   */
   private long referenceOffset;
 
   private long[] peerOffsets = {};
 
-  /** The wall clock when it was last set, and the monotonic time of that. */
+  /** The wall clock at the last reading. The next field is the monotonic time of its last jump. */
   private long wallOffset;
 
   private long wallSinceNanos;
@@ -62,7 +64,7 @@ public final class GuardedClock {
   /**
    * Starts with the wall clock as the reference.
    *
-   * @param delay for which a wall clock must keep its new time before it is trusted
+   * @param delay how long a wall clock must keep its new time before it is trusted
    */
   public GuardedClock(InstantSource clock, LongSupplier nanoTime, Duration delay) {
     this.clock = clock;
@@ -108,7 +110,7 @@ public final class GuardedClock {
     return new Reading(own + now, wall + now, referenceOffset + now);
   }
 
-  /** The median of all clocks; of two in the middle, the one nearer to the reference. */
+  /** The median of all clocks. With an even count, the middle value closer to the reference. */
   private long vote(long own) {
     if (peerOffsets.length == 0) {
       return own;

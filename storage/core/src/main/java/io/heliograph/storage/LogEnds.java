@@ -5,21 +5,21 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Where stretches of the log partitions end, exclusively: the frames that were applied, that a
- * search may see, that the log may forget. Immutable.
+ * An exclusive end offset for each log partition. Describes a prefix of the log, such as the frames
+ * that are applied, visible to a search, or safe to delete. Immutable.
  *
- * @param positions one for each partition that has any such frame
+ * @param positions one for each partition that has frames in the prefix
  */
 public record LogEnds(List<LogPosition> positions) {
 
-  /** No frame at all. */
+  /** The empty prefix. */
   public static final LogEnds NONE = new LogEnds(List.of());
 
   public LogEnds {
     positions = List.copyOf(positions);
   }
 
-  /** The first offset of the partition that is beyond the end; 0 if all are. */
+  /** Returns the partition's exclusive end offset, or 0 if it has none. */
   public long end(int partition) {
     for (LogPosition end : positions) {
       if (end.partition() == partition) {
@@ -29,7 +29,7 @@ public record LogEnds(List<LogPosition> positions) {
     return 0;
   }
 
-  /** These ends, but for one that is at least at {@code least}. */
+  /** Returns a copy in which the end of the given partition is at least {@code least}. */
   public LogEnds reaching(LogPosition least) {
     List<LogPosition> ends = new ArrayList<>(positions);
     ends.removeIf(end -> end.partition() == least.partition());
@@ -38,12 +38,12 @@ public record LogEnds(List<LogPosition> positions) {
     return new LogEnds(ends);
   }
 
-  /** How many frames there are before the ends, were the offsets dense. */
+  /** The number of frames before the ends, assuming that offsets have no gaps. */
   public long frames() {
     return positions.stream().mapToLong(LogPosition::offset).sum();
   }
 
-  /** Whether {@code other} has every frame that is before the ends here. */
+  /** Whether {@code other} covers every frame that this prefix covers. */
   public boolean isWithin(LogEnds other) {
     return positions.stream().allMatch(end -> end.offset() <= other.end(end.partition()));
   }

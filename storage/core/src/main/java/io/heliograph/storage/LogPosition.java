@@ -3,9 +3,9 @@ package io.heliograph.storage;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * The place of one frame in the ingest log. Offsets are sequence numbers of frames, not bytes:
- * within a partition they grow with every frame and are never used twice. They need not be dense.
- * Positions of different partitions have no order.
+ * The position of one frame in the ingest log. Offsets are sequence numbers of frames, not bytes:
+ * within a partition they grow with every frame and are never reused. They may have gaps. Positions
+ * of different partitions are not comparable.
  *
  * @param partition number of the log partition, from 0
  * @param offset sequence number of the frame in its partition, from 0

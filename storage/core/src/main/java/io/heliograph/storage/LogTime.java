@@ -2,19 +2,19 @@ package io.heliograph.storage;
 
 import java.time.Duration;
 
-/** The time of a log, as it follows from its frames. */
+/** Derives the current time of a log from the received times of its frames. */
 public final class LogTime {
 
-  /** The clocks of servers that append to one log differ by less. */
+  /** The maximum expected clock skew between servers that append to the same log. */
   private static final long CLOCK_ERROR_NANOS = Duration.ofHours(1).toNanos();
 
   private LogTime() {}
 
   /**
-   * The time once a frame has come: the greatest received time. One from more than an hour before
-   * that tells of a clock which was wrong until then, and sets the time back.
+   * Returns the log's time after a frame: normally the greatest received time so far. A frame that
+   * is more than an hour older indicates that a wrong clock was corrected, and moves the time back.
    *
-   * @param unixNanos the time before the frame
+   * @param unixNanos the log's time before the frame
    */
   public static long after(long unixNanos, long receivedUnixNanos) {
     boolean isAhead = receivedUnixNanos > unixNanos;

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * How long and how much of a signal is kept. Immutable.
+ * The age and size limits for one signal's data. Immutable.
  *
- * @param age after which data is dropped; zero keeps it for ever
- * @param sizeBytes of all tenants together above which the oldest data is dropped; zero doesn't
- *     bound it
- * @param tenantAges ages of single tenants, each instead of {@code age}
- * @param tenantSizesBytes of single tenants, above which the tenant's own oldest data is dropped;
- *     it counts in {@code sizeBytes} all the same. See {@link TenantValues} for {@code *}
+ * @param age the age after which data is dropped; zero keeps it forever
+ * @param sizeBytes the total size of all tenants above which the oldest data is dropped; zero means
+ *     unlimited
+ * @param tenantAges per-tenant overrides of {@code age}
+ * @param tenantSizesBytes per-tenant sizes above which that tenant's oldest data is dropped; the
+ *     data also counts towards {@code sizeBytes}. See {@link TenantValues} for {@code *}
  */
 public record Retention(
     Duration age,
@@ -32,22 +32,22 @@ public record Retention(
     }
   }
 
-  /** The same for all tenants. */
+  /** Creates a retention policy without per-tenant overrides. */
   public Retention(Duration age, long sizeBytes) {
     this(age, sizeBytes, Map.of(), Map.of());
   }
 
-  /** Age after which a tenant's data is dropped; zero keeps it for ever. */
+  /** Age after which a tenant's data is dropped; zero keeps it forever. */
   public Duration ageOf(String tenant) {
     return tenantAges.getOrDefault(tenant, age);
   }
 
-  /** Bytes that the data of all tenants may take; the greatest long if that is not bounded. */
+  /** The size limit for all tenants together, or {@code Long.MAX_VALUE} if unlimited. */
   public long sizeBytesOfAll() {
     return sizeBytes == 0 ? Long.MAX_VALUE : sizeBytes;
   }
 
-  /** Bytes that a tenant's data may take; the greatest long if only the sum is bounded. */
+  /** A tenant's size limit, or {@code Long.MAX_VALUE} if only the total is limited. */
   public long sizeBytesOf(String tenant) {
     long own = TenantValues.of(tenantSizesBytes, tenant).orElse(0L);
     return own == 0 ? Long.MAX_VALUE : own;

@@ -6,12 +6,12 @@ import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /**
- * The state of the machine as retention needs it: the time up to which data may expire, and the
- * free disk space. See docs/adr/0020-wrong-clocks.md. Thread-safe.
+ * The machine state that retention depends on: the time up to which data may expire, and the free
+ * disk space. See docs/adr/0020-wrong-clocks.md. Thread-safe.
  */
 public final class RetentionGuard {
 
-  /** The clocks of the servers on one log may differ by this much without holding retention. */
+  /** The clock skew between servers that is tolerated without delaying retention. */
   private static final long SKEW_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final LongSupplier trustedUnixNanos;
@@ -26,7 +26,7 @@ public final class RetentionGuard {
     this.disk = disk;
   }
 
-  /** Trusts every time in the log, on a disk that never fills. */
+  /** Returns a guard that trusts every time in the log and assumes unlimited disk space. */
   public static RetentionGuard none() {
     return new RetentionGuard(() -> Long.MAX_VALUE, DiskSpace.UNLIMITED);
   }
@@ -40,7 +40,7 @@ public final class RetentionGuard {
     isLogRejecting = isRejecting;
   }
 
-  /** Whether the log's time may stand still, so that retention must not wait for frames. */
+  /** Whether writes are rejected. The log's time may then stall, so retention cannot rely on it. */
   public boolean areWritesRejected() {
     return isLogRejecting || disk.isFull();
   }
@@ -51,7 +51,7 @@ public final class RetentionGuard {
     return unixNanos - SKEW_NANOS <= trusted ? unixNanos : trusted;
   }
 
-  /** The same for each reading of a clock. */
+  /** Returns a clock that applies this limit to every reading of the given clock. */
   public InstantSource limited(InstantSource clock) {
     return () -> Instant.EPOCH.plusNanos(limit(UnixNanos.of(clock.instant())));
   }

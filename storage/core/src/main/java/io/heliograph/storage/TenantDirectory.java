@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The directory of a tenant in a store. It is called like the tenant, but with a percent sign and
- * two hexadecimal digits for characters that mean something to a shell.
+ * Maps tenant names to directory names in a store. Characters that are special to a shell are
+ * escaped as a percent sign and two hexadecimal digits.
  *
- * <p>All characters are written so if the name is taken: by a file of the store's own, or, where a
- * file system takes capital and small letters for the same, by another tenant.
+ * <p>All characters are escaped if the name collides with one of the store's own files or, on a
+ * case-insensitive file system, with another tenant.
  */
 public final class TenantDirectory {
 
@@ -26,7 +26,7 @@ public final class TenantDirectory {
 
   private TenantDirectory() {}
 
-  /** The directory of {@code tenant} in the directory of a store. It need not be there. */
+  /** Returns the directory of {@code tenant} within a store's directory. It may not exist. */
   public static Path of(Path store, String tenant) {
     return of(store, tenant, Files::exists);
   }
@@ -51,13 +51,13 @@ public final class TenantDirectory {
             Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(found.group(1)))));
   }
 
-  /** Stores have files beside the directories of tenants, and delete incomplete ones. */
+  /** Whether the name is reserved for the store's own files, including temporary ones. */
   private static boolean isOfStore(String tenant) {
     String name = tenant.toLowerCase(Locale.ROOT);
     return name.equals("manifest") || name.endsWith(".tmp") || name.startsWith(".");
   }
 
-  /** Whether there is a directory by this name, but only because its own differs in case alone. */
+  /** Whether the path resolves to an existing directory whose name differs only in case. */
   private static boolean isOfAnother(Path directory, Predicate<Path> exists) {
     if (!exists.test(inOtherCase(directory)) || !exists.test(directory)) {
       return false;

@@ -3,12 +3,12 @@ package io.heliograph.storage;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * Valid names of tenants: the names that Loki, Mimir and Tempo allow, up to 64 characters. A
+ * Validates tenant names: the names that Loki, Mimir and Tempo allow, up to 64 characters. A
  * leading underscore marks the server's own tenants, which others can read but not write.
  */
 public final class TenantName {
 
-  /** The rule for names, for messages. */
+  /** The naming rule, for error messages. */
   public static final String RULE =
       "1 to 64 letters, digits or characters of -_.!*'(), and neither . nor ..";
 
@@ -17,7 +17,7 @@ public final class TenantName {
 
   private TenantName() {}
 
-  /** Whether a tenant may have this name. Each frame is asked for: a loop makes no garbage. */
+  /** Whether the name is valid. Called for every frame, so it does not allocate. */
   public static boolean isValid(String name) {
     int start = name.startsWith("_") ? 1 : 0;
     int length = name.length() - start;
@@ -35,9 +35,9 @@ public final class TenantName {
   }
 
   /**
-   * Refuses other names.
+   * Validates a tenant name.
    *
-   * @throws IllegalArgumentException if no tenant may have this name
+   * @throws IllegalArgumentException if the name is invalid
    */
   public static void check(String name) {
     checkArgument(isValid(name), "tenant: %s (expected: %s)", name, RULE);

@@ -3,7 +3,9 @@ package io.heliograph.storage;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Time as OTLP, the log and the API have it: nanoseconds since 1970. Thread-safe. */
+/**
+ * Converts to nanoseconds since the Unix epoch, as used by OTLP, the log and the API. Thread-safe.
+ */
 public final class UnixNanos {
 
   private UnixNanos() {}

@@ -1,9 +1,9 @@
 /**
- * What every store shares: positions in the ingest log, and below it pages, index, partitions and
- * the engine that keeps them.
+ * Code shared by all stores: positions in the ingest log, and, in the subpackages, pages, the
+ * index, partitions and the storage engine.
  *
- * <p>Starting points: {@link io.heliograph.storage.LogPosition}, then the packages in the order of
- * the data: {@code file}, {@code page}, {@code attribute}, {@code index}, {@code origin}, {@code
+ * <p>Starting points: {@link io.heliograph.storage.LogPosition}, then the packages in data flow
+ * order: {@code file}, {@code page}, {@code attribute}, {@code index}, {@code origin}, {@code
  * partition}, {@code engine}; for reading {@code filter}, {@code view}, {@code search}, {@code
  * paging} and {@code budget}.
  */

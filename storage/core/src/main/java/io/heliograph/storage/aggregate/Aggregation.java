@@ -58,7 +58,7 @@ public final class Aggregation<T, A extends Accumulator<T, A>> {
   }
 
   /**
-   * Merges and hands over the partial results. If {@link #run} ran out of budget, the result covers
+   * Merges and returns the partial results. If {@link #run} ran out of budget, the result covers
    * the pages that were added until then.
    */
   public A merged() {

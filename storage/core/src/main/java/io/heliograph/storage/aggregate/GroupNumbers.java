@@ -51,7 +51,7 @@ public final class GroupNumbers {
   }
 
   /**
-   * @param table by combination: its new number plus one, or 0 if it has not occurred
+   * @param table indexed by combination: its new group number plus one, or 0 if not yet seen
    */
   private int splitDirectly(int[] codeByRow, int codeCount, int[] table) {
     int found = 0;

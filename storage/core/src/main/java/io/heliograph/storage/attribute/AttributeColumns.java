@@ -34,26 +34,26 @@ public final class AttributeColumns {
   private final @Nullable Shape[] shapes;
 
   /*
-   * Where a row's values are depends on all rows before it. Rows are mostly read in runs, such as
-   * those of a trace, so the place in the columns moves with them.
+   * The position of a row's values depends on all earlier rows. Rows are mostly read in runs, such
+   * as the spans of a trace, so the column positions are updated incrementally.
    */
 
   /** The row that was read last. */
   private int position;
 
-  /** By attribute number: how many values of it the rows before {@link #position} have. */
+  /** Indexed by attribute number: its value count in the rows before {@link #position}. */
   private int[] valuesBefore = {};
 
-  /** By shape: how many rows with it are being passed; all zero between. */
+  /** Indexed by shape: the number of rows being skipped. All zero between moves. */
   private final int[] passed;
 
-  /** Shows a value of an attribute, by its number among them. */
+  /** Passes one value of an attribute, selected by index, to a visitor. */
   @FunctionalInterface
   private interface ShownValues {
     void show(int index, AttributeVisitor visitor);
   }
 
-  /** By attribute number: its values, once one was shown. */
+  /** Indexed by attribute number: its values, loaded on first use. */
   private @Nullable ShownValues[] shown = {};
 
   private AttributeColumns(PageReader page, Level level) {
@@ -93,7 +93,7 @@ public final class AttributeColumns {
     return shape;
   }
 
-  /** Shows the attributes of a row in their order, duplicate keys included. */
+  /** Visits the attributes of a row in order, duplicate keys included. */
   public void visit(int row, AttributeVisitor visitor) {
     moveTo(row);
     Shape shape = shape(shapeColumn.entryOf(row));
@@ -106,7 +106,7 @@ public final class AttributeColumns {
   /**
    * Writes the attributes of a row as repeated KeyValue messages.
    *
-   * @param tag of the field that each of them is
+   * @param tag the protobuf tag of the repeated field
    */
   public void write(int row, WireWriter out, int tag) {
     visit(row, new KeyValueWriter(out, tag));
@@ -200,7 +200,7 @@ public final class AttributeColumns {
     }
   }
 
-  /** By attribute, if its key is wanted: the shapes that have it, each as often as it does. */
+  /** Maps each attribute with a wanted key to the shapes that contain it, once per occurrence. */
   private SortedMap<Integer, ImmutableIntArray.Builder> shapesWith(IntPredicate wantedKeys) {
     SortedMap<Integer, ImmutableIntArray.Builder> found = new TreeMap<>();
     byte[] data = shapeColumn.data();
@@ -221,7 +221,7 @@ public final class AttributeColumns {
     return number < 0 ? Collections.emptySortedMap() : shapesWith(other -> other == number);
   }
 
-  /** How often each shape has an attribute. */
+  /** The number of occurrences of an attribute in each shape. */
   private int[] occurrences(ImmutableIntArray.Builder with) {
     int[] perShape = new int[shapes.length];
     with.build().forEach(entry -> perShape[entry]++);
@@ -229,8 +229,8 @@ public final class AttributeColumns {
   }
 
   /**
-   * The values of {@code key}, one element for each type that occurs; {@link Values#rows()} lead to
-   * rows of the level. Decodes those columns only.
+   * The values of {@code key}, one element for each type that occurs; {@link Values#rows()} maps
+   * them to rows of the level. Decodes those columns only.
    */
   public List<Values> values(Bytes key) {
     List<Values> found = new ArrayList<>();
@@ -247,20 +247,17 @@ public final class AttributeColumns {
     return types;
   }
 
-  /** Takes the values of one type that an attribute has, and their rows. */
+  /** Receives an attribute's values of one type, with their rows. */
   @FunctionalInterface
   public interface Occurrences {
     /**
-     * @param rows of the values, in order; to be read only
-     * @param values decoded when they are asked for
+     * @param rows the row of each value, in order; read-only
+     * @param values decodes the values on demand
      */
     void accept(Bytes key, ValueType type, int[] rows, Supplier<Values> values);
   }
 
-  /**
-   * Shows all wanted keys, once with each type that their values have, in the order of the keys'
-   * first use.
-   */
+  /** Visits all wanted keys in order of first use, once per value type. */
   public void forEach(Predicate<Bytes> wanted, Occurrences sink) {
     BytesColumn keys = page.bytes(AttributeLayout.keys(level));
     BitSet wantedKeys = new BitSet();
@@ -316,7 +313,7 @@ public final class AttributeColumns {
     return found;
   }
 
-  /** Shows every key in the page, once with each type that its values have. */
+  /** Visits every key in the page, once per value type. */
   public void visitKeys(BiConsumer<Bytes, ValueType> visitor) {
     BitSet seen = new BitSet();
     for (int entry = 0; entry < shapes.length; entry++) {

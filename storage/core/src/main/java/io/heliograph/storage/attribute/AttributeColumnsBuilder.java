@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  * Writes the attributes of one level into the columns of a page.
  *
  * <p>The level's rows are the rows of its own table: spans or records for {@link Level#ITEM},
- * distinct resources of the page for {@link Level#RESOURCE}, and so on. Each row is given its
- * attributes in order and then ended; a row without attributes too. Confined to the thread of the
- * page builder; cleared with it.
+ * distinct resources of the page for {@link Level#RESOURCE}, and so on. Callers add a row's
+ * attributes in order and then end the row, even if it has no attributes. Confined to the thread of
+ * the page builder; cleared with it.
  */
 public final class AttributeColumnsBuilder {
 
   /*
-   * Rows have few lists of keys, but those of a trace take turns. So each key is first compared with
-   * the one that followed the key before it the last time, and only looked up when it differs. A row
-   * whose whole list is that of the row before has the same shape.
+   * Rows use few distinct key lists, but the lists alternate within a trace. Each key is therefore
+   * first compared with the key that last followed its predecessor, and is looked up only on a
+   * mismatch. A row with the same list as the previous row reuses its shape.
    */
 
   private final PageBuilder page;
@@ -43,10 +43,12 @@ public final class AttributeColumnsBuilder {
   private BytesColumnBuilder shapeColumn;
   private @Nullable ColumnBuilder[] columns = new ColumnBuilder[256];
 
-  /** Key and type of each attribute of this row, then of the row before at the same places. */
+  /** The key and type of each attribute of this row. Later slots still hold the previous row's. */
   private int[] row = new int[16];
 
-  /** By a key's number plus one, the key that followed it the last time; at 0, a row's first. */
+  /**
+   * Indexed by key number plus one: the key that last followed it. Index 0 is a row's first key.
+   */
   private int[] followers = new int[16];
 
   private int rowLength;
@@ -66,8 +68,8 @@ public final class AttributeColumnsBuilder {
   /**
    * Adds the attribute of an encoded OTLP KeyValue message (without its outer tag and length).
    *
-   * @throws io.heliograph.wire.MalformedOtlpException if it is malformed; the validator lets none
-   *     pass
+   * @throws io.heliograph.wire.MalformedOtlpException if it is malformed; the validator rejects
+   *     such input earlier
    */
   public void add(byte[] source, int offset, int length) {
     int end = offset + length;
@@ -85,7 +87,7 @@ public final class AttributeColumnsBuilder {
     ((BytesColumnBuilder) column(key, ValueType.STRING)).add(source, text, end - text);
   }
 
-  /** Adds an attribute; nothing of the view is kept. */
+  /** Adds an attribute. No reference to the view is retained. */
   public void add(KeyValueView attribute) {
     Slice name = attribute.key();
     int key = key(name.array(), name.offset(), name.length());
@@ -122,7 +124,7 @@ public final class AttributeColumnsBuilder {
 
   private int key(byte[] source, int offset, int length) {
     int before = rowLength == 0 ? 0 : AttributeLayout.key(row[rowLength - 1]) + 1;
-    // An entry left from an earlier page serves as a guess too.
+    // A stale entry from an earlier page is a valid guess too.
     int guess = followers[before];
     if (guess < keys.size() && keys.isEntry(guess, source, offset, length)) {
       return guess;
@@ -192,7 +194,7 @@ public final class AttributeColumnsBuilder {
     };
   }
 
-  /** Ends a row of the level; the attributes added since the last one are its list. */
+  /** Ends the current row, which gets the attributes added since the previous row ended. */
   public void endRow() {
     if (samePrefix && rowLength == previousLength && previousShape >= 0) {
       shapeColumn.addEntry(previousShape);
@@ -232,8 +234,8 @@ public final class AttributeColumnsBuilder {
 
   /**
    * Adds the index terms of everything in the page at this level: {@link AttributeTerms#KEY_FIELD}
-   * for every key and type, {@link AttributeTerms#VALUE_FIELD} for every distinct value. To be
-   * called once, before the page is encoded.
+   * for every key and type, {@link AttributeTerms#VALUE_FIELD} for every distinct value. Call once,
+   * before the page is encoded.
    */
   public void collectTerms(PageTerms terms) {
     TermCollector collector = new TermCollector(terms, level);
@@ -248,13 +250,13 @@ public final class AttributeColumnsBuilder {
     }
   }
 
-  /** Is shown the distinct maps that an attribute has in the page, each an encoded KeyValueList. */
+  /** Receives an attribute's distinct map values in the page, each an encoded KeyValueList. */
   @FunctionalInterface
   public interface Maps {
     void accept(Bytes key, BytesDictionary maps);
   }
 
-  /** Shows the attributes that are maps. */
+  /** Visits the attributes whose values are maps. */
   public void maps(Maps sink) {
     for (int key = 0; key < keys.size(); key++) {
       int slot = AttributeLayout.attribute(key, ValueType.KVLIST);
@@ -276,7 +278,7 @@ public final class AttributeColumnsBuilder {
     return seen;
   }
 
-  /* Columns that were idle for long are gone with their page, these too. */
+  /* Resets the builder. The page discards idle columns, so columns are looked up again. */
   private void clear() {
     keyColumn = page.bytes(AttributeLayout.keys(level));
     shapeColumn = page.dictionary(AttributeLayout.shapes(level));

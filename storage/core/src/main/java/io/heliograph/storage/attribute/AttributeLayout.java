@@ -35,7 +35,7 @@ final class AttributeLayout {
     return new ColumnKey(family(level, type.code()), key);
   }
 
-  /** The level of the attribute whose values a column has; empty for any other column. */
+  /** Returns the attribute level of a value column, or empty for any other column. */
   static Optional<Level> levelOfValues(ColumnKey column) {
     int level = column.family() / FAMILIES - 1;
     return level >= 0 && level <= Level.LINK.code() && column.family() % FAMILIES < SHAPES
@@ -43,7 +43,7 @@ final class AttributeLayout {
         : Optional.empty();
   }
 
-  /** Number of a key with a type: what shapes are made of. */
+  /** Combines a key number and a type into an attribute number, the element of a shape. */
   static int attribute(int key, ValueType type) {
     return key << TYPE_BITS | type.code();
   }

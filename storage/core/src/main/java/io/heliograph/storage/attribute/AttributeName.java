@@ -4,10 +4,10 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.ColumnKey;
 import java.util.Optional;
 
-/** An attribute of a page, whatever the types of its values. Immutable. */
+/** Identifies an attribute of a page, regardless of its value types. Immutable. */
 public record AttributeName(Level level, Bytes key) {
 
-  /** The attribute whose values a column has; empty for any other column. */
+  /** Returns the attribute of a value column, or empty for any other column. */
   public static Optional<AttributeName> of(ColumnKey column) {
     return AttributeLayout.levelOfValues(column)
         .map(level -> new AttributeName(level, column.name()));

@@ -3,15 +3,12 @@ package io.heliograph.storage.attribute;
 import io.heliograph.storage.page.BytesColumn;
 import java.util.BitSet;
 
-/**
- * The rows that have each of some attributes, found for all of them at once. Confined to one
- * thread.
- */
+/** Finds the rows that contain each of several attributes, all at once. Confined to one thread. */
 final class AttributeRows {
 
   private static final int[] NONE = {};
 
-  /** By attribute, as {@link AttributeLayout} numbers them. */
+  /** Indexed by attribute number, as defined by {@link AttributeLayout}. */
   private final int[][] rows;
 
   private AttributeRows(int[][] rows) {
@@ -19,9 +16,9 @@ final class AttributeRows {
   }
 
   /**
-   * Looks at the shapes of all rows.
+   * Scans the shapes of all rows.
    *
-   * @param keys whose attributes are wanted
+   * @param keys the numbers of the wanted keys
    */
   static AttributeRows find(BytesColumn shapes, BitSet keys) {
     int[] starts = new int[shapes.entryCount() + 1];
@@ -51,9 +48,9 @@ final class AttributeRows {
   }
 
   /**
-   * The wanted attributes of all shapes, one shape behind the other.
+   * Returns the wanted attributes of all shapes, concatenated.
    *
-   * @param starts gets where each shape's attributes begin, and the end
+   * @param starts receives the start index of each shape, followed by the end index
    */
   private static int[] attributes(BytesColumn shapes, BitSet keys, int[] starts) {
     int[] attributes = new int[shapes.entryCount() == 0 ? 0 : shapes.end(starts.length - 2)];
@@ -72,12 +69,12 @@ final class AttributeRows {
     return attributes;
   }
 
-  /** One above the greatest attribute. */
+  /** The exclusive upper bound of attribute numbers. */
   int limit() {
     return rows.length;
   }
 
-  /** The rows of an attribute in order, each as often as it has it; to be read only. */
+  /** The rows that contain an attribute, in order and once per occurrence; read-only. */
   int[] of(int attribute) {
     return rows[attribute];
   }

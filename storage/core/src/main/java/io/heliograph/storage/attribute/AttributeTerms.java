@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Field {@value #KEY_FIELD}: the key, then a byte for the level and one for the type. Field
  * {@value #VALUE_FIELD}: the key, a zero byte, a letter for the kind of value, and the value. The
- * level isn't part of it, for a key seldom occurs at two levels and the columns tell. Whole numbers
- * have one form, be they integers or doubles, because they compare as equal. A zero byte in a key
- * can make two terms equal, which costs a look at a page but no exactness.
+ * level is omitted, because a key rarely occurs at two levels and the columns distinguish them.
+ * Whole numbers have the same form as integers and as doubles, because they compare as equal. A
+ * zero byte in a key can make two terms equal, which costs an extra page read but does not affect
+ * results.
  */
 public final class AttributeTerms {
 
@@ -26,7 +27,7 @@ public final class AttributeTerms {
   private byte[] buffer = new byte[128];
   private int length;
 
-  /** The bytes of the term that was made last, from 0 to {@link #length()}. */
+  /** The bytes of the most recently built term, from 0 to {@link #length()}. */
   byte[] buffer() {
     return buffer;
   }
@@ -87,28 +88,28 @@ public final class AttributeTerms {
     return Bytes.copyOf(Arrays.copyOf(buffer, length));
   }
 
-  /** The term of {@link #KEY_FIELD} that says that a page has the key at a level with a type. */
+  /** The {@link #KEY_FIELD} term for a key at a level with a type. */
   public static Bytes keyTerm(Bytes key, Level level, ValueType type) {
     AttributeTerms terms = new AttributeTerms();
     terms.key(key, level, type);
     return terms.copy();
   }
 
-  /** The term of {@link #VALUE_FIELD} of a text. */
+  /** The {@link #VALUE_FIELD} term for a string. */
   public static Bytes textTerm(Bytes key, Bytes value) {
     AttributeTerms terms = new AttributeTerms();
     terms.bytes(key, ValueType.STRING, value.unsafeArray(), 0, value.length());
     return terms.copy();
   }
 
-  /** The term of {@link #VALUE_FIELD} of bytes. */
+  /** The {@link #VALUE_FIELD} term for a bytes value. */
   public static Bytes binaryTerm(Bytes key, Bytes value) {
     AttributeTerms terms = new AttributeTerms();
     terms.bytes(key, ValueType.BYTES, value.unsafeArray(), 0, value.length());
     return terms.copy();
   }
 
-  /** The term of {@link #VALUE_FIELD} of an integer or a whole double. */
+  /** The {@link #VALUE_FIELD} term for an integer or a whole double. */
   public static Bytes numberTerm(Bytes key, long value) {
     AttributeTerms terms = new AttributeTerms();
     terms.number(key, value);

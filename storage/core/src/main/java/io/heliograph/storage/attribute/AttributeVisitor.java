@@ -1,6 +1,6 @@
 package io.heliograph.storage.attribute;
 
-/** Is shown the attributes of a row in their order. Arrays are to be read only, during the call. */
+/** Receives a row's attributes in order. Arrays are read-only and valid only during the call. */
 public interface AttributeVisitor {
 
   /** A value of type STRING, BYTES, ARRAY, KVLIST or VERBATIM. */

@@ -1,6 +1,6 @@
 package io.heliograph.storage.attribute;
 
-/** What an attribute describes. The code reaches the disk. */
+/** The entity that an attribute describes. The codes are persisted. */
 public enum Level {
   RESOURCE(0),
   SCOPE(1),

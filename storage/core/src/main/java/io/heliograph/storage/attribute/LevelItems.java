@@ -11,13 +11,13 @@ import java.util.function.IntPredicate;
  */
 public final class LevelItems {
 
-  /** The owner of each row; none if rows are their own. */
+  /** The owner of each row; empty if each row is its own owner. */
   private final int[] parents;
 
-  /** By owner. The last owner has weight 0 and stands for absent values. */
+  /** Indexed by owner. The last owner has weight 0 and stands for absent values. */
   private final long[] weights;
 
-  /** When each owner was counted last. */
+  /** The counting round in which each owner was last counted. */
   private final int[] countedAt;
 
   private int now;
@@ -29,7 +29,7 @@ public final class LevelItems {
     this.countedAt = new int[weights.length];
   }
 
-  /** The weights with which each of some items counts once, and one more that is 0. */
+  /** Returns weight 1 for each given item and 0 for the others, followed by one extra 0. */
   public static long[] ones(RowSet items) {
     long[] weights = new long[items.size() + 1];
     for (int item = items.next(0); item >= 0; item = items.next(item + 1)) {
@@ -38,13 +38,13 @@ public final class LevelItems {
     return weights;
   }
 
-  /** The table of the items themselves. */
+  /** Creates the mapping for the item table itself. */
   public static LevelItems each(long[] weights) {
     return new LevelItems(new int[0], weights);
   }
 
   /**
-   * A table that items refer to.
+   * Creates the mapping for a table that items refer to.
    *
    * @param references the row that each item refers to
    */
@@ -58,20 +58,20 @@ public final class LevelItems {
   }
 
   /**
-   * A table of the items' children, such as events.
+   * Creates the mapping for a table of children, such as events.
    *
-   * @param counts how many each item has
+   * @param counts the number of children of each item
    */
   public static LevelItems children(LongColumn counts, long[] weights) {
     return new LevelItems(ValueRows.parentsOf(counts), weights);
   }
 
-  /** By owner. */
+  /** The weights, indexed by owner. */
   public long[] weights() {
     return weights;
   }
 
-  /** The weight of each of some rows. */
+  /** The weight of each given row. */
   public long[] weights(int[] rows) {
     long[] ofRows = new long[rows.length];
     for (int i = 0; i < rows.length; i++) {
@@ -80,7 +80,7 @@ public final class LevelItems {
     return ofRows;
   }
 
-  /** Whether any of some rows has a weight. */
+  /** Whether any given row has a non-zero weight. */
   public boolean hasWeight(int[] rows) {
     return Arrays.stream(rows).anyMatch(row -> weight(row) != 0);
   }
@@ -89,7 +89,7 @@ public final class LevelItems {
     return weights[parents.length == 0 ? row : parents[row]];
   }
 
-  /** The owners of some rows; may be the same array. */
+  /** The owners of the given rows. May return the argument itself. */
   public int[] owners(int[] rows) {
     if (parents.length == 0) {
       return rows;
@@ -112,13 +112,13 @@ public final class LevelItems {
     return owners;
   }
 
-  /** Begins to count the items that have a field. */
+  /** Starts a new count of the items that have a field. */
   public void beginCount() {
     now++;
     counted = 0;
   }
 
-  /** Counts the items of some owners, each once since the begin; returns how many there are now. */
+  /** Counts the items of the given owners, each at most once per count, and returns the total. */
   public long count(int[] owners) {
     for (int owner : owners) {
       if (countedAt[owner] != now) {

@@ -6,7 +6,7 @@ import io.heliograph.storage.page.RowSet;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 
-/** The ways in which values belong to rows that do less if only some rows are asked for. */
+/** Implementations of {@code ValueRows}. Most do less work if only some rows are requested. */
 final class RowMappings {
 
   private RowMappings() {}

@@ -4,12 +4,12 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The ordered list of keys and types that some rows have in common. Immutable. */
+/** The ordered list of attribute keys and types, shared by rows. Immutable. */
 final class Shape {
 
   private final int[] attributes;
 
-  /** For each place, how often the same key and type came before in the list. */
+  /** For each position, the number of earlier occurrences of the same key and type. */
   private final int[] repetitions;
 
   private Shape(int[] attributes) {
@@ -44,7 +44,7 @@ final class Shape {
     return attribute;
   }
 
-  /** Where the attribute behind the one at {@code offset} begins. */
+  /** The offset of the attribute that follows the one at {@code offset}. */
   static int next(byte[] source, int offset) {
     int at = offset;
     while (source[at] < 0) {
@@ -57,7 +57,7 @@ final class Shape {
     return attributes.length;
   }
 
-  /** The number of key and type together, as {@link AttributeLayout} makes it. */
+  /** The attribute number (key and type), as defined by {@link AttributeLayout}. */
   int attribute(int place) {
     return attributes[place];
   }

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that the values of an attribute belong to: values are in the order of rows, and a row's
- * shape says how many it has.
+ * Maps the values of an attribute to rows. Values are in row order, and a row's shape determines
+ * how many it has.
  */
 final class ShapeRows implements ValueRows {
 
@@ -17,8 +17,8 @@ final class ShapeRows implements ValueRows {
   private @Nullable RowSet having;
 
   /**
-   * @param shapes of the rows
-   * @param perShape how many of the values a row of each shape has
+   * @param shapes the shape of each row
+   * @param perShape the number of values in a row of each shape
    */
   ShapeRows(BytesColumn shapes, int[] perShape) {
     this.shapes = shapes;
@@ -31,7 +31,7 @@ final class ShapeRows implements ValueRows {
     return isRepeated ? withAny(values) : having().ranked(values);
   }
 
-  /** The rows that have a value at all; read-only. */
+  /** The rows that have at least one value; read-only. */
   private RowSet having() {
     if (having == null) {
       having = shapes.in(RowSet.all(perShape.length).where(shape -> perShape[shape] > 0));
@@ -39,7 +39,7 @@ final class ShapeRows implements ValueRows {
     return having;
   }
 
-  /** The rows that have at least one of the values, if some have several. */
+  /** The rows that have at least one of the values. Used if rows can have several. */
   private RowSet withAny(RowSet values) {
     RowSet rows = RowSet.none(shapes.count());
     rows.or(having());

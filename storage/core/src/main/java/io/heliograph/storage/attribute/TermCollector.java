@@ -13,7 +13,7 @@ import io.heliograph.wire.ArrayView;
 import io.heliograph.wire.Slice;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the index terms of attribute columns. Confined to one thread. */
+/** Builds the index terms of attribute columns. Confined to one thread. */
 final class TermCollector {
 
   private final PageTerms.TermSet keyTerms;
@@ -49,7 +49,7 @@ final class TermCollector {
     keyTerms.add(term.buffer(), 0, term.length());
   }
 
-  /** Conditions look at an array's elements, so each has the terms that it would have alone. */
+  /** Filters match array elements, so each element is indexed like a scalar value. */
   private void arrays(Bytes key, BytesDictionary entries) {
     ArrayView array = new ArrayView();
     Slice message = new Slice();

@@ -6,14 +6,14 @@ import io.heliograph.storage.page.RowSet;
 import java.util.function.IntPredicate;
 
 /**
- * Which rows of a page some values belong to.
+ * Maps values to the rows of a page that they belong to.
  *
  * <p>A value may belong to one row (a span's attribute), to a row that has several (its events), or
- * to many rows (their common resource). Used by one thread.
+ * to many rows (their common resource). Confined to one thread.
  */
 public interface ValueRows {
 
-  /** The mark of a row that carries nothing. */
+  /** Marks a row or value that has no number. */
   int NOTHING = -1;
 
   /** The rows that have at least one of the values. */
@@ -23,8 +23,8 @@ public interface ValueRows {
    * Maps a number for each value to a number for each row: the first among the row's values that is
    * not {@link #NOTHING}.
    *
-   * @param carried by each value, at least 0, or {@link #NOTHING}
-   * @return may be the same array
+   * @param carried for each value, a non-negative number or {@link #NOTHING}
+   * @return the number for each row; may be the argument itself
    */
   int[] carry(int[] carried);
 
@@ -33,14 +33,12 @@ public interface ValueRows {
     return carry(RowSet.all(valueCount).toArray());
   }
 
-  /**
-   * The same as {@link #of(RowSet)} for a caller that needs only some rows: others may be missing.
-   */
+  /** Like {@link #of(RowSet)}, but rows outside {@code among} may be omitted. */
   default RowSet of(RowSet values, RowSet among) {
     return of(values);
   }
 
-  /** The values that can belong to some rows: a superset. */
+  /** Returns a superset of the values that belong to the given rows. */
   default RowSet valuesOf(RowSet rows, int valueCount) {
     return RowSet.all(valueCount);
   }
@@ -50,7 +48,7 @@ public interface ValueRows {
     return RowMappings.Identity.INSTANCE;
   }
 
-  /** Value {@code i} belongs to row {@code i} if it is there; others belong to none. */
+  /** Value {@code i} belongs to row {@code i} if it is present, and to no row otherwise. */
   static ValueRows identity(IntPredicate isPresent) {
     return new RowMappings.Present(isPresent);
   }
@@ -91,7 +89,7 @@ public interface ValueRows {
     return parents;
   }
 
-  /** Takes the rows found here as the values of {@code outer}. */
+  /** Composes two mappings: the rows of this one are the values of {@code outer}. */
   default ValueRows andThen(ValueRows outer) {
     return new RowMappings.Chain(this, outer);
   }

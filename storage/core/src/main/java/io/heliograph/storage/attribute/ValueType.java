@@ -4,7 +4,7 @@ import io.heliograph.wire.AnyValueType;
 
 /**
  * The type of an attribute's value. Codes 1 to 7 are the field numbers of OTLP's AnyValue; all
- * reach the disk.
+ * codes are persisted.
  */
 public enum ValueType {
   /** The attribute has a key only. */
@@ -18,9 +18,9 @@ public enum ValueType {
   /** Kept as the encoded KeyValueList. */
   KVLIST(6),
   BYTES(7),
-  /** A value message that holds nothing. */
+  /** A value message with no field set. */
   EMPTY(8),
-  /** A value message that none of the above reproduces to the byte; kept as it came. */
+  /** A value message that no other type reproduces byte for byte; stored unchanged. */
   VERBATIM(9);
 
   private static final ValueType[] BY_CODE = values();
@@ -42,7 +42,7 @@ public enum ValueType {
     return BY_CODE[code];
   }
 
-  /** The type under which a value of a request is kept. */
+  /** The storage type for a value type in a request. */
   public static ValueType of(AnyValueType sent) {
     return switch (sent) {
       case EMPTY -> EMPTY;

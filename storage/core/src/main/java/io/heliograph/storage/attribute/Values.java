@@ -25,10 +25,10 @@ public sealed interface Values {
     };
   }
 
-  /** The same values, seen from the rows that {@code outer} leads to. */
+  /** The same values, with their rows mapped through {@code outer}. */
   Values within(ValueRows outer);
 
-  /** Text in UTF-8. */
+  /** UTF-8 strings. */
   record Text(BytesColumn column, ValueRows rows) implements Values {
     @Override
     public int count() {
@@ -41,7 +41,7 @@ public sealed interface Values {
     }
   }
 
-  /** Byte strings that are no text: IDs, bytes, encoded arrays and maps. */
+  /** Binary values: IDs, bytes, encoded arrays and maps. */
   record Binary(BytesColumn column, ValueType type, ValueRows rows) implements Values {
     @Override
     public int count() {
@@ -93,7 +93,7 @@ public sealed interface Values {
     }
   }
 
-  /** Values that hold nothing: the field exists, and no comparison is true. */
+  /** Empty values: the field exists, and no comparison is true. */
   record Empty(int count, ValueRows rows) implements Values {
     @Override
     public Empty within(ValueRows outer) {

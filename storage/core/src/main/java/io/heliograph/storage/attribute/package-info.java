@@ -4,9 +4,9 @@
  *
  * <p>Starting points: {@link io.heliograph.storage.attribute.AttributeColumnsBuilder} writes,
  * {@link io.heliograph.storage.attribute.AttributeColumns} reads, {@link
- * io.heliograph.storage.attribute.Values} is what a filter evaluates.
+ * io.heliograph.storage.attribute.Values} is the input to filters.
  *
- * <p>Writing belongs to the thread of the page builder, reading to the thread of the page reader.
+ * <p>Writing is confined to the page builder's thread, and reading to the page reader's thread.
  */
 @NullMarked
 package io.heliograph.storage.attribute;

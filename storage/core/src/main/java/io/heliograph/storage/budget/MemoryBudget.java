@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Memory that may be held at once, reserved and released by purpose. A reservation that would pass
- * the limit is refused and nothing is reserved. A budget may be a part of another one: its
- * reservations count there too. Thread-safe.
+ * A memory limit with reservations tagged by purpose. A reservation that would exceed the limit is
+ * rejected and reserves nothing. A budget may have a parent, against which its reservations also
+ * count. Thread-safe.
  */
 public final class MemoryBudget {
 
@@ -30,12 +30,12 @@ public final class MemoryBudget {
     this.whole = whole;
   }
 
-  /** A part of this budget, for users that together may not have all of it. */
+  /** Creates a child budget, for callers that may use only part of this one. */
   public MemoryBudget part(long limitBytes) {
     return new MemoryBudget(limitBytes, this);
   }
 
-  /** Reserves {@code bytes} for {@code tag}; false if that would pass the limit. */
+  /** Reserves {@code bytes} for {@code tag}; returns false if that would exceed the limit. */
   public boolean tryReserve(String tag, long bytes) {
     assert bytes >= 0 : "bytes: " + bytes + " (expected: >= 0)";
     if (!take(tag, bytes)) {
@@ -64,7 +64,7 @@ public final class MemoryBudget {
   /**
    * Reserves {@code bytes} for {@code tag}.
    *
-   * @throws CapacityExceededException if that would pass the limit
+   * @throws CapacityExceededException if that would exceed the limit
    */
   public void reserve(String tag, long bytes) {
     if (!tryReserve(tag, bytes)) {

@@ -1,8 +1,8 @@
 package io.heliograph.storage.budget;
 
 /**
- * The memory of something that grows during a search. What isn't released before is released with
- * the search. Confined to one thread.
+ * The memory reserved for a structure that grows during a search. Any remainder is released when
+ * the search ends. Confined to one thread.
  */
 public final class Reservation {
 
@@ -14,9 +14,9 @@ public final class Reservation {
   }
 
   /**
-   * Reserves what is missing to a size; a smaller one than before costs nothing.
+   * Grows the reservation to the given size; does nothing if it is already as large.
    *
-   * @throws io.heliograph.storage.file.CapacityExceededException if there is no room for it
+   * @throws io.heliograph.storage.file.CapacityExceededException if the memory is not available
    */
   public void growTo(long sizeBytes) {
     if (sizeBytes > reservedBytes) {
@@ -25,7 +25,7 @@ public final class Reservation {
     }
   }
 
-  /** Gives everything back; the reservation can grow again. */
+  /** Releases all reserved memory. The reservation can grow again. */
   public void release() {
     budget.release(reservedBytes);
     reservedBytes = 0;

@@ -14,23 +14,23 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * The limits of one search, and its use so far. A caller that would pass a limit gets an exception
- * that names it. Thread-safe, as a search reads pages on several threads.
+ * The limits of one search, and its usage so far. Exceeding a limit throws an exception that names
+ * the limit. Thread-safe, because a search reads pages on several threads.
  */
 public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseable {
 
   private static final String TAG = "search";
 
-  /** A search that takes longer gives way to the others. */
+  /** A search that runs longer than this drops to the lowest CPU priority. */
   private static final long LONG_NANOS = 1_000_000_000;
 
   /**
-   * The bounds of one search.
+   * The limits of one search.
    *
-   * @param time after which the search is over
-   * @param bytes of columns to decode
-   * @param rows of pages to look through: spans, log records, data points
-   * @param memoryBytes of the process's budget that this search may have
+   * @param time the timeout
+   * @param bytes the maximum column bytes to decode
+   * @param rows the maximum rows to scan: spans, log records or data points
+   * @param memoryBytes the maximum memory to reserve from the process's budget
    */
   public record Limits(Duration time, long bytes, long rows, long memoryBytes) {
     public Limits {
@@ -40,13 +40,13 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
       checkArgument(memoryBytes > 0, "search memory: %s (expected: > 0)", memoryBytes);
     }
 
-    /** As many rows as there are. */
+    /** Creates limits without a row limit. */
     public Limits(Duration time, long bytes, long memoryBytes) {
       this(time, bytes, Long.MAX_VALUE, memoryBytes);
     }
   }
 
-  /** A virtual thread for each part of a search that is done beside others. */
+  /** Runs each parallel subtask of a search on its own virtual thread. */
   public static final Executor THREAD_EACH =
       part -> Thread.ofVirtual().name("search-part").start(part);
 
@@ -66,19 +66,18 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   private final AtomicLong reservedBytes = new AtomicLong();
   private volatile String exceeded = "";
 
-  /** The share of time, bytes and rows that may be used for now. */
+  /** The fraction of the time, byte and row limits that may currently be used. */
   private volatile double allowed = 1;
 
-  /** With {@link #THREAD_EACH}. */
+  /** Creates a budget that uses {@link #THREAD_EACH}. */
   public SearchBudget(Limits limits, MemoryBudget memory, LongSupplier nanoTime) {
     this(limits, memory, nanoTime, () -> false, THREAD_EACH);
   }
 
   /**
-   * @param isAbandoned whether nobody waits for the answer any more, which ends the search like
-   *     time that is used up
-   * @param threads run parts of the search beside the thread that searches; each part must be run,
-   *     by the calling thread if need be
+   * @param isAbandoned whether the query was cancelled, which ends the search like a timeout
+   * @param threads runs parallel subtasks; it must run every subtask, on the calling thread if
+   *     necessary
    */
   public SearchBudget(
       Limits limits,
@@ -95,7 +94,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     this.limitNanos = limits.time().toNanos();
   }
 
-  /** Bounds nothing but what {@code memory} bounds. */
+  /** Creates a budget that is limited only by {@code memory}. */
   public static SearchBudget unlimited(MemoryBudget memory, LongSupplier nanoTime) {
     return new SearchBudget(
         new Limits(Duration.ofNanos(Long.MAX_VALUE), Long.MAX_VALUE, Long.MAX_VALUE),
@@ -104,16 +103,16 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   }
 
   /**
-   * Bounds the search for now. A caller that has to come back to its matches leaves a part of the
-   * budget for that.
+   * Temporarily restricts the search to a fraction of its limits. A caller that must read its
+   * matches again uses this to save budget for that pass.
    *
-   * @param share of all time, bytes and rows that may be used up, 0 to 1
+   * @param share the usable fraction of the time, byte and row limits, from 0 to 1
    */
   public void allow(double share) {
     allowed = share;
   }
 
-  /** The share that may be used up for now. */
+  /** The fraction of the limits that may currently be used. */
   public double allowed() {
     return allowed;
   }
@@ -125,7 +124,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   /**
    * Counts bytes to be decoded.
    *
-   * @throws SearchBudgetExceededException if they or the time are used up
+   * @throws SearchBudgetExceededException if the byte or time limit is exceeded
    */
   @Override
   public void decoding(long rawBytes) {
@@ -137,9 +136,9 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   }
 
   /**
-   * Counts rows to be looked through.
+   * Counts rows to be scanned.
    *
-   * @throws SearchBudgetExceededException if they are used up
+   * @throws SearchBudgetExceededException if the row limit is exceeded
    */
   public void reading(long rows) {
     long limit = allowed(limits.rows());
@@ -158,15 +157,15 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     return message;
   }
 
-  /** Which bound the search came upon last; empty while it has had all that it wanted. */
+  /** Describes the limit that was last exceeded; empty if none was. */
   public String exceeded() {
     return exceeded;
   }
 
   /**
-   * Has a part of the search done beside the calling thread. The caller holds a reference while it
-   * waits for the part: where threads are short, searches do their parts themselves, and the
-   * results must not stay in the queue behind other work.
+   * Runs a subtask in parallel with the calling thread. The queue holds the subtask weakly, so the
+   * caller must keep a reference while it waits. When threads are busy, a search runs its subtasks
+   * itself, and the queue must not keep their results in memory.
    */
   public void fork(Runnable part) {
     WeakReference<Runnable> wanted = new WeakReference<>(part);
@@ -179,9 +178,9 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   }
 
   /**
-   * To be called now and then in long loops.
+   * Checks for timeout and cancellation. Call periodically in long loops.
    *
-   * @throws SearchBudgetExceededException if the time is used up, or nobody waits any more
+   * @throws SearchBudgetExceededException if the search timed out or was cancelled
    */
   @Override
   public void checkTime() {
@@ -201,7 +200,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   /**
    * Reserves memory until it is released, at the latest by {@link #close()}.
    *
-   * @throws CapacityExceededException if the search or the process has not enough left
+   * @throws CapacityExceededException if the search or the process has too little memory left
    */
   @Override
   public void reserve(long bytes) {
@@ -222,14 +221,14 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     return reservedBytes.get();
   }
 
-  /** Gives back memory that was reserved. */
+  /** Releases reserved memory. */
   public void release(long bytes) {
     long before =
         reservedBytes.getAndAccumulate(bytes, (reserved, given) -> Math.max(0, reserved - given));
     memory.release(TAG, Math.min(before, bytes));
   }
 
-  /** Adds unless that would pass the limit; false then. */
+  /** Adds to the counter, or returns false if that would exceed the limit. */
   private static boolean add(AtomicLong used, long more, long limit) {
     long before = used.get();
     while (more <= limit - before) {
@@ -242,17 +241,17 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     return false;
   }
 
-  /** Another partition is looked at. */
+  /** Counts a searched partition. */
   public void partition() {
     partitions.incrementAndGet();
   }
 
-  /** The index named so many pages. */
+  /** Counts candidate pages returned by the index. */
   public void candidatePages(int pages) {
     pagesCandidate.addAndGet(pages);
   }
 
-  /** Another page is opened. */
+  /** Counts an opened page. */
   public void pageDecoded() {
     pagesDecoded.incrementAndGet();
   }
@@ -261,7 +260,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     rowsMatched.addAndGet(rows);
   }
 
-  /** The use so far. */
+  /** The usage so far. */
   public SearchStatistics statistics() {
     return new SearchStatistics(
         partitions.get(),

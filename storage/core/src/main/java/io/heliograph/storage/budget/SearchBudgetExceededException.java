@@ -1,8 +1,8 @@
 package io.heliograph.storage.budget;
 
 /**
- * A search used up its time or its bytes. The caller that drives the search catches it and answers
- * with the partial result, marked incomplete, or fails with the reason.
+ * Thrown when a search exceeds its time, byte or row limit, or is cancelled. The code that runs the
+ * search either returns a partial result marked as incomplete, or fails with the reason.
  */
 public final class SearchBudgetExceededException extends RuntimeException {
 

@@ -3,8 +3,8 @@ package io.heliograph.storage.budget;
 /**
  * The work that a search did.
  *
- * @param partitions partitions looked at
- * @param pagesCandidate pages that the index named
+ * @param partitions partitions searched
+ * @param pagesCandidate pages that the index returned
  * @param pagesDecoded pages of which at least one column was decoded
  * @param bytesDecoded bytes of columns after decompression
  * @param rowsMatched rows that matched

@@ -8,33 +8,33 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * A token bucket for each tenant that has a rate.
+ * A token bucket for each tenant that has a rate limit.
  *
- * <p>Memory is bounded whatever names come: only full buckets are forgotten, which changes nothing,
- * and while there is no room, further tenants share one bucket.
+ * <p>Memory is bounded for any number of tenant names. Only full buckets are evicted, which does
+ * not affect rate limiting. If none can be evicted, additional tenants share one bucket.
  *
  * <p>Thread-safe.
  */
 public final class TenantBuckets {
 
-  /** The name whose rate each tenant without a rate of its own has. */
+  /** The key of the default rate, for tenants without their own. */
   public static final String OTHERS = "*";
 
   /** About 2 MB. */
   static final int OTHERS_MAX = 10_000;
 
-  /** Buckets that are looked at to find room for another. */
+  /** The number of buckets examined when looking for one to evict. */
   private static final int PROBES = 4;
 
   private final Map<String, TokenBucket> named = new HashMap<>();
   private final Duration burst;
   private final LongSupplier nanoClock;
 
-  /** The one that was used longest ago comes first. Guarded by itself. */
+  /** Least recently used first. Guarded by itself. */
   private final LinkedHashMap<String, TokenBucket> others = new LinkedHashMap<>(16, 0.75f, true);
 
   /**
-   * @param rates tokens a second, by tenant or {@link #OTHERS}
+   * @param rates tokens per second, by tenant or {@link #OTHERS}
    * @param nanoClock as {@link System#nanoTime}
    */
   public TenantBuckets(
@@ -45,7 +45,7 @@ public final class TenantBuckets {
     this.nanoClock = nanoClock;
   }
 
-  /** The tenant's bucket, for use right now; empty if the tenant has no limit. */
+  /** The tenant's bucket, for immediate use only; empty if the tenant has no limit. */
   public Optional<TokenBucket> of(String tenant) {
     TokenBucket own = named.get(tenant);
     TokenBucket shared = named.get(OTHERS);

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * A token bucket that may go into debt. It begins full.
+ * A token bucket that may go into debt. It starts full.
  *
- * <p>A caller that finds one token may take any number, and later callers wait until the debt is
- * paid. So the rate holds in the long run, and a large request is never worse off than a small one:
- * if it had to wait for all of its tokens, small ones could keep it out for ever.
+ * <p>If at least one token is available, a caller may take any number, and later callers wait until
+ * the debt is repaid. The long-term rate therefore holds, and small requests cannot starve a large
+ * one, as they could if it had to wait for all its tokens.
  *
  * <p>Thread-safe.
  */
@@ -26,7 +26,7 @@ public final class TokenBucket {
   private long filledNanos;
 
   /**
-   * @param burst for how long unused tokens add up; the bucket holds one at least
+   * @param burst how long unused tokens accumulate; the capacity is at least one token
    * @param nanoClock as {@link System#nanoTime}
    */
   public TokenBucket(long tokensPerSecond, Duration burst, LongSupplier nanoClock) {
@@ -43,9 +43,9 @@ public final class TokenBucket {
   }
 
   /**
-   * Takes {@code count} tokens if there is one.
+   * Takes {@code count} tokens if at least one is available.
    *
-   * @return zero if they are taken, else how long it is until they can be
+   * @return zero on success, otherwise the time until a token is available
    */
   public Duration tryTake(long count) {
     synchronized (lock) {
@@ -57,18 +57,18 @@ public final class TokenBucket {
     }
   }
 
-  /** How long it is until tokens can be taken; zero if they can now. */
+  /** The time until a token is available; zero if one is available now. */
   public Duration delay() {
     synchronized (lock) {
       fill();
-      // The tolerance is for rounding: a caller that has waited as long as told finds a token.
+      // Tolerates rounding, so that a caller that waited for the returned delay gets a token.
       return tokens >= 1 - 1e-6
           ? Duration.ZERO
           : Duration.ofNanos((long) Math.ceil((1 - tokens) * NANOS_PER_SECOND / tokensPerSecond));
     }
   }
 
-  /** Returns tokens that were taken for something that did not happen. */
+  /** Returns tokens that were taken but not used. */
   public void giveBack(long count) {
     synchronized (lock) {
       fill();
@@ -76,7 +76,7 @@ public final class TokenBucket {
     }
   }
 
-  /** Whether a new bucket would do the same. */
+  /** Whether the bucket is full, and so equivalent to a new one. */
   boolean isFull() {
     synchronized (lock) {
       fill();

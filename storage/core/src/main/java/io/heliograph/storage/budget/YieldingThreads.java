@@ -9,22 +9,22 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes threads that give way to others where processors are short: beside one of them an ordinary
- * thread gets nine times as much. One that has worked long for the same query gives way to the
- * others of them as well, and ends with that. Java's own priorities mean nothing on Linux unless
- * the whole process is started for them, so the system is asked. Elsewhere the threads are ordinary
- * ones. Thread-safe.
+ * Creates low-priority threads. Under CPU contention, a normal thread gets nine times as much CPU
+ * time as one of these. A thread that works on one query for long drops to the lowest priority, and
+ * exits after that task. On Linux, Java's thread priorities have no effect without a JVM option, so
+ * this class calls {@code setpriority}. On other systems the threads have normal priority.
+ * Thread-safe.
  */
 public final class YieldingThreads implements ThreadFactory {
 
-  /** The state of threads that were made here. */
+  /** The priority of the current thread; null if this factory did not create it. */
   private static final ThreadLocal<@Nullable Yield> CURRENT = new ThreadLocal<>();
 
   private enum Yield {
     TO_ORDINARY(10),
     TO_ALL(19);
 
-    /** Each step takes a fifth of the weight. */
+    /** The nice value. Each step reduces the scheduling weight by a fifth. */
     final int niceness;
 
     Yield(int niceness) {
@@ -32,22 +32,20 @@ public final class YieldingThreads implements ThreadFactory {
     }
   }
 
-  /**
-   * A query that is nested as deeply as its language allows needs more than the default megabyte.
-   */
+  /** A query at its language's maximum nesting depth needs more than the default 1 MB stack. */
   private static final long STACK_BYTES = 8L << 20;
 
   private final ThreadFactory threads;
 
   /**
-   * @param name of the threads, before their numbers
+   * @param name the prefix of the thread names
    */
   public YieldingThreads(String name) {
     this(Thread.ofPlatform().daemon().stackSize(STACK_BYTES).name(name, 0).factory());
   }
 
   /**
-   * @param threads makes them, of the platform's kind
+   * @param threads a factory of platform threads
    */
   public YieldingThreads(ThreadFactory threads) {
     this.threads = threads;
@@ -60,7 +58,7 @@ public final class YieldingThreads implements ThreadFactory {
       try {
         task.run();
       } catch (SpentThreadException e) {
-        // The pool has begun another one.
+        // The pool has started a replacement thread.
       }
     });
   }
@@ -70,7 +68,7 @@ public final class YieldingThreads implements ThreadFactory {
     SystemPriority.lower(next.niceness);
   }
 
-  /** To be called during long work. Other threads than these go on as they are. */
+  /** Drops to the lowest priority; call during long work. No effect on other factories' threads. */
   public static void yieldToAll() {
     if (CURRENT.get() == Yield.TO_ORDINARY) {
       giveWay(Yield.TO_ALL);
@@ -78,8 +76,8 @@ public final class YieldingThreads implements ThreadFactory {
   }
 
   /**
-   * To be called by the thread's pool after each task: ends the thread if it gives way to all, for
-   * only the system's administrator could take that back.
+   * Ends the current thread if it has the lowest priority, because raising the priority requires
+   * root privileges. The pool calls this after each task.
    */
   public static void endIfYieldingToAll() {
     if (CURRENT.get() == Yield.TO_ALL) {
@@ -87,7 +85,7 @@ public final class YieldingThreads implements ThreadFactory {
     }
   }
 
-  /** Leads a thread out of its pool. */
+  /** Terminates a pool thread. */
   private static final class SpentThreadException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -96,19 +94,19 @@ public final class YieldingThreads implements ThreadFactory {
     }
   }
 
-  /** The system's own call, looked up when the first thread starts. */
+  /** The native {@code setpriority} function, looked up when the first thread starts. */
   private static final class SystemPriority {
 
     private static final int OF_PROCESS = 0;
 
-    /** On Linux each thread is a process here. */
+    /** Selects the caller. On Linux, this affects only the calling thread. */
     private static final int CALLER = 0;
 
     private static final Optional<MethodHandle> SET = find();
 
     private SystemPriority() {}
 
-    @SuppressWarnings("restricted") // The function takes three numbers and returns one.
+    @SuppressWarnings("restricted") // The function takes three ints and returns one.
     private static Optional<MethodHandle> find() {
       if (!System.getProperty("os.name", "").equals("Linux")) {
         return Optional.empty();
@@ -127,10 +125,7 @@ public final class YieldingThreads implements ThreadFactory {
                       ValueLayout.JAVA_INT)));
     }
 
-    /**
-     * Lowers the priority of the calling thread, for good. A system that refuses leaves an ordinary
-     * thread.
-     */
+    /** Permanently lowers the calling thread's priority. If the call is denied, nothing changes. */
     static void lower(int niceness) {
       if (SET.isPresent()) {
         try {

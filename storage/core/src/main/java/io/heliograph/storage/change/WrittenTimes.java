@@ -16,7 +16,7 @@ public final class WrittenTimes {
   private final long[] lasts = new long[RANGES_MAX];
   private int size;
 
-  /** The range that took the previous time. */
+  /** The range that contains the previous time. */
   private int current;
 
   /** Receives a range that includes both ends. */
@@ -31,7 +31,7 @@ public final class WrittenTimes {
     }
   }
 
-  /** Adds all times between two, both included. */
+  /** Adds a time range; both ends are inclusive. */
   public void add(long first, long last) {
     if (size == 0 || distance(current, first, last) > GAP_NANOS) {
       current = rangeFor(first, last);
@@ -69,7 +69,7 @@ public final class WrittenTimes {
     return size == 0;
   }
 
-  /** Passes the ranges on and removes them. */
+  /** Passes the ranges to the consumer and removes them. */
   public void drain(RangeConsumer consumer) {
     for (int range = 0; range < size; range++) {
       consumer.accept(firsts[range], lasts[range]);

@@ -15,7 +15,7 @@ import java.util.Set;
 /** Collects attribute keys with the types of their values. Confined to one thread. */
 public final class KeyTypes {
 
-  /** Bytes of memory that a key takes beside its name. */
+  /** The memory overhead of a key in bytes, excluding its name. */
   private static final int KEY_BYTES = 160;
 
   private record LevelKey(Bytes key, Level level) {}
@@ -41,7 +41,7 @@ public final class KeyTypes {
     return EnumSet.noneOf(ValueType.class);
   }
 
-  /** By the code points of the key, then by level. */
+  /** Returns the keys, sorted by code point and then by level. */
   public List<AttributeKey> keys() {
     return keys.entrySet().stream()
         .sorted(

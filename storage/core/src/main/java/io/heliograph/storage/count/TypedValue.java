@@ -6,10 +6,10 @@ import io.heliograph.storage.page.Bytes;
 import java.util.Comparator;
 
 /**
- * A value of a field: values of different types are different. Immutable.
+ * A field value. Values of different types are never equal. Immutable.
  *
- * @param number of an integer; the bits of a double; 1 for true; else 0
- * @param bytes of a text, of bytes, and of an encoded array or map; else none
+ * @param number an integer, the bits of a double, or 1 for true; otherwise 0
+ * @param bytes a string, a bytes value, or an encoded array or map; otherwise empty
  */
 public record TypedValue(ValueType type, long number, Bytes bytes)
     implements Comparable<TypedValue> {
@@ -56,12 +56,12 @@ public record TypedValue(ValueType type, long number, Bytes bytes)
     };
   }
 
-  /** Whether it is a number, and neither infinite nor NaN. */
+  /** Whether the value is a number and is neither infinite nor NaN. */
   public boolean isFinite() {
     return (type == ValueType.INT || type == ValueType.DOUBLE) && Double.isFinite(toDouble());
   }
 
-  /** The number that it is; only for numbers. */
+  /** The numeric value. Valid only for numbers. */
   public double toDouble() {
     return toDouble(type, number);
   }

@@ -8,18 +8,18 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A dictionary encoding of a column of any type, so that values are grouped without an object for
- * each.
+ * A dictionary encoding of a column of any type, so that values are grouped without allocating an
+ * object per value.
  *
- * <p>The code of a byte string is its entry in the column, so equal ones may have different codes.
- * Other values get their codes in the order in which they are asked for. Confined to one thread.
+ * <p>The code of a byte string is its entry in the column, so equal strings may have different
+ * codes. Other values get their codes in order of first request. Confined to one thread.
  */
 public final class ValueCodes {
 
   private final ValueType type;
   private final @Nullable BytesColumn entries;
 
-  /** By value: its entry, or its {@link TypedValue#number}. */
+  /** For each value: its dictionary entry, or its {@link TypedValue#number}. */
   private final long[] keys;
 
   private final LongNumbers numbers = new LongNumbers();
@@ -63,12 +63,12 @@ public final class ValueCodes {
     return keys[index];
   }
 
-  /** Above all codes that were given out until now. */
+  /** The exclusive upper bound of the codes assigned so far. */
   public int size() {
     return entries == null ? numbers.size() : entries.entryCount();
   }
 
-  /** Above all codes that can be given out. */
+  /** The exclusive upper bound of all possible codes. */
   int limit() {
     return entries == null ? keys.length : entries.entryCount();
   }

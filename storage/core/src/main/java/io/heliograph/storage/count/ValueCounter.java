@@ -11,15 +11,15 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sums up weights by the values of a column. It works on {@link ValueCodes}, so only a value that
- * is shown is copied out of the page. Values without weight are not shown. Confined to one thread.
+ * Sums weights by column value. It works on {@link ValueCodes}, so only reported values are copied
+ * out of the page. Values with zero weight are not reported. Confined to one thread.
  */
 public final class ValueCounter {
 
   private static final int UNKNOWN = -1;
   private static final int NOT_WANTED = -2;
 
-  /** Chooses byte strings before they are copied. Asked at most once for each entry with weight. */
+  /** Filters byte strings before they are copied. Called at most once per entry with a weight. */
   @FunctionalInterface
   public interface EntryFilter {
 
@@ -32,14 +32,14 @@ public final class ValueCounter {
   private final ObjLongConsumer<TypedValue> sink;
 
   /**
-   * @param sink takes a value and the sum of its weights
+   * @param sink receives a value and the sum of its weights
    */
   public ValueCounter(EntryFilter filter, ObjLongConsumer<TypedValue> sink) {
     this.filter = filter;
     this.sink = sink;
   }
 
-  /** The weights with which each of some rows counts once, for its first value. */
+  /** Returns value weights that count each given row once, for its first value. */
   public static long[] firstOfEach(Values values, RowSet rows) {
     int[] first = values.rows().firstValues(values.count());
     long[] weights = new long[values.count()];
@@ -52,10 +52,10 @@ public final class ValueCounter {
   }
 
   /**
-   * Counts every occurrence of a value. A byte string that the column has in several entries is
-   * shown once for each.
+   * Counts every occurrence of a value. A byte string that occurs in several column entries is
+   * reported once per entry.
    *
-   * @param weights by value
+   * @param weights the weight of each value
    */
   public void count(Values values, long[] weights) {
     ValueCodes codes = new ValueCodes(values);
@@ -74,11 +74,11 @@ public final class ValueCounter {
   }
 
   /**
-   * Counts a value once for each owner, however often the owner has it. Each value is shown once.
+   * Counts a value once per owner, however often the owner has it. Each value is reported once.
    *
-   * @param owners by value, as {@link LevelItems} numbers them; the values of an owner are
-   *     neighbours
-   * @param weights by owner
+   * @param owners the owner of each value, as numbered by {@link LevelItems}; an owner's values are
+   *     adjacent
+   * @param weights the weight of each owner
    */
   public void countOwners(ValueCodes codes, int[] owners, long[] weights) {
     Representatives equal = new Representatives(codes);
@@ -100,7 +100,7 @@ public final class ValueCounter {
     }
   }
 
-  /** Gives all entries with the same bytes the code of the one that was met first. */
+  /** Maps all entries with equal bytes to the code of the first one seen. */
   private final class Representatives {
 
     private final @Nullable BytesColumn entries;

@@ -6,16 +6,16 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Unsigned numbers of one width, 0 to 64 bits, without gaps, the lowest bit first: number {@code i}
- * of width {@code w} is at bits {@code [i*w, i*w + w)} of the little-endian bytes. For blocks of
- * some thousand numbers at most.
+ * Packs unsigned numbers of one width, 0 to 64 bits, without padding and lowest bit first: number
+ * {@code i} of width {@code w} is at bits {@code [i*w, i*w + w)} of the little-endian bytes.
+ * Intended for blocks of at most a few thousand numbers.
  */
 public final class BitPacking {
 
   /** Widths up to this one fit into one unaligned 64-bit word at any bit offset. */
   public static final int ONE_WORD_WIDTH = 57;
 
-  /** Four numbers up to this one do. */
+  /** Four numbers of up to this width fit into one such word. */
   public static final int FOUR_IN_WORD_WIDTH = 14;
 
   public static final int FOUR = 4;
@@ -25,7 +25,7 @@ public final class BitPacking {
 
   private BitPacking() {}
 
-  /** The width that a number needs. */
+  /** The number of bits needed to represent a number. */
   public static int width(long number) {
     return Long.SIZE - Long.numberOfLeadingZeros(number);
   }
@@ -65,7 +65,7 @@ public final class BitPacking {
     out.advance(sizeBytes);
   }
 
-  /** Reads a width in a byte. */
+  /** Reads a bit width, stored in one byte. */
   public static int readWidth(ByteInput in) {
     int width = in.u8();
     if (width > Long.SIZE) {
@@ -74,14 +74,14 @@ public final class BitPacking {
     return width;
   }
 
-  /** Leaves each number plus {@code base} in {@code numbers[from, from + count)}. */
+  /** Unpacks into {@code numbers[from, from + count)}, adding {@code base} to each number. */
   public static void unpack(
       ByteInput in, long[] numbers, int from, int count, int width, long base) {
     int start = in.skip(sizeBytes(count, width));
     unpack(in.array(), start, numbers, from, count, width, base);
   }
 
-  /** The same for numbers whose first one begins at {@code bytes[start]}. */
+  /** Unpacks numbers that start at {@code bytes[start]}. */
   public static void unpack(
       byte[] bytes, int start, long[] numbers, int from, int count, int width, long base) {
     if (width == 0) {
@@ -100,8 +100,8 @@ public final class BitPacking {
   }
 
   /**
-   * The same for differences: leaves the running sums that go on from {@code numbers[from - 1]}. In
-   * one go, as each pass over the numbers costs as much as unpacking them.
+   * Unpacks deltas and stores their running sums, starting from {@code numbers[from - 1]}. Does
+   * both in one pass, because a second pass would cost as much as the unpacking.
    */
   public static void unpackSums(
       ByteInput in, long[] numbers, int from, int count, int width, long base) {
@@ -120,8 +120,8 @@ public final class BitPacking {
   }
 
   /**
-   * How many numbers can be taken from words that are read whole, in fours. The last words of the
-   * array cannot: {@link #at} reads their numbers.
+   * Returns how many numbers, rounded down to a multiple of four, can be read with whole-word
+   * loads. Numbers near the end of the array cannot, and are read with {@link #at}.
    */
   public static int inWholeWords(byte[] bytes, int start, int count, int width) {
     int room = bytes.length - Long.BYTES + 1 - start;
@@ -198,13 +198,13 @@ public final class BitPacking {
     }
     long number = word(bytes, first) >>> shift;
     if (width > ONE_WORD_WIDTH && shift > 0) {
-      // It may end in the byte behind the word.
+      // The number may extend into the byte after the word.
       number |= (long) bytes[first + Long.BYTES] << (Long.SIZE - shift);
     }
     return number & mask(width);
   }
 
-  /** The same byte by byte, where no whole word is left. */
+  /** Reads a number byte by byte, near the end of the array. */
   private static long atEnd(byte[] bytes, int first, int shift, int width) {
     long number = 0;
     int at = first;

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /**
- * Reads little-endian bytes. What doesn't fit is a {@link DamagedBytesException}. Confined to one
- * thread.
+ * Reads little-endian bytes. Invalid or truncated input causes a {@link DamagedBytesException}.
+ * Confined to one thread.
  */
 public final class ByteInput {
 
@@ -65,18 +65,18 @@ public final class ByteInput {
     return start;
   }
 
-  /** A copy of the next {@code count} bytes. */
+  /** Reads a copy of the next {@code count} bytes. */
   public byte[] bytes(int count) {
     int start = skip(count);
     return Arrays.copyOfRange(array, start, position);
   }
 
-  /** A copy of a byte string that has its length before it. */
+  /** Reads a copy of a length-prefixed byte string. */
   public byte[] byteString() {
     return bytes(size());
   }
 
-  /** A string that {@link ByteOutput#string} wrote. */
+  /** Reads a string written by {@link ByteOutput#string}. */
   public String string() {
     return new String(byteString(), UTF_8);
   }
@@ -116,22 +116,22 @@ public final class ByteInput {
     return ZigZag.decode(varint());
   }
 
-  /** The bits of a double. */
+  /** Reads the raw bits of a double. */
   public long doubleBits() {
     return Long.reverseBytes(varint());
   }
 
-  /** A varint that must be a non-negative int. Before an allocation it needs a closer bound. */
+  /** Reads a varint that must be a non-negative int. Check a tighter bound before allocating. */
   public int size() {
     return size("size", Integer.MAX_VALUE);
   }
 
-  /** The number of things that follow, each of a byte at least. */
+  /** Reads the number of elements that follow, each of which takes at least one byte. */
   public int count() {
     return size("count", remaining());
   }
 
-  /** A varint that must be from 0 to {@code most}. */
+  /** Reads a varint that must be from 0 to {@code most}. */
   public int size(String what, int most) {
     long value = varint();
     if (value < 0 || value > most) {

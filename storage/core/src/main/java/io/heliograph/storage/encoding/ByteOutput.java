@@ -20,13 +20,13 @@ public final class ByteOutput {
   private int length;
 
   /**
-   * @param capacity bytes that it takes before it grows
+   * @param capacity the initial capacity in bytes
    */
   public ByteOutput(int capacity) {
     array = new byte[capacity];
   }
 
-  /** The backing array, of which the first {@link #length()} bytes count. */
+  /** The backing array, of which the first {@link #length()} bytes are valid. */
   public byte[] array() {
     return array;
   }
@@ -52,7 +52,7 @@ public final class ByteOutput {
     return array;
   }
 
-  /** Counts bytes that were written to the array directly. */
+  /** Advances the length past bytes that were written directly to the array. */
   public void advance(int more) {
     length += more;
     assert length <= array.length : "advanced beyond what was reserved";
@@ -72,13 +72,13 @@ public final class ByteOutput {
     length += 8;
   }
 
-  /** Two u64, the most significant first. */
+  /** Writes two u64 values, the most significant first. */
   public void uuid(UUID id) {
     u64(id.getMostSignificantBits());
     u64(id.getLeastSignificantBits());
   }
 
-  /** An unsigned LEB128 number of at most ten bytes. */
+  /** Writes an unsigned LEB128 number of at most ten bytes. */
   public void varint(long value) {
     byte[] target = reserve(10);
     int next = length;
@@ -91,12 +91,12 @@ public final class ByteOutput {
     length = next;
   }
 
-  /** A signed number, small ones short. */
+  /** Writes a signed number. Values near zero take few bytes. */
   public void zigzag(long value) {
     varint(ZigZag.encode(value));
   }
 
-  /** The bits of a double, round ones short. */
+  /** Writes the raw bits of a double. Round values take few bytes. */
   public void doubleBits(long bits) {
     varint(Long.reverseBytes(bits));
   }
@@ -114,7 +114,7 @@ public final class ByteOutput {
     length += count;
   }
 
-  /** A byte string with its length before it. */
+  /** Writes a length-prefixed byte string. */
   public void byteString(byte[] source) {
     byteString(source, 0, source.length);
   }
@@ -128,12 +128,12 @@ public final class ByteOutput {
     bytes(source, offset, count);
   }
 
-  /** A string as a byte string of UTF-8. */
+  /** Writes a length-prefixed UTF-8 string. */
   public void string(String value) {
     byteString(value.getBytes(UTF_8));
   }
 
-  /** Bytes that {@link #varint} writes. */
+  /** The number of bytes that {@link #varint} writes for a value. */
   public static int varintLength(long value) {
     return (70 - Long.numberOfLeadingZeros(value | 1)) / 7;
   }

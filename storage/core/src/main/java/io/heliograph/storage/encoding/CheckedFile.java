@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The form of a small file that is replaced as a whole. Immutable.
+ * The format of a small file that is replaced as a whole. Immutable.
  *
  * <pre>
  * │ magic, 4 bytes │ version u32 │ CRC32C of these u32 │ content │ CRC32C of the content u32 │
@@ -30,9 +30,9 @@ public record CheckedFile(String magic, int version) {
   private static final int HEADER_BYTES = 3 * Integer.BYTES;
 
   /**
-   * Replaces the file durably; its directory is made if need be.
+   * Replaces the file durably, creating its directory if necessary.
    *
-   * @throws StorageUnavailableException if it stays as it was
+   * @throws StorageUnavailableException if the write fails
    */
   public void write(Path file, ByteOutput content) {
     try {
@@ -43,7 +43,7 @@ public record CheckedFile(String magic, int version) {
     }
   }
 
-  /** The bytes of such a file. */
+  /** Returns the file's bytes for the given content. */
   public byte[] encode(ByteOutput content) {
     ByteOutput out = new ByteOutput(HEADER_BYTES + content.length() + Integer.BYTES);
     out.bytes(magic.getBytes(US_ASCII));
@@ -57,7 +57,7 @@ public record CheckedFile(String magic, int version) {
   /**
    * The content, decoded by {@code decoder}; empty if there is no such file.
    *
-   * @throws StorageException if it is damaged, of another version, or can't be read
+   * @throws StorageException if the file is corrupt, has another version, or cannot be read
    */
   public <T> Optional<T> read(Path file, Function<ByteInput, T> decoder) {
     try {
@@ -70,9 +70,9 @@ public record CheckedFile(String magic, int version) {
   }
 
   /**
-   * The same of bytes that were read elsewhere.
+   * Decodes file bytes that the caller has already read.
    *
-   * @param file names them in errors
+   * @param file the path to use in error messages
    */
   public <T> T decode(Path file, byte[] bytes, Function<ByteInput, T> decoder) {
     try {

@@ -1,12 +1,12 @@
 package io.heliograph.storage.encoding;
 
-/** Bytes that no encoder writes. {@link Decoding} adds where they are. */
+/** Thrown for bytes that are not a valid encoding. {@link Decoding} adds the file and offset. */
 public final class DamagedBytesException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param what what was found and what was expected: {@code what: value (expected: ...)}
+   * @param what the actual and expected values: {@code what: value (expected: ...)}
    */
   public DamagedBytesException(String what) {
     super(what);

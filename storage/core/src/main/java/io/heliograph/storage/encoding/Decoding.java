@@ -12,8 +12,8 @@ public final class Decoding {
   /**
    * Runs a decoder over bytes of a file.
    *
-   * @param offset where they begin
-   * @throws CorruptFileException if they are not what an encoder wrote
+   * @param offset the file offset of the bytes
+   * @throws CorruptFileException if the bytes are not a valid encoding
    */
   public static <T> T at(Path file, long offset, Supplier<T> decoder) {
     try {
@@ -22,7 +22,7 @@ public final class Decoding {
         | IndexOutOfBoundsException
         | NegativeArraySizeException
         | ArithmeticException e) {
-      // Decoders follow the numbers that they read: the JVM notices damage as well.
+      // Decoders trust the numbers that they read, so corruption also causes JVM exceptions.
       throw new CorruptFileException(file, offset, e);
     }
   }

@@ -5,10 +5,10 @@ import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
 import java.util.concurrent.ArrayBlockingQueue;
 
-/** Decompression with contexts that are used again, because making one costs more than a column. */
+/** Zstandard decompression with pooled contexts, because creating one costs more than a column. */
 public final class Decompression {
 
-  /** Contexts kept for readers; more readers at once make their own. */
+  /** The pool size. Additional concurrent readers create temporary contexts. */
   private static final int KEPT = 16;
 
   private static final ArrayBlockingQueue<ZstdDecompressCtx> CONTEXTS =
@@ -19,8 +19,8 @@ public final class Decompression {
   /**
    * Decompresses the next {@code length} bytes.
    *
-   * @param rawLength what comes of them, as the Zstandard frame has it too: a damaged one must not
-   *     become an allocation
+   * @param rawLength the decompressed length; it is checked against the Zstandard frame, so that a
+   *     corrupt length is never allocated
    */
   public static byte[] decompress(ByteInput in, int length, int rawLength) {
     int start = in.skip(length);

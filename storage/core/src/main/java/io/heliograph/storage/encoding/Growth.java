@@ -1,9 +1,9 @@
 package io.heliograph.storage.encoding;
 
-/** How arrays that are appended to grow. */
+/** The growth policy for arrays that are appended to. */
 public final class Growth {
 
-  /** The greatest array that every JVM can allocate. */
+  /** The largest array length that every JVM can allocate. */
   private static final int MAX_ARRAY = Integer.MAX_VALUE - 16;
 
   private Growth() {}

@@ -1,6 +1,6 @@
 package io.heliograph.storage.encoding;
 
-/** Signed numbers as unsigned ones, of which those near zero are small. */
+/** ZigZag encoding: maps signed numbers to unsigned ones, so that values near zero stay small. */
 public final class ZigZag {
 
   private ZigZag() {}

@@ -16,10 +16,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Stubs that wait for the consumer thread to give them their places. Thread-safe. */
+/** Queues stubs until the consumer thread swaps them for their partitions. Thread-safe. */
 final class Evictions {
 
-  /** A consumer that runs does its work every second. */
+  /** The timeout for an eviction. A healthy consumer processes the queue every second. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private record Eviction(
@@ -28,7 +28,7 @@ final class Evictions {
       Stubs.Staged stub,
       CompletableFuture<Boolean> outcome) {}
 
-  /** The thread that takes one out decides on it. */
+  /** The thread that removes an eviction from the queue determines its outcome. */
   private final Queue<Eviction> waiting = new ConcurrentLinkedQueue<>();
 
   private final Deletions deletions;
@@ -39,9 +39,10 @@ final class Evictions {
   }
 
   /**
-   * Waits until a stub has replaced a partition, or will not.
+   * Waits until a stub has replaced a partition, and returns false if it was rejected or timed out.
    *
-   * @throws IOException if the disk refuses; then nobody knows which one is there
+   * @throws IOException if a disk operation fails; either the stub or the partition may then be in
+   *     place
    */
   boolean replace(Shard<?> shard, SealedPartition partition, Stubs.Staged stub)
       throws IOException, InterruptedException {
@@ -53,7 +54,7 @@ final class Evictions {
       return !waiting.remove(eviction) && isDoneAfterAll(eviction);
     } catch (InterruptedException e) {
       if (!waiting.remove(eviction)) {
-        // The caller must not delete the stub while it is renamed.
+        // The caller must not delete the stub while it is being renamed.
         var _ = isDoneAfterAll(eviction);
       }
       throw e;
@@ -70,7 +71,7 @@ final class Evictions {
     return !waiting.isEmpty();
   }
 
-  /** Decides on the pending evictions. Consumer thread; all lanes are idle. */
+  /** Processes the pending evictions. Consumer thread; all lanes are idle. */
   void step() {
     for (Eviction next = waiting.poll(); next != null; next = waiting.poll()) {
       try {
@@ -98,7 +99,7 @@ final class Evictions {
     return true;
   }
 
-  /** Refuses the pending evictions, and all later ones. */
+  /** Rejects the pending evictions, and all later ones. */
   void close() {
     isClosed = true;
     for (Eviction next = waiting.poll(); next != null; next = waiting.poll()) {

@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 /**
  * One lane's part of a frame.
  *
- * @param lane its index
- * @param payloadBytes the size that it counts towards the end of a partition
- * @param rows adds them to the shard; called by the lane
+ * @param lane the lane's index
+ * @param payloadBytes the bytes that count towards the partition's size limit
+ * @param rows adds the rows to the shard; called by the lane
  * @param <R> the store's rows
  */
 public record LanePart<R extends ShardRows>(int lane, long payloadBytes, Consumer<Shard<R>> rows) {}

@@ -11,8 +11,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The shards that one thread at a time works on: every tenant's shards whose lane has this index,
- * whatever the number of lanes. Confined to the lane, but for the methods that say otherwise.
+ * The shards of all tenants that have the same lane index, regardless of the lane count. One thread
+ * at a time works on them. Confined to the lane unless a method says otherwise.
  *
  * @param <R> the store's rows
  */
@@ -22,12 +22,12 @@ final class LaneShards<R extends ShardRows> implements Shard.Owner {
   private final Executor maintenance;
   private final StorePosition position;
 
-  /** How often memory for live rows ran out, in whatever lane of the store. */
+  /** The number of times that any lane of the store ran out of memory for live rows. */
   private final AtomicLong shortages;
 
   private long shortagesSeen;
 
-  /** The received time at which the next partition ends, of whatever shard. */
+  /** The earliest received time at which a partition of any shard ends. */
   private long nextEndUnixNanos = Long.MAX_VALUE;
 
   LaneShards(Executor maintenance, StorePosition position, AtomicLong shortages) {
@@ -37,12 +37,12 @@ final class LaneShards<R extends ShardRows> implements Shard.Owner {
     this.shortagesSeen = shortages.get();
   }
 
-  /** Takes a shard that nobody has changed yet, or while the lane is idle. Consumer thread. */
+  /** Adds a shard. The shard must be unmodified or the lane idle. Consumer thread. */
   void add(Shard<R> shard) {
     shards.add(shard);
   }
 
-  /** Forgets all shards, while the lane is idle. Consumer thread. */
+  /** Removes all shards. The lane must be idle. Consumer thread. */
   void clear() {
     shards.clear();
     nextEndUnixNanos = Long.MAX_VALUE;
@@ -53,10 +53,10 @@ final class LaneShards<R extends ShardRows> implements Shard.Owner {
   }
 
   /**
-   * A frame is about to be applied, in whatever lane: partitions that have reached their age with
-   * it end before it.
+   * Called before any lane applies a frame. Ends the partitions that have reached their maximum
+   * age, before that frame.
    *
-   * @param isTimeSetBack whether partitions began by a clock that was wrong
+   * @param isTimeSetBack whether the log's time moved back because a wrong clock was corrected
    */
   void received(LogPosition frame, long unixNanos, boolean isTimeSetBack) {
     cutIfMemoryRanOut();
@@ -81,9 +81,9 @@ final class LaneShards<R extends ShardRows> implements Shard.Owner {
   }
 
   /**
-   * Checkpoints where that is due, and takes over what was sealed.
+   * Writes the checkpoints that are due and installs newly sealed partitions.
    *
-   * @param canWrite false postpones the checkpoints
+   * @param canWrite false to postpone the checkpoints
    */
   void work(Instant now, boolean canWrite) {
     cutIfMemoryRanOut();

@@ -4,8 +4,8 @@ import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 
 /**
- * The notes of a store's consumer on the log that it follows, beyond its position there. The store
- * commits both at once. Called on the consumer thread, but for {@link #missing}.
+ * State that a store's consumer keeps about the log in addition to its position, such as gaps. The
+ * store commits both atomically. Called on the consumer thread, except for {@link #missing}.
  */
 public interface LogNotes {
 
@@ -30,17 +30,17 @@ public interface LogNotes {
       };
 
   /**
-   * Goes back to what was committed last.
+   * Restores the last committed state.
    *
-   * @param committed what {@link #encode} returned; empty if nothing was ever committed
+   * @param committed the result of {@link #encode}; empty if nothing was ever committed
    */
   void restore(byte[] committed);
 
   byte[] encode();
 
-  /** Which frames the store lacks that can have had rows in a range, for people. Any thread. */
+  /** Returns warnings about missing frames that may have had rows in the range. Any thread. */
   List<String> missing(TimeRange range);
 
-  /** Retention has dropped all rows of frames that were received before a time. */
+  /** Called when retention has dropped all rows of the frames received before the given time. */
   void forget(long beforeUnixNanos);
 }

@@ -56,21 +56,21 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The partitions and live rows of one signal, of all tenants.
+ * The partitions and live rows of one signal, for all tenants.
  *
- * <p>Rows come in by {@link #add}, become visible by {@link #publish} and durable by {@link
- * #checkpoint}. After a {@link io.heliograph.storage.file.StorageException} on the consumer thread
- * the store takes nothing more; closed and opened again it continues at its last checkpoint.
+ * <p>Rows are added by {@link #add}, made visible by {@link #publish} and made durable by {@link
+ * #checkpoint}. After a {@link io.heliograph.storage.file.StorageException} on the consumer thread,
+ * the store accepts no more data. When reopened, it resumes from its last checkpoint.
  *
- * <p>Everything that changes the store is confined to the consumer thread; snapshots and positions
- * may be asked for by any thread. With several lanes the consumer thread only says what is to be
- * done, and a later call throws what went wrong with it.
+ * <p>All modifications are confined to the consumer thread; any thread may read snapshots and
+ * positions. With several lanes the consumer thread only queues work, and a failure is thrown by a
+ * later call.
  *
  * @param <R> the store's rows
  */
 public final class PageStore<R extends ShardRows> implements AutoCloseable {
 
-  /** While lanes are busy, how often they are waited for to decide what concerns them all. */
+  /** How often the consumer waits for busy lanes in order to run store-wide maintenance. */
   private static final long DECISION_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** Free space that the store's manifest needs. Writing it lets the log delete segments. */
@@ -88,14 +88,14 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
   private final Deletions deletions = new Deletions();
   private final Evictions evictions = new Evictions(deletions);
 
-  /** The log's time, as the frames tell that the store was given since it was opened. */
+  /** The log's time, derived from the frames received since the store was opened. */
   private OptionalLong logUnixNanos = OptionalLong.empty();
 
   private long decidedNanos;
   private boolean wasDiskFull;
   private boolean isSealingToBeRetried;
 
-  /** Shards that readers are shown until a roll-back has put others in their place. */
+  /** Shards that stay visible to readers until a rollback has replaced them. */
   private final Set<Shard<R>> abandoned = new LinkedHashSet<>();
 
   private PageStore(StoreSetup setup, Function<Lane, R> rows, LogNotes notes) {
@@ -113,12 +113,12 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
   }
 
   /**
-   * Opens a directory: rolls every live partition back to its last commit, deletes leftovers, sets
-   * damaged partitions aside and resumes sealing.
+   * Opens a directory: rolls every live partition back to its last commit, deletes leftovers,
+   * quarantines corrupt partitions and resumes sealing.
    *
    * @param signal written to manifests, such as {@code traces}
-   * @param rows makes the rows of a new shard
-   * @param notes goes back to what was committed last
+   * @param rows creates the rows of a new shard
+   * @param notes is restored to its last committed state
    */
   public static <R extends ShardRows> PageStore<R> open(
       String signal,
@@ -149,10 +149,10 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
   }
 
   /**
-   * Goes back to the last checkpoint, as closing and opening does, while readers go on: they are
-   * shown what was committed, and that something is missing. Consumer thread.
+   * Rolls back to the last checkpoint, like closing and reopening. Readers continue to see the
+   * committed data, flagged as incomplete. Consumer thread.
    *
-   * @throws StorageUnavailableException if the disk refuses; to be called again
+   * @throws StorageUnavailableException if a disk operation fails; the caller must retry
    */
   public void rollBack() {
     checkState(!views.isClosed(), "store is closed");
@@ -182,7 +182,7 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
     shard.adopt(found.sealed(), found.live());
     found.closed().forEach(shard::resumeSealing);
     shard.publish();
-    // Only now: until then, readers are shown the one that it replaces.
+    // Must come last: until here, readers see the shard that this one replaces.
     shards.put(key, shard);
   }
 
@@ -193,14 +193,14 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
     return shard;
   }
 
-  /** To how many lanes frames are dealt. Any thread. */
+  /** The number of lanes that frames are dispatched to. Any thread. */
   public int laneCount() {
     return position.lanes().count();
   }
 
   /**
-   * Deals the frames behind this one to another number of lanes. All partitions end before it, and
-   * that is committed with the number. Consumer thread.
+   * Changes the lane count for the frames after this one. Ends all partitions before the frame and
+   * commits that together with the new count. Consumer thread.
    */
   public void changeLanes(LogPosition frame, int count) {
     if (count == laneCount() || frame.offset() < position.lanes().sinceOffset()) {
@@ -214,29 +214,29 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
   }
 
   /**
-   * Whether frames of the tenant can be added: it has data, or there may be one more. Consumer
-   * thread.
+   * Whether the tenant's frames can be added: it already has data, or the tenant limit is not
+   * reached. Consumer thread.
    */
   public boolean admits(String tenant) {
     return !views.shardsOf(tenant).isEmpty() || tenants().size() < config.maxTenants();
   }
 
   /**
-   * A frame's payload, as it can be read by the callers that {@link #add} its rows. Consumer
-   * thread.
+   * Returns a frame's payload in a buffer that stays valid for the lanes that {@link #add} its
+   * rows. Consumer thread.
    *
-   * @return a part of an array
+   * @return a slice of an array
    */
   public ByteBuffer keep(byte[] payload, int offset, int length) {
     return lanes.keep(payload, offset, length);
   }
 
   /**
-   * Has a lane add its rows of the frame that was {@link #received} last, unless it has them.
-   * Consumer thread.
+   * Queues one lane's rows of the frame that was last {@link #received}. The lane skips them if it
+   * already has them. Consumer thread.
    *
    * @throws CapacityExceededException if there are too many tenants
-   * @throws IllegalArgumentException if that is no tenant name
+   * @throws IllegalArgumentException if the tenant name is invalid
    */
   public void add(String tenant, LogPosition frame, long receivedUnixNanos, LanePart<R> part) {
     if (frame.offset() < position.lanes().sinceOffset()) {
@@ -254,7 +254,7 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
         });
   }
 
-  /** The shard that takes the tenant's frames of a log partition in a lane, made if new. */
+  /** Returns the shard for a tenant, log partition and lane, creating it if necessary. */
   Shard<R> shard(String tenant, int logPartition, int lane) {
     ShardKey key = new ShardKey(tenant, logPartition, new Lane(lane, laneCount()));
     Shard<R> shard = shards.get(key);
@@ -272,9 +272,9 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
   }
 
   /**
-   * A frame is about to be applied, or tells of nothing but time. Partitions that have reached
-   * their age with it end before it. To be called for each frame that the store is given, whosever
-   * it is. Consumer thread.
+   * Announces the next frame and ends the partitions that have reached their maximum age, before
+   * that frame. Must be called for every frame that the store receives, from any tenant and
+   * including time frames. Consumer thread.
    */
   public void received(LogPosition position, long unixNanos) {
     long before = logUnixNanos.orElse(Long.MAX_VALUE);
@@ -284,28 +284,29 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
   }
 
   /**
-   * Every frame of this log partition below {@code end} was applied or didn't concern this store.
-   * Consumer thread.
+   * Records that every frame of the log partition below {@code end} was applied or is irrelevant to
+   * this store. Consumer thread.
    */
   public void applied(int logPartition, long end) {
     position.apply(logPartition, end);
   }
 
-  /** The shards of all tenants. The lanes are idle. */
+  /** The shards of all tenants. The lanes must be idle. */
   Collection<Shard<R>> shards() {
     return shards.values();
   }
 
-  /** Has each lane do something to each of its shards, between two frames. Consumer thread. */
+  /** Runs an action on every shard, in the shard's lane and between two frames. Consumer thread. */
   public void forEachShard(Consumer<Shard<R>> step) {
     lanes.each(lane -> lane.shards().forEach(step));
   }
 
   /**
-   * Makes everything applied so far visible to new snapshots, as soon as all lanes have come that
-   * far. Consumer thread, for each batch.
+   * Makes everything applied so far visible to new snapshots, once all lanes have caught up. Called
+   * on the consumer thread for each batch.
    *
-   * @param then is told when it is, by some lane; one call after the other, in order
+   * @param then called by one of the lanes when the data is visible; calls are sequential and in
+   *     order
    */
   public void publish(Consumer<LogEnds> then) {
     LogEnds ends = position.applied();
@@ -325,7 +326,7 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
         });
   }
 
-  /** Waits until the lanes have done all that they were told to. Consumer thread. */
+  /** Waits until the lanes have finished all queued work. Consumer thread. */
   public void await() {
     lanes.await();
   }
@@ -340,23 +341,19 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
     lanes.followPosition();
   }
 
-  /** Has the next {@link #work} write the consumer's notes. Consumer thread. */
+  /** Makes the next {@link #work} write the consumer's notes. Consumer thread. */
   public void notesChanged() {
     position.notesChanged();
   }
 
-  /**
-   * A log is followed in which the store has no position yet: it begins at {@code offset}. Consumer
-   * thread.
-   */
+  /** Starts at {@code offset} in a log in which the store has no position yet. Consumer thread. */
   public void beginAt(int logPartition, long offset) {
     position.beginAt(logPartition, offset);
   }
 
   /**
-   * Does the work that is due: checkpoints, takes over sealed partitions, drops expired ones. To be
-   * called after each batch and at least every second when there is none, never in the middle of a
-   * frame. Consumer thread.
+   * Runs periodic work: writes checkpoints, installs sealed partitions and drops expired ones. Call
+   * after each batch and at least once per second, never in the middle of a frame. Consumer thread.
    */
   public void work() {
     checkState(!views.isClosed(), "store is closed");
@@ -374,7 +371,7 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
     }
   }
 
-  /** Does what concerns all lanes, which are idle. */
+  /** Runs store-wide maintenance. All lanes must be idle. */
   private void decide(Instant now) {
     evictions.step();
     deletions.step(decidedNanos);
@@ -386,14 +383,15 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
   }
 
   /**
-   * Deletes rows of a tenant; {@link #work} does it. Everything that was applied must have been
-   * committed. Partitions that were set aside as damaged are left as they are. Consumer thread.
+   * Queues a deletion of a tenant's rows, which {@link #work} executes. Everything applied so far
+   * must be committed. Quarantined partitions are not changed. Consumer thread.
    *
-   * @param end the first frame whose rows stay
-   * @param whenDone is run on the consumer thread when no reader finds the rows any more, nor any
-   *     after a crash
-   * @return completes after that; with an exception if the disk refuses, a partition is damaged or
-   *     the store is closed before. Also if an object can't be read, which is tried again
+   * @param end the first frame whose rows are kept
+   * @param whenDone runs on the consumer thread once the rows are invisible to readers and durably
+   *     deleted
+   * @return completes after {@code whenDone}. Fails if a disk operation fails, a partition is
+   *     corrupt or the store is closed first. Also fails if an object cannot be read, in which case
+   *     the deletion is retried
    */
   public CompletableFuture<DeletedRows> delete(
       String tenant, LogPosition end, PageEdit edit, Runnable whenDone) {
@@ -407,7 +405,7 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
     return deletion.outcome().thenApply(rows -> new DeletedRows(rows, views.missing(tenant)));
   }
 
-  /** Sizes are enforced even before the first frame; ages need a time. */
+  /** Size limits apply even before the first frame; age limits need the log's time. */
   private void dropExpired() {
     long now = environment.guard().retentionTime(logUnixNanos.orElse(0));
     boolean isChanged = ExpiredPartitions.drop(shards.values(), config.retention(), now);
@@ -430,8 +428,8 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
   }
 
   /**
-   * Whether a partition could not be sealed on a disk that was full and no longer is. A {@link
-   * #rollBack} then seals it. Consumer thread.
+   * Whether sealing failed on a full disk that now has space again. A {@link #rollBack} then
+   * retries the sealing. Consumer thread.
    */
   public boolean isSealingToBeRetried() {
     return isSealingToBeRetried;
@@ -454,14 +452,12 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
     commitPosition();
   }
 
-  /** Begins to link the store's files as of its last checkpoint. Any thread. */
+  /** Starts a snapshot that hard-links the store's files as of its last checkpoint. Any thread. */
   public StoreSnapshot snapshotFiles(FileLinks links) {
     return new PageStoreSnapshot(this, setup.directory(), links);
   }
 
-  /**
-   * Its sealed partitions, to be uploaded and evicted; {@link #work} does the latter. Any thread.
-   */
+  /** Exposes the sealed partitions for upload and eviction; {@link #work} evicts. Any thread. */
   public SealedStore sealedStore() {
     return new SealedPartitions(shards.values(), deletions, evictions);
   }
@@ -471,42 +467,43 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
     return !abandoned.isEmpty();
   }
 
-  /** The frames that the log may forget, as far as this store is concerned. Any thread. */
+  /** The frames that this store no longer needs the log to retain. Any thread. */
   public LogEnds checkpointed() {
     return position.committed();
   }
 
   /**
-   * The frames of all tenants that new snapshots show completely. None are known before the first
-   * {@link #applied}: frames that were not committed come again after the store was opened. Any
+   * The frames of all tenants that are fully visible to new snapshots. Empty before the first
+   * {@link #applied}, because uncommitted frames are replayed after the store is opened. Any
    * thread.
    */
   public LogEnds visible() {
     return views.visible();
   }
 
-  /** The least offset whose frame would be new to every tenant. Any thread. */
+  /** The lowest offset from which no tenant has applied any frame. Any thread. */
   public long passedOffset(int logPartition) {
     return views.passedOffset(logPartition);
   }
 
   /**
-   * The tenant's rows that are searchable now; empty for an unknown one. Any thread; to be closed.
+   * Returns a snapshot of the tenant's searchable rows, which is empty for an unknown tenant. The
+   * caller must close it. Any thread.
    */
   public SearchSnapshot snapshot(String tenant) {
     return snapshot(tenant, lane -> true);
   }
 
-  /** The same of some lanes alone, for a read that knows where its rows are. */
+  /** Returns a snapshot of selected lanes, for a read that knows which lanes hold its rows. */
   public SearchSnapshot snapshot(String tenant, Predicate<Lane> isRead) {
     return views.snapshot(tenant, isRead);
   }
 
   /**
-   * The log has frames that may have rows of any tenant: answers are incomplete until those below
-   * {@code end} are visible. To be called before the first frame.
+   * Declares a backlog: results of all tenants are incomplete until the frames below {@code end}
+   * are visible. Call before the first frame.
    *
-   * @param why for people
+   * @param why a human-readable reason
    */
   public void behind(int logPartition, long end, String why) {
     views.behind(logPartition, end, why);
@@ -523,12 +520,12 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
     return views.tenants();
   }
 
-  /** Partitions that were found damaged and set aside, now or at an earlier start. Any thread. */
+  /** The partitions quarantined as corrupt, at this or an earlier startup. Any thread. */
   public List<DamagedPartition> damaged() {
     return views.damaged();
   }
 
-  /** How much there is of a tenant. Any thread. */
+  /** The amount of data stored for a tenant. Any thread. */
   public Holdings holdings(String tenant) {
     try (SearchSnapshot snapshot = snapshot(tenant)) {
       return snapshot.holdings();
@@ -536,8 +533,8 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
   }
 
   /**
-   * Closes without a checkpoint: uncommitted rows come again from the log. For a quick start, call
-   * {@link #checkpoint()} before. Consumer thread, or any once that has ended.
+   * Closes without a checkpoint, so uncommitted rows are replayed from the log. For a fast restart,
+   * call {@link #checkpoint()} first. Consumer thread, or any thread after it has ended.
    */
   @Override
   public void close() {
@@ -551,7 +548,7 @@ public final class PageStore<R extends ShardRows> implements AutoCloseable {
     closeAll(shards.values(), Shard::close);
   }
 
-  /** Gives up files. */
+  /** Releases a shard's files. */
   private interface Closing<R extends ShardRows> {
     void close(Shard<R> shard) throws IOException;
   }

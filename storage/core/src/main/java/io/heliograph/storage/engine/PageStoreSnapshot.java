@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A snapshot of a page store. Sealed partitions, which are nearly all of its files, are linked
- * beforehand; the consumer thread only looks whether they are still the same, and links the others.
- * It does not wait for a partition that is being sealed or rewritten.
+ * A file snapshot of a page store. Sealed partitions, which are nearly all of the files, are linked
+ * in advance. The consumer thread only checks that they are unchanged and links the rest. It does
+ * not wait for a partition that is being sealed or rewritten.
  */
 final class PageStoreSnapshot implements StoreSnapshot {
 
@@ -68,7 +68,7 @@ final class PageStoreSnapshot implements StoreSnapshot {
     try {
       PartitionLinks.linkSealed(partition, links);
     } catch (NoSuchFileException e) {
-      // Dropped or replaced just now: what takes its place is linked with the rest.
+      // The partition was just dropped or replaced. capture() links any replacement.
     }
   }
 
@@ -93,7 +93,7 @@ final class PageStoreSnapshot implements StoreSnapshot {
     }
   }
 
-  /** A copy would lack the same rows, and would not know of it. */
+  /** Fails if the store is missing rows, because a copy would silently miss them too. */
   private void requireSound() throws IOException {
     try {
       store.await();

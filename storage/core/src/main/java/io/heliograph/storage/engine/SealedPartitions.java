@@ -24,9 +24,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The sealed partitions of a store as units. Partitions end where the log says, and deletions take
- * rows out in the order of the log, so name and rows tell what is in one on every server; but not
- * while a deletion waits for a local one, which is no unit until then. Thread-safe.
+ * Exposes a store's sealed partitions as archive units. The log determines partition boundaries and
+ * the order of deletions, so a name and a row count identify the same content on every server. A
+ * local partition with a pending deletion is not a unit until the deletion has processed it.
+ * Thread-safe.
  */
 final class SealedPartitions implements SealedStore {
 
@@ -39,7 +40,7 @@ final class SealedPartitions implements SealedStore {
   private final Evictions evictions;
 
   /**
-   * @param shards a view of all, which any thread may walk
+   * @param shards a live view of all shards that any thread may iterate
    */
   SealedPartitions(
       Collection<? extends Shard<?>> shards, Deletions deletions, Evictions evictions) {
@@ -86,7 +87,9 @@ final class SealedPartitions implements SealedStore {
     return Strings.padStart(Long.toString(offset), OFFSET_DIGITS, '0');
   }
 
-  /** In this order: a deletion stops waiting for a partition after it has replaced it. */
+  /**
+   * The order of the checks matters: a deletion replaces a partition, then stops waiting for it.
+   */
   private boolean isUnit(SealedPartition partition) {
     return partition.reader().isEvicted() || (!deletions.await(partition) && partition.isCurrent());
   }
@@ -121,7 +124,7 @@ final class SealedPartitions implements SealedStore {
   }
 
   /**
-   * @throws IllegalArgumentException if the summary does not belong to a copy
+   * @throws IllegalArgumentException if the summary does not describe a copy of the partition
    */
   @Override
   public boolean evict(SealedUnit unit, RemoteObject object, Path summary)

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lanes of a store, and what they are told to do. With a single lane everything is done at
- * once, on the consumer thread; with several it is done some time later, and the consumer thread
- * touches a shard only between {@link #await} and the next step. Confined to the consumer thread.
+ * Dispatches steps to the lanes of a store. With one lane, steps run immediately on the consumer
+ * thread. With several they run asynchronously, and the consumer thread may access a shard only
+ * between {@link #await} and the next step. Confined to the consumer thread.
  *
  * @param <R> the store's rows
  */
@@ -28,10 +28,10 @@ final class StoreLanes<R extends ShardRows> {
   private final List<LaneShards<R>> lanes = new ArrayList<>();
   private final AtomicLong shortages = new AtomicLong();
 
-  /** The last frame that the lanes were told of. */
+  /** The last frame announced to the lanes. */
   private @Nullable LogPosition lastFrame;
 
-  /** This frame or one before it has broken a lane. */
+  /** This frame or an earlier one caused a lane to fail. */
   private @Nullable LogPosition suspected;
 
   StoreLanes(LaneThreads threads, StorePosition position) {
@@ -48,24 +48,24 @@ final class StoreLanes<R extends ShardRows> {
     return lanes.get(index);
   }
 
-  /** Tells all lanes of the next frame. */
+  /** Announces the next frame to all lanes. */
   void received(LogPosition frame, long unixNanos, boolean isTimeSetBack) {
     work.endFrame();
     lastFrame = frame;
     each(lane -> lane.received(frame, unixNanos, isTimeSetBack));
   }
 
-  /** Bytes as the steps of this frame can read them. */
+  /** Returns the bytes in a buffer that stays valid for the steps of this frame. */
   ByteBuffer keep(byte[] source, int offset, int length) {
     return work.keep(source, offset, length);
   }
 
-  /** Adds a step of the shard's lane. */
+  /** Adds a step to the shard's lane. */
   void add(Shard<R> shard, Runnable step) {
     work.add(shard.lane().index(), step);
   }
 
-  /** Adds a step of each lane. */
+  /** Adds a step to every lane. */
   void each(Consumer<LaneShards<R>> step) {
     for (int index = 0; index < lanes.size(); index++) {
       LaneShards<R> lane = lanes.get(index);
@@ -74,9 +74,10 @@ final class StoreLanes<R extends ShardRows> {
   }
 
   /**
-   * Has each lane make a step soon.
+   * Submits a step to every lane.
    *
-   * @param then run by the lane that is last with it; these never overlap, and keep their order
+   * @param then run by the last lane to finish the step; these callbacks never overlap and run in
+   *     order
    */
   void eachThen(Consumer<LaneShards<R>> step, Runnable then) {
     lane(0);
@@ -90,32 +91,32 @@ final class StoreLanes<R extends ShardRows> {
     work.handOver();
   }
 
-  /** Has the steps that were added made soon; whether they all are. */
+  /** Submits the added steps, and returns whether all steps have finished. */
   boolean handOver() {
     work.handOver();
     return work.isIdle();
   }
 
-  /** Waits until all steps were made, and throws what one of them has. */
+  /** Waits until all steps have finished, and rethrows a step's failure. */
   void await() {
     work.await();
   }
 
-  /** Looks whether the lanes are to work by themselves from now on. No step is under way. */
+  /** Chooses between inline and asynchronous execution. No step may be in progress. */
   void followPosition() {
     boolean isSuspected =
         suspected != null && position.committed().end(suspected.partition()) <= suspected.offset();
     work.inline(position.lanes().count() == 1 || isSuspected);
   }
 
-  /** Stops the lanes; the consumer thread may touch all shards. */
+  /** Stops the lanes; the consumer thread may then access all shards. */
   void stop() {
     if (work.reset()) {
       suspected = lastFrame;
     }
   }
 
-  /** Forgets all shards. The lanes were stopped. */
+  /** Removes all shards. The lanes must be stopped. */
   void clear() {
     lanes.forEach(LaneShards::clear);
   }

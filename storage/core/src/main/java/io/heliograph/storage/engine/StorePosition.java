@@ -15,36 +15,36 @@ import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 
 /**
- * How far a store has come in the log, and what its manifest says of that. Confined to the consumer
- * thread, but for the methods that say otherwise.
+ * A store's applied log position, and the position committed in its manifest. Confined to the
+ * consumer thread unless a method says otherwise.
  */
 final class StorePosition {
 
   /**
-   * Frames that the store may have passed without a row of its own before it says so: hardly any
-   * work after a restart, and an idle server, whose log has a time frame now and then, lets the
-   * disk rest.
+   * The number of frames that the store may pass without a shard commit before it records its
+   * position. They are cheap to replay, and an idle server, whose log gets only time frames, rarely
+   * writes to disk.
    */
   private static final long UNTOLD_FRAMES = 64;
 
-  /** Time after which it says so whatever their number: they may be large. */
+  /** The time after which the position is recorded regardless, because the frames may be large. */
   private static final Duration UNTOLD_TIME = Duration.ofMinutes(10);
 
   private final StoreSetup setup;
   private final LogNotes notes;
 
-  /** By log partition: every frame below was applied since the store was opened. */
+  /** For each log partition, the exclusive end of the frames applied since the store was opened. */
   private final Map<Integer, Long> applied = new TreeMap<>();
 
-  /** As the manifest says. */
+  /** The position in the manifest. */
   private volatile LogEnds committed = LogEnds.NONE;
 
   private volatile LaneCount lanes = LaneCount.ONE;
 
-  /** Whether there may be more to say than the manifest does. */
+  /** Whether the manifest may be out of date. */
   private volatile boolean isStale;
 
-  /** Whether the consumer's notes have changed though the store may have come no further. */
+  /** Whether the consumer's notes have changed, even if the position has not. */
   private boolean areNotesStale;
 
   private Instant written = Instant.EPOCH;
@@ -54,7 +54,7 @@ final class StorePosition {
     this.notes = notes;
   }
 
-  /** Goes on from a manifest, the last one. */
+  /** Resets the state to the latest manifest. */
   void restore(StoreManifest manifest) {
     applied.clear();
     committed = manifest.ends();
@@ -78,23 +78,23 @@ final class StorePosition {
     return ends(applied);
   }
 
-  /** The frames that the log may forget. Any thread. */
+  /** The frames that the log may delete. Any thread. */
   LogEnds committed() {
     return committed;
   }
 
-  /** To how many lanes frames are dealt. Any thread. */
+  /** The number of lanes that frames are dispatched to. Any thread. */
   LaneCount lanes() {
     return lanes;
   }
 
-  /** Another number holds from now on; the next commit says so. */
+  /** Changes the lane count. The next commit persists it. */
   void changeLanes(LaneCount changed) {
     lanes = changed;
     notesChanged();
   }
 
-  /** Some shard has committed. Any thread. */
+  /** Records that a shard has committed. Any thread. */
   void shardCommitted() {
     isStale = true;
   }
@@ -104,7 +104,7 @@ final class StorePosition {
     areNotesStale = true;
   }
 
-  /** Whether the manifest should be written: after a commit, and now and then without one. */
+  /** Whether the manifest should be written: after a shard commit, and periodically otherwise. */
   boolean isDue(Instant now) {
     boolean isFar = applied().frames() - committed.frames() >= UNTOLD_FRAMES;
     Duration interval = isFar ? setup.config().checkpointInterval() : UNTOLD_TIME;
@@ -112,9 +112,10 @@ final class StorePosition {
   }
 
   /**
-   * Writes the manifest if there is more to say.
+   * Writes the manifest if it is out of date.
    *
-   * @param firstUncommitted by log partition: the first frame that a shard would need again
+   * @param firstUncommitted for each log partition, the first frame that a shard would need to
+   *     replay
    */
   void commit(IntToLongFunction firstUncommitted) {
     Map<Integer, Long> ends = offsets(committed);

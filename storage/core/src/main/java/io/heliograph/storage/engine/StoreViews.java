@@ -22,18 +22,18 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.function.Predicate;
 
 /**
- * A store as readers see it: snapshots of its shards, and their known gaps. Thread-safe; the store
- * says what changes.
+ * The read side of a store: snapshots of its shards, and their known gaps. The store reports
+ * changes to it. Thread-safe.
  *
  * @param <R> the store's rows
  */
 final class StoreViews<R extends ShardRows> {
 
   /**
-   * Frames that come again or for the first time.
+   * A backlog of frames to replay or to apply for the first time.
    *
-   * @param end offset after the last one
-   * @param why answers are incomplete until then
+   * @param end the offset after the last frame
+   * @param why the reason why results are incomplete until then
    */
   private record Awaited(long end, String why) {}
 
@@ -43,7 +43,7 @@ final class StoreViews<R extends ShardRows> {
   private final int pagesAtOnce;
   private final ColumnCache columnCache;
 
-  /** By log partition: what frames the store waits for since it was opened. */
+  /** The backlog of each log partition since the store was opened. */
   private final Map<Integer, Awaited> awaited = new ConcurrentHashMap<>();
 
   private volatile List<DamagedPartition> damaged = List.of();
@@ -52,7 +52,7 @@ final class StoreViews<R extends ShardRows> {
   private volatile boolean closed;
 
   /**
-   * @param shards the store's own, which it goes on changing
+   * @param shards the store's own map, which it continues to modify
    */
   StoreViews(
       ConcurrentNavigableMap<ShardKey, Shard<R>> shards,
@@ -67,13 +67,13 @@ final class StoreViews<R extends ShardRows> {
     this.columnCache = columnCache;
   }
 
-  /** The store was opened or rolled back, and has found this damage. */
+  /** Records the corruption found when the store was opened or rolled back. */
   void found(List<DamagedPartition> partitions, List<String> ofManifest) {
     damaged = partitions;
     manifestDamage = ofManifest;
   }
 
-  /** All shards have published these frames. */
+  /** Records that all shards have published these frames. */
   void show(LogEnds ends) {
     visible = ends;
   }
@@ -99,7 +99,7 @@ final class StoreViews<R extends ShardRows> {
     return shards.subMap(ShardKey.first(tenant), ShardKey.afterLast(tenant)).values();
   }
 
-  /** The least offset whose frame would be new to every tenant. */
+  /** The lowest offset from which no tenant has applied any frame. */
   long passedOffset(int logPartition) {
     long passed = Math.max(visible.end(logPartition), position.committed().end(logPartition));
     for (String tenant : tenants()) {
@@ -111,9 +111,9 @@ final class StoreViews<R extends ShardRows> {
     return passed;
   }
 
-  /** The tenant's rows that are searchable now in some lanes; to be closed. */
+  /** Returns a snapshot of the tenant's rows in the selected lanes. The caller must close it. */
   SearchSnapshot snapshot(String tenant, Predicate<Lane> isRead) {
-    // Before the views: what becomes visible in between may be in none of them.
+    // Read before the views, which may lack data that becomes visible in between.
     List<String> missing = missing(tenant);
     LogEnds ends = visible;
     for (LogPosition committed : position.committed().positions()) {
@@ -121,7 +121,7 @@ final class StoreViews<R extends ShardRows> {
     }
     Map<Shard<R>, ShardView> views = views(tenant, isRead);
     for (Map.Entry<Shard<R>, ShardView> shown : views.entrySet()) {
-      // One lane of several tells nothing of the others.
+      // With several lanes, one lane's position does not imply that of the others.
       if (shown.getKey().lane().equals(Lane.ONLY)) {
         ShardView view = shown.getValue();
         ends = ends.reaching(new LogPosition(view.logPartition(), view.applied()));
@@ -145,14 +145,14 @@ final class StoreViews<R extends ShardRows> {
       if (views.size() == now.size()) {
         return views;
       }
-      // A roll-back has put another shard in the place of one.
+      // A rollback has replaced one of the shards.
       views.values().forEach(ShardView::release);
       checkState(!closed, "store is closed");
       Thread.onSpinWait();
     }
   }
 
-  /** The warnings that every answer for a tenant carries. */
+  /** The warnings that every result for a tenant carries. */
   List<String> missing(String tenant) {
     List<String> missing = new ArrayList<>(manifestDamage);
     LogEnds seen = visible;
@@ -173,7 +173,7 @@ final class StoreViews<R extends ShardRows> {
     return closed;
   }
 
-  /** Snapshots fail from now on, as soon as the shards show nothing any more. */
+  /** Makes new snapshots fail once the shards have closed their views. */
   void close() {
     closed = true;
   }

@@ -1,13 +1,13 @@
 /**
- * The engine that trace store and log index share: shards that take rows from the ingest log, make
- * pages of them, commit, seal and drop partitions, and can be searched at every moment.
+ * The storage engine shared by the trace store and the log index. Its shards take rows from the
+ * ingest log, write pages, and commit, seal and drop partitions. They are searchable at all times.
  *
- * <p>Starting points: {@link io.heliograph.storage.engine.PageStore} is what a store owns, {@link
- * io.heliograph.storage.engine.shard.ShardRows} is what it implements. The packages below are its
- * parts: {@code lane}, {@code shard}, {@code deletion} and {@code directory}.
+ * <p>Starting points: a store owns a {@link io.heliograph.storage.engine.PageStore} and implements
+ * {@link io.heliograph.storage.engine.shard.ShardRows}. The subpackages are {@code lane}, {@code
+ * shard}, {@code deletion} and {@code directory}.
  *
- * <p>One thread, the store's log consumer, changes everything; any thread may take a snapshot.
- * Sealing runs on an executor that the owner gives.
+ * <p>One thread, the store's log consumer, drives all changes; any thread may take a snapshot.
+ * Sealing runs on an executor that the owner provides.
  */
 @NullMarked
 package io.heliograph.storage.engine;

@@ -1,6 +1,6 @@
 package io.heliograph.storage.file;
 
-/** A configured bound would be passed: tenants, memory of a query, size of a file. */
+/** Thrown when a configured limit would be exceeded: tenants, query memory or file size. */
 public final class CapacityExceededException extends StorageException {
 
   private static final long serialVersionUID = 1L;

@@ -10,9 +10,8 @@ import java.nio.file.StandardOpenOption;
 /**
  * A file read through positional channel reads.
  *
- * <p>An interrupt of a reading thread closes its channel for everybody. Other readers must not
- * suffer from a cancelled query, so a channel that was closed under a reader is opened again.
- * Thread-safe.
+ * <p>Interrupting a reading thread closes the channel for all threads. A cancelled query must not
+ * affect other readers, so they reopen the channel. Thread-safe.
  */
 final class ChannelFile implements ReadableFile {
 

@@ -2,9 +2,7 @@ package io.heliograph.storage.file;
 
 import java.nio.file.Path;
 
-/**
- * Bytes on disk that are not what was written. The message always names the file and the offset.
- */
+/** Thrown when a file's content is corrupt. The message names the file and the offset. */
 public final class CorruptFileException extends StorageException {
 
   private static final long serialVersionUID = 1L;
@@ -13,10 +11,9 @@ public final class CorruptFileException extends StorageException {
   private final long offset;
 
   /**
-   * @param path the damaged file
-   * @param offset byte offset in the file at which the damage was noticed
-   * @param what what was found and what was expected, in the form {@code what: value (expected:
-   *     ...)}
+   * @param path the corrupt file
+   * @param offset the byte offset at which the corruption was detected
+   * @param what the actual and expected values, in the form {@code what: value (expected: ...)}
    */
   public CorruptFileException(Path path, long offset, String what) {
     super("corrupt file " + path + " at offset " + offset + ": " + what);
@@ -25,9 +22,9 @@ public final class CorruptFileException extends StorageException {
   }
 
   /**
-   * Damage that a reader of the bytes noticed.
+   * Wraps a decoding failure.
    *
-   * @param cause whose message says what was found
+   * @param cause an exception whose message describes the corruption
    */
   public CorruptFileException(Path path, long offset, Exception cause) {
     super("corrupt file " + path + " at offset " + offset + ": " + cause.getMessage(), cause);
@@ -42,9 +39,10 @@ public final class CorruptFileException extends StorageException {
   }
 
   /**
-   * Bytes that could not be had from elsewhere. Answers lack them as they lack damaged ones.
+   * Creates an exception for remote data that could not be fetched. Queries skip such data as they
+   * skip corrupt data.
    *
-   * @param cause whose message says which, and why
+   * @param cause an exception whose message names the data and the reason
    */
   public static CorruptFileException unread(Path path, long offset, Exception cause) {
     return new CorruptFileException(String.valueOf(cause.getMessage()), path, offset, cause);

@@ -14,16 +14,17 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * The few operations that make bytes and names survive a power loss.
+ * File operations whose results survive a power loss.
  *
- * <p>A name is durable only when its directory has been forced; a file's content only when the file
- * has been. A force that failed is never repeated on the same file: the kernel may have marked the
+ * <p>A file's name is durable only after its directory is fsynced, and its content only after the
+ * file is. A failed fsync is never retried on the same file, because the kernel may have marked the
  * lost pages clean.
  */
 public final class DurableFiles {
 
   /**
-   * Ending of a file that is not published yet. Leftovers are deleted when a directory is opened.
+   * The suffix of a file that is not published yet. Leftovers are deleted when a directory is
+   * opened.
    */
   public static final String TEMPORARY_SUFFIX = ".tmp";
 
@@ -50,9 +51,9 @@ public final class DurableFiles {
   }
 
   /**
-   * Makes a file for a secret, which its owner alone may read where the file system has owners.
+   * Creates a file for a secret, readable only by its owner on POSIX file systems.
    *
-   * @throws java.nio.file.FileAlreadyExistsException if there is one, which stays as it is
+   * @throws java.nio.file.FileAlreadyExistsException if the file exists; it is not changed
    */
   public static void createPrivate(Path file, ByteBuffer content) throws IOException {
     FileAttribute<?>[] attributes =
@@ -85,8 +86,9 @@ public final class DurableFiles {
   }
 
   /**
-   * Creates {@code directory} and its missing parents, and makes each new name durable. So is the
-   * name of a directory that exists: a process may have been killed after it had made it.
+   * Creates {@code directory} and its missing parents, and makes each new name durable. An existing
+   * directory's name is made durable too, because its creator may have been killed before the
+   * fsync.
    */
   public static void createDirectories(Path directory) throws IOException {
     Path absolute = directory.toAbsolutePath();
@@ -96,7 +98,7 @@ public final class DurableFiles {
     }
     if (!Files.isDirectory(absolute)) {
       createDirectories(parent);
-      // Not createDirectory: another thread may be making it, too.
+      // Not createDirectory: another thread may be creating it, too.
       Files.createDirectories(absolute);
       forceDirectory(parent);
     } else if (Files.isReadable(parent)) {

@@ -3,19 +3,19 @@ package io.heliograph.storage.file;
 import java.io.IOException;
 import java.util.zip.CRC32C;
 
-/** Reads a file from its begin to its end. */
+/** Reads a whole file sequentially, in chunks. */
 public final class FileChunks {
 
   private static final int CHUNK_BYTES = 1 << 20;
 
-  /** Takes the first bytes of an array, which is used again. */
+  /** Receives a chunk at the start of an array, which is reused. */
   public interface Sink {
     void take(byte[] chunk, int length) throws IOException;
   }
 
   private FileChunks() {}
 
-  /** Shows all bytes in order, and returns their CRC-32C. */
+  /** Passes all bytes to the sink in order, and returns their CRC-32C. */
   public static int read(ReadableFile file, Sink sink) throws IOException {
     long sizeBytes = file.sizeBytes();
     byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, sizeBytes)];

@@ -15,15 +15,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Hard links to files of a directory, under the same names in another one. A link keeps the bytes
- * of a file that is deleted or replaced; of a file that grows, the length that counts is noted.
- * Methods take the paths of the originals. Used by one thread at a time.
+ * Hard-links the files of a directory into another directory, under the same names. A link
+ * preserves a file that is later deleted or replaced. For a growing file, the valid length is
+ * recorded. Methods take the paths of the original files. Confined to one thread at a time.
  */
 public final class FileLinks {
 
   private static final String DISCARDED = ".discarded";
 
-  /** A link fails if its file is replaced at that moment. */
+  /** Linking is retried, because it fails if the file is being replaced at that moment. */
   private static final int ATTEMPTS = 8;
 
   private final Path source;
@@ -32,9 +32,9 @@ public final class FileLinks {
   private int discarded;
 
   /**
-   * Links nothing yet.
+   * Creates an empty set of links.
    *
-   * @param target on the file system of {@code source}
+   * @param target a directory on the same file system as {@code source}
    */
   public FileLinks(Path source, Path target) {
     this.source = source.toAbsolutePath();
@@ -51,9 +51,9 @@ public final class FileLinks {
   }
 
   /**
-   * Links a file, in the place of an earlier link.
+   * Links a file, replacing any earlier link.
    *
-   * @throws NoSuchFileException if it isn't there
+   * @throws NoSuchFileException if the file does not exist
    */
   public void link(Path file) throws IOException {
     if (!linkIfPresent(file)) {
@@ -61,7 +61,7 @@ public final class FileLinks {
     }
   }
 
-  /** Links a file, in the place of an earlier link; false if it isn't there. */
+  /** Links a file, replacing any earlier link. Returns false if the file does not exist. */
   public boolean linkIfPresent(Path file) throws IOException {
     Path link = linkOf(file);
     Path parent = requireNonNull(link.getParent(), "parent");
@@ -107,20 +107,20 @@ public final class FileLinks {
     }
   }
 
-  /** Notes how much of a growing file belongs to the snapshot; those bytes never change. */
+  /** Records how much of a growing file belongs to the snapshot. These bytes never change. */
   public void limit(Path file, long lengthBytes) {
     lengths.put(linkOf(file), lengthBytes);
   }
 
-  /** The bytes that belong to the snapshot, by the path of a link. */
+  /** The number of bytes that belong to the snapshot, given the path of a link. */
   public long lengthBytes(Path link) throws IOException {
     Long limit = lengths.get(link.toAbsolutePath());
     return limit == null ? Files.size(link) : limit;
   }
 
   /**
-   * Takes the links to a file or directory out, if there are any. They are only moved, for {@link
-   * #deleteDiscarded}: to delete the last link to a large file takes long.
+   * Removes any links to a file or directory from the snapshot. They are only moved until {@link
+   * #deleteDiscarded}, because deleting the last link to a large file is slow.
    */
   public void discard(Path original) throws IOException {
     Path link = linkOf(original);
@@ -131,12 +131,12 @@ public final class FileLinks {
     }
   }
 
-  /** Leaves nothing in the target but what belongs to the snapshot. */
+  /** Deletes the discarded links, so that the target contains only the snapshot. */
   public void deleteDiscarded() throws IOException {
     deleteTree(target.resolve(DISCARDED));
   }
 
-  /** The entries of a directory, by name. */
+  /** The entries of a directory, sorted by name. */
   public static List<Path> children(Path directory) throws IOException {
     try (Stream<Path> children = Files.list(directory)) {
       return children.sorted().toList();
@@ -146,8 +146,8 @@ public final class FileLinks {
   }
 
   /**
-   * Deletes a file, or a directory with all in it, if it is there. Follows no symbolic link.
-   * Another thread may be doing the same.
+   * Recursively deletes a file or directory, if it exists. Does not follow symbolic links.
+   * Tolerates concurrent deletion by another thread.
    */
   public static void deleteTree(Path path) throws IOException {
     if (Files.isDirectory(path, NOFOLLOW_LINKS)) {

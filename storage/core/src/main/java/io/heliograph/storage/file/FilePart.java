@@ -2,7 +2,7 @@ package io.heliograph.storage.file;
 
 import java.nio.file.Path;
 
-/** Some bytes of another file, which stays its owner's. Equal only to itself. Thread-safe. */
+/** A byte range of another file, which it does not close. Equal only to itself. Thread-safe. */
 public final class FilePart implements ReadableFile {
 
   private final ReadableFile whole;

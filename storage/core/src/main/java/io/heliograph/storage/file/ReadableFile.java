@@ -24,18 +24,18 @@ public interface ReadableFile extends AutoCloseable {
 
   Path path();
 
-  /** The file's length in bytes, now. */
+  /** The file's current length in bytes. */
   long sizeBytes();
 
   /**
    * Fills {@code target[targetOffset, targetOffset + length)} from {@code position}.
    *
-   * @throws CorruptFileException if the file ends before
-   * @throws StorageUnavailableException if the disk refuses
+   * @throws CorruptFileException if the file is too short
+   * @throws StorageUnavailableException if an I/O error occurs
    */
   void read(long position, byte[] target, int targetOffset, int length);
 
-  /** Whether the file is known to be closed, so that data cached from it is of no more use. */
+  /** Whether the file is known to be closed, so that data cached from it is no longer needed. */
   default boolean isClosed() {
     return false;
   }

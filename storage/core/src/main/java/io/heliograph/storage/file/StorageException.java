@@ -1,7 +1,7 @@
 package io.heliograph.storage.file;
 
 /**
- * An operating error of storage: the environment or the bytes on disk are at fault, not the code.
+ * A storage failure caused by the environment or by the data on disk, not by a bug.
  *
  * <p>A bug is an {@link AssertionError} or {@link IllegalStateException}; a full queue or a full
  * disk budget is a return value. Messages have the form {@code what: value (expected: ...)}.

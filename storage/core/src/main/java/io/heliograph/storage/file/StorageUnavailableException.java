@@ -1,6 +1,6 @@
 package io.heliograph.storage.file;
 
-/** The disk refused: an I/O error, no space, or a failed fsync. What was asked did not happen. */
+/** Thrown when a disk operation fails: an I/O error, no space, or a failed fsync. */
 public final class StorageUnavailableException extends StorageException {
 
   private static final long serialVersionUID = 1L;

@@ -3,17 +3,17 @@ package io.heliograph.storage.file;
 import java.io.IOException;
 
 /**
- * The files of a running store on their way into a snapshot, which opens as the store's directory
- * does after a crash. The three steps are made in their order, never two at once. An {@link
- * IOException} may come of a file that background work has just replaced: then all three are made
- * again. A {@link StorageException} says that the store is not worth a copy.
+ * Links the files of a running store into a snapshot, which opens like the store's directory after
+ * a crash. The three steps run sequentially and in order. An {@link IOException} may mean that
+ * background work has just replaced a file, in which case the caller repeats all three. A {@link
+ * StorageException} means that the store is unfit to be copied.
  */
 public interface StoreSnapshot {
 
-  /** Links what can be linked while frames are applied. Any thread; may take long. */
+  /** Links the files that can be linked while frames are applied. Any thread; may be slow. */
   default void prepare() throws IOException {}
 
-  /** Links the rest. Consumer thread, between two frames; waits for nothing. */
+  /** Links the remaining files. Consumer thread, between two frames; must not block. */
   default void capture() throws IOException {}
 
   /** Checks the linked files and removes any that don't belong. Any thread. */

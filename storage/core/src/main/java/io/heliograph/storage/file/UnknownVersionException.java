@@ -3,9 +3,8 @@ package io.heliograph.storage.file;
 import java.nio.file.Path;
 
 /**
- * A file of a format version that this program does not know, because another version of the
- * program wrote it. It is not damaged: nothing may be done to it, and what holds it can't be
- * opened.
+ * Thrown for a file with an unknown format version, written by another version of the program. The
+ * file is not corrupt and must not be modified, and its store cannot be opened.
  */
 public final class UnknownVersionException extends StorageException {
 
@@ -16,22 +15,22 @@ public final class UnknownVersionException extends StorageException {
   }
 
   /**
-   * Files that a library reads and does not know.
+   * Wraps a library's version error.
    *
-   * @param cause whose message says which version was found and which were expected
+   * @param cause an exception whose message gives the actual and expected versions
    */
   public UnknownVersionException(Path file, Exception cause) {
     super("format version of " + file + ": " + cause.getMessage(), cause);
   }
 
-  /** Throws unless the version that a file says it has is the expected one. */
+  /** Throws unless a file's format version is the expected one. */
   public static void check(Path file, long version, long expected) {
     if (version != expected) {
       throw new UnknownVersionException(file, version, String.valueOf(expected));
     }
   }
 
-  /** The same for a file of which the program reads older versions, too. */
+  /** Throws unless a file's format version is in the supported range, inclusive. */
   public static void check(Path file, long version, long oldest, long newest) {
     if (version < oldest || version > newest) {
       throw new UnknownVersionException(file, version, oldest + " to " + newest);

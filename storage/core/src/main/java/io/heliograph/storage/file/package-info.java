@@ -1,5 +1,5 @@
 /**
- * Durable files: how a file or a name becomes durable, and the errors that storage reports.
+ * Durable file operations, and the exceptions that storage throws.
  *
  * <p>Starting points: {@link io.heliograph.storage.file.DurableFiles} and {@link
  * io.heliograph.storage.file.StorageException}. Everything works on {@link java.nio.file.Path}, so

@@ -17,10 +17,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Derives the pages that can hold a match of a filter: a superset, all pages if need be.
+ * Derives the pages that can contain a match of a filter: a superset, in the worst case all pages.
  *
  * <p>A page matches a row-wise conjunction only if it matches every part, so conjunctions and
- * disjunctions carry over. A complement doesn't: a page that has a term also has rows without it.
+ * disjunctions carry over. Negations do not, because a page that contains a term may also have rows
+ * without it.
  */
 public final class CandidateDerivation {
 
@@ -65,7 +66,7 @@ public final class CandidateDerivation {
     };
   }
 
-  /** Pages with the words that are whole in the texts that an expression requires. */
+  /** Pages that contain the whole words of the literals that a regular expression requires. */
   private Candidates required(Field field, Requirement requirement) {
     return switch (requirement) {
       case Requirement.Text text -> words(field, WordsOfSubstring.of(Bytes.utf8(text.text())));
@@ -143,7 +144,7 @@ public final class CandidateDerivation {
     return Candidates.anyOf(terms);
   }
 
-  /** Texts inside arrays and maps are looked into as well. */
+  /** Includes arrays and maps, because the strings inside them are searched too. */
   private Candidates text(Field field) {
     return exists(field, EnumSet.of(ValueType.STRING, ValueType.ARRAY, ValueType.KVLIST));
   }

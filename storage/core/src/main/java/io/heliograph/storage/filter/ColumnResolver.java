@@ -4,16 +4,16 @@ import io.heliograph.storage.attribute.Values;
 import java.util.List;
 
 /**
- * Where the values of a field are in one page: the store's knowledge of its schema, made for each
- * page that is evaluated. Confined to the thread that evaluates.
+ * Maps fields to their values in one page, according to the store's schema. One is created for each
+ * evaluated page. Confined to the evaluating thread.
  */
 public interface ColumnResolver {
 
-  /** Rows of the page. */
+  /** The number of rows in the page. */
   int rowCount();
 
   /**
-   * The values of {@code field}, of every type that occurs, leading to rows of the page; empty if
+   * The values of {@code field}, of every type that occurs, mapped to rows of the page; empty if
    * the page has none.
    *
    * @throws IllegalArgumentException if the store has no such intrinsic field
@@ -21,8 +21,8 @@ public interface ColumnResolver {
   List<Values> resolve(Field field);
 
   /**
-   * The same for a condition that {@linkplain ValuePredicate#looksIntoTexts looks into texts}. Such
-   * a condition finds the texts inside a map by itself, so they need not be values of their own.
+   * Resolves a field for a {@linkplain ValuePredicate#looksIntoTexts text search}. A text search
+   * finds the strings inside a map by itself, so they need not be returned as separate values.
    */
   default List<Values> resolveForTextSearch(Field field) {
     return resolve(field);

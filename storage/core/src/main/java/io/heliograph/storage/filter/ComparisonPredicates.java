@@ -9,7 +9,7 @@ import io.heliograph.storage.page.RowSet;
 import java.util.Arrays;
 import java.util.List;
 
-/** The conditions that compare a value with a constant of a filter. */
+/** Predicates that compare a value with a filter's constant. */
 final class ComparisonPredicates {
 
   private ComparisonPredicates() {}
@@ -24,7 +24,7 @@ final class ComparisonPredicates {
     };
   }
 
-  /** A value that exists. */
+  /** Matches any value. */
   record Anything() implements ValuePredicate {
     @Override
     public RowSet texts(BytesColumn column, SearchBudget budget) {
@@ -67,7 +67,7 @@ final class ComparisonPredicates {
     }
   }
 
-  /** A value for which one of some conditions holds. */
+  /** Matches a value if any of the predicates does. */
   record AnyOf(List<ValuePredicate> tests) implements ValuePredicate {
     @Override
     public boolean text(byte[] data, int offset, int length) {
@@ -135,7 +135,7 @@ final class ComparisonPredicates {
             case LESS_OR_EQUAL, GREATER -> column.between(Long.MIN_VALUE, constant);
             case GREATER_OR_EQUAL, LESS -> column.between(constant, Long.MAX_VALUE);
           };
-      // Each range holds the constant, so comparisons that reject it need the complement.
+      // Each range contains the constant, so comparisons that reject it need the complement.
       if (!integer(constant)) {
         found.flip();
       }
@@ -206,7 +206,7 @@ final class ComparisonPredicates {
     };
   }
 
-  /** Orders an integer and a double, which is not NaN, as the numbers that they are. */
+  /** Compares an integer with a double that is not NaN, without rounding. */
   private static int compare(long integer, double real) {
     if (real >= 0x1p63) {
       return -1;

@@ -6,8 +6,8 @@ import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.Slice;
 
 /**
- * Whether a condition holds for an array or a map: for one of its elements, or for a text anywhere
- * in the map. Confined to one thread.
+ * Tests a predicate against the elements of an array, or the strings at any depth in a map.
+ * Confined to one thread.
  */
 final class CompositeMatcher {
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.function.IntPredicate;
 
-/** The content of strings between quotation marks, as JSON and logfmt write them. */
+/** Scans and unescapes quoted strings in JSON and logfmt. */
 public final class EscapedText {
 
   private static final String ESCAPES = "\"\\/bfnrt";
@@ -13,8 +13,7 @@ public final class EscapedText {
   private EscapedText() {}
 
   /**
-   * Where the string ends whose opening quotation mark is before {@code from}: the place of the
-   * closing one, or -1.
+   * Returns the index of the closing quote of a string whose content starts at {@code from}, or -1.
    */
   public static int closingQuote(byte[] text, int from, int to) {
     for (int at = from; at < to; at++) {
@@ -37,15 +36,15 @@ public final class EscapedText {
     return false;
   }
 
-  /** The text that {@code source[from, to)} stands for; an unknown escape stands for itself. */
+  /** Unescapes {@code source[from, to)}. Unknown escapes are kept as they are. */
   public static String decode(byte[] source, int from, int to) {
     return decode(source, from, to, code -> true);
   }
 
   /**
-   * The same, for a caller that leaves some escapes as they are.
+   * Unescapes selectively.
    *
-   * @param isDecoded tests the character of an escape with four hexadecimal digits
+   * @param isDecoded whether to decode the character of a four-digit Unicode escape
    */
   public static String decode(byte[] source, int from, int to, IntPredicate isDecoded) {
     String escaped = new String(source, from, to - from, UTF_8);
@@ -62,7 +61,7 @@ public final class EscapedText {
     return text.toString();
   }
 
-  /** Appends what the escape at {@code at} stands for and returns its length; 0 if it is none. */
+  /** Appends the decoded escape at {@code at} and returns its length, or 0 if it is not decoded. */
   private static int escape(String escaped, int at, IntPredicate isDecoded, StringBuilder text) {
     char kind = at + 1 < escaped.length() ? escaped.charAt(at + 1) : ' ';
     int place = ESCAPES.indexOf(kind);

@@ -10,7 +10,10 @@ import java.util.Set;
 /** The subject of a filter: an attribute, or a field of the store's own schema. Immutable. */
 public sealed interface Field {
 
-  /** Intrinsic fields, then attributes by level; then by name. For attributes with one level. */
+  /**
+   * Orders intrinsic fields first, then attributes by level, then by name. Requires attributes with
+   * one level.
+   */
   Comparator<Field> ORDER =
       Comparator.<Field>comparingInt(field ->
               field instanceof Attribute attribute
@@ -23,7 +26,7 @@ public sealed interface Field {
   /**
    * An attribute by its key.
    *
-   * @param levels where to look; a row matches if a value at any of them does
+   * @param levels the levels to search; a row matches if a value at any of them does
    */
   record Attribute(Set<Level> levels, String name) implements Field {
     public Attribute {
@@ -32,7 +35,7 @@ public sealed interface Field {
     }
   }
 
-  /** A field that is no attribute, such as a name, a duration, a body; the store knows which. */
+  /** A field of the store's own schema, such as a name, a duration or a body. */
   record Intrinsic(String name) implements Field {}
 
   static Field intrinsic(String name) {

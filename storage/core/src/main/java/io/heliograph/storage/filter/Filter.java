@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 /**
  * A condition on a row.
  *
- * <p>Every condition but {@link Not} needs a value: a row without the field matches no comparison,
- * {@code !=} included. A field may have several values in a row (an attribute of its events, of
- * more than one level, a key sent twice, the elements of an array); the row matches if one of them
- * does. Values of another type than the constant's don't match, except that integers and doubles
- * compare by number. {@link Not} is the plain complement. Immutable.
+ * <p>Every condition except {@link Not} needs a value: a row without the field matches no
+ * comparison, {@code !=} included. A field may have several values in a row (an attribute of its
+ * events, at more than one level, a key sent twice, the elements of an array); the row matches if
+ * one of them does. Values of another type than the constant's don't match, except that integers
+ * and doubles compare numerically. {@link Not} is the plain complement. Immutable.
  */
 public sealed interface Filter {
 
@@ -52,36 +52,36 @@ public sealed interface Filter {
 
   record Not(Filter part) implements Filter {}
 
-  /** A value of the field compares so with a constant. */
+  /** Compares a value of the field with a constant. */
   record Compare(Field field, Comparison comparison, Value value) implements Leaf {}
 
-  /** A value of the field equals one of some constants. */
+  /** A value of the field equals one of the constants. */
   record In(Field field, List<Value> values) implements Leaf {
     public In {
       values = List.copyOf(values);
     }
   }
 
-  /** The row has the field, with whatever value. */
+  /** The row has the field, with any value. */
   record Exists(Field field) implements Leaf {}
 
   /**
-   * A text of the field matches a regular expression in RE2 syntax from its begin to its end. A dot
-   * is any character, line feeds included.
+   * A string of the field fully matches a regular expression in RE2 syntax. A dot matches any
+   * character, including a line feed.
    */
   record Regex(Field field, String pattern) implements Leaf {}
 
-  /** A text of the field contains a word, as {@link Tokenizer} cuts words. */
+  /** A string of the field contains a word, as defined by {@link Tokenizer}. */
   record Word(Field field, String word) implements Leaf {}
 
-  /** A text of the field contains the words of {@code text} one after the other. */
+  /** A string of the field contains the words of {@code text} consecutively. */
   record Phrase(Field field, String text) implements Leaf {}
 
-  /** A text of the field contains a word that begins with {@code prefix}, case ignored. */
+  /** A string of the field contains a word that begins with {@code prefix}, ignoring case. */
   record WordPrefix(Field field, String prefix) implements Leaf {}
 
   /**
-   * A text of the field contains {@code text}.
+   * A string of the field contains {@code text}.
    *
    * @param ignoreCase whether ASCII letters match in either case
    */
@@ -129,7 +129,7 @@ public sealed interface Filter {
     return new Exists(field);
   }
 
-  /** Shows the field of every leaf. */
+  /** Visits the field of every leaf. */
   static void forEachField(Filter filter, Consumer<Field> visitor) {
     switch (filter) {
       case All _, None _ -> {}

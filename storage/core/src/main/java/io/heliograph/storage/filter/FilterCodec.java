@@ -11,21 +11,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Filters as bytes, for deletions in the log and in manifests. */
+/** Encodes and decodes filters, for deletions in the log and in manifests. */
 public final class FilterCodec {
 
   /*
-   * A filter is a byte and what it needs:
+   * A filter is a type byte and its operands:
    *
    *   0 all | 1 none | 2 and, 3 or: varint count, filters | 4 not: filter
    *   5 comparison: field, byte (0 to 5, as in COMPARISONS), value
    *   6 one of: field, varint count, values | 7 exists: field | 8 regular expression: field, text
-   *   9 substring: field, text, byte ignoreCase | 10 word, 11 phrase, 12 word that begins with:
+   *   9 substring: field, text, byte ignoreCase | 10 word, 11 phrase, 12 word prefix:
    *   field, text
    *
    * A field is a byte with a bit for each level's code, 0 for an intrinsic one, and its name. A
    * value is a byte and its content: 0 text | 1 signed varint | 2 eight bytes of a double |
-   * 3 a byte, 0 or 1 | 4 bytes. Texts and bytes have a varint length.
+   * 3 a byte, 0 or 1 | 4 bytes. Strings and bytes have a varint length.
    */
 
   private static final int ALL = 0;
@@ -141,9 +141,9 @@ public final class FilterCodec {
   }
 
   /**
-   * Reads what {@link #encode} wrote.
+   * Reads a filter written by {@link #encode}.
    *
-   * @throws DamagedBytesException if it is something else
+   * @throws DamagedBytesException if the bytes are invalid
    */
   public static Filter decode(ByteInput in) {
     int code = in.u8();

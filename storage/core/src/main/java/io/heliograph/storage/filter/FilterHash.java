@@ -3,7 +3,7 @@ package io.heliograph.storage.filter;
 import java.util.List;
 
 /**
- * Feeds a filter into a hash, so that a cursor is accepted only for the question that it came from.
+ * Feeds a filter into a hash, so that a cursor is accepted only for the query that it came from.
  * Cursors outlive restarts and upgrades, so neither the order nor the names of the classes may
  * change. Confined to one thread.
  */

@@ -5,12 +5,13 @@ import io.heliograph.storage.page.Bytes;
 import java.util.List;
 
 /**
- * How a store's intrinsic fields are indexed. Attributes need no help: both stores index them
- * alike. Whatever isn't indexed is {@link Candidates#ALL}. Immutable.
+ * Describes how a store indexes its intrinsic fields. Attributes are not covered, because both
+ * stores index them the same way. Methods return {@link Candidates#ALL} for fields that are not
+ * indexed. Immutable.
  */
 public interface IndexedFields {
 
-  /** Pages in which the intrinsic field may have a value that compares so. */
+  /** Pages in which the intrinsic field may have a value that satisfies the comparison. */
   Candidates compare(String intrinsic, Filter.Comparison comparison, Value value);
 
   /** Pages in which the intrinsic field may have a value at all. */

@@ -10,8 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A filter made ready to be evaluated on pages: constants encoded, words cut, expressions compiled.
- * Confined to one thread at a time.
+ * A filter compiled for evaluation on pages: constants are encoded, words tokenized and regular
+ * expressions compiled. Confined to one thread at a time.
  */
 public final class PageFilter {
 
@@ -20,7 +20,7 @@ public final class PageFilter {
 
   private record Constant(boolean all) implements Node {}
 
-  /** The parts are put in the order that leaves them the fewest rows, see {@link #and}. */
+  /** The parts are reordered so that the most selective run early; see {@link #and}. */
   private record And(List<Node> parts) implements Node {
     And {
       parts = new ArrayList<>(parts);
@@ -33,7 +33,7 @@ public final class PageFilter {
 
   private record Leaf(Field field, ValuePredicate test) implements Node {}
 
-  /** Testing one text costs about as much as a search through this many. */
+  /** Testing one string costs about as much as a bulk search through this many. */
   private static final int ENTRIES_PER_SINGLE_TEST = 16;
 
   private final Node root;
@@ -43,9 +43,10 @@ public final class PageFilter {
   }
 
   /**
-   * Prepares {@code filter}.
+   * Compiles {@code filter}.
    *
-   * @throws IllegalArgumentException if a regular expression is malformed or a text has no word
+   * @throws IllegalArgumentException if a regular expression is malformed or a search string has no
+   *     words
    */
   public static PageFilter compile(Filter filter) {
     return new PageFilter(node(filter));
@@ -86,8 +87,8 @@ public final class PageFilter {
   }
 
   /**
-   * The order of a conjunction's parts: first what is cheap and seldom true, so that the others are
-   * asked for few rows.
+   * Ranks the parts of a conjunction: cheap and selective parts come first, so that the others are
+   * evaluated for few rows.
    */
   private static int effort(Filter filter) {
     return switch (filter) {
@@ -122,10 +123,10 @@ public final class PageFilter {
   }
 
   /**
-   * The rows of a page that match, exactly. The set is the caller's.
+   * Returns exactly the matching rows of a page. The caller owns the set.
    *
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if time, bytes or rows run
-   *     out
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time, byte or row
+   *     limit is exceeded
    */
   public RowSet evaluate(ColumnResolver page, SearchBudget budget) {
     if (!(root instanceof Constant)) {
@@ -135,7 +136,7 @@ public final class PageFilter {
   }
 
   /**
-   * @param among the rows that are asked for; what is said of others can be wrong
+   * @param among the rows of interest; the result for other rows is undefined
    */
   private static RowSet evaluate(
       Node node, ColumnResolver page, RowSet among, SearchBudget budget) {
@@ -161,8 +162,8 @@ public final class PageFilter {
       rows.and(evaluate(and.parts().get(next), page, rows, budget));
       next++;
     }
-    // A part that left no row moves up for the next page, but never to the first place: that is for
-    // a part that is cheap for all rows.
+    // A part that eliminated all rows moves forward for the next page, but never to the first
+    // position, which is reserved for a part that is cheap on all rows.
     if (rows.isEmpty() && next > 2) {
       Collections.swap(and.parts(), next - 1, next - 2);
     }
@@ -208,7 +209,10 @@ public final class PageFilter {
     };
   }
 
-  /* An encoded array or map holds its texts verbatim, so it can be searched before it is parsed. */
+  /*
+   * An encoded array or map contains its strings verbatim, so it can be searched before it is
+   * parsed.
+   */
   private static RowSet binaries(
       Values.Binary values, ValuePredicate test, RowSet wanted, SearchBudget budget) {
     BytesColumn column = values.column();

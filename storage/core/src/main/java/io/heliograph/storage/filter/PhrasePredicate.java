@@ -7,9 +7,8 @@ import io.heliograph.storage.page.RowSet;
 import java.util.List;
 
 /**
- * Looks for words that follow each other. Bit i of the state says that the words up to the i-th
- * have just been seen, so each word of the text moves all beginnings on at once. Confined to one
- * thread.
+ * Matches consecutive words. Bit i of the state means that the phrase's words up to index i were
+ * just seen, so each input word advances all partial matches at once. Confined to one thread.
  */
 final class PhrasePredicate implements ValuePredicate, Tokenizer.TokenSink {
 

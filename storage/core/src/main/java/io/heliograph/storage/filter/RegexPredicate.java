@@ -10,8 +10,8 @@ import io.heliograph.storage.page.RowSet;
 import java.util.List;
 
 /**
- * Matches texts with a regular expression. If every match contains one of a few texts, those are
- * searched for first, and only texts that have one are matched. Confined to one thread.
+ * Matches strings against a regular expression. If every match must contain one of a few literals,
+ * it searches for these first and tests only the strings that contain one. Confined to one thread.
  */
 final class RegexPredicate implements ValuePredicate {
 
@@ -21,7 +21,7 @@ final class RegexPredicate implements ValuePredicate {
   private final RegexMatcher matcher;
   private final List<ByteSearch> required;
 
-  /** Whether having the required text is all that is asked. */
+  /** Whether containing a required literal is sufficient for a match. */
   private final boolean isContainment;
 
   private RegexPredicate(Regex regex) {

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
- * A filter that several threads evaluate at once, each with a {@link PageFilter} that keeps what it
- * learns for the next thread. Thread-safe.
+ * A filter that several threads can evaluate concurrently. Each borrows a pooled {@link
+ * PageFilter}, whose adaptive state is kept for the next thread. Thread-safe.
  */
 public final class SharedPageFilter {
 
@@ -20,18 +20,20 @@ public final class SharedPageFilter {
   }
 
   /**
-   * Prepares {@code filter}.
+   * Compiles {@code filter}.
    *
-   * @throws IllegalArgumentException if a regular expression is malformed or a text has no word
+   * @throws IllegalArgumentException if a regular expression is malformed or a search string has no
+   *     words
    */
   public static SharedPageFilter compile(Filter filter) {
     return new SharedPageFilter(filter);
   }
 
   /**
-   * The rows of a page that match, exactly. The set is the caller's.
+   * Returns exactly the matching rows of a page. The caller owns the set.
    *
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if time or bytes run out
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time, byte or row
+   *     limit is exceeded
    */
   public RowSet evaluate(ColumnResolver page, SearchBudget budget) {
     PageFilter mine = Optional.ofNullable(idle.poll()).orElseGet(() -> PageFilter.compile(filter));

@@ -1,16 +1,16 @@
 package io.heliograph.storage.filter;
 
-/** Sequences by which programs colour their text in a terminal (ECMA-48). */
+/** Parses terminal escape sequences (ECMA-48), such as colour codes. */
 public final class TerminalSequence {
 
-  /** Every sequence begins with it. */
+  /** The first byte of every sequence. */
   public static final byte ESCAPE = 0x1b;
 
   private static final byte BELL = 7;
 
   private TerminalSequence() {}
 
-  /** Where the sequence ends whose {@link #ESCAPE} is at {@code from}. */
+  /** Returns the end of the sequence whose {@link #ESCAPE} is at {@code from}. */
   public static int end(byte[] text, int from, int to) {
     int next = from + 1;
     if (next == to) {
@@ -19,18 +19,18 @@ public final class TerminalSequence {
     return switch (text[next]) {
       case '[' -> endOfControl(text, next + 1, to);
       case ']' -> endOfCommand(text, next + 1, to);
-      // Another set of characters, which the next letter names.
+      // Selects a character set, named by the next letter.
       case '(', ')' -> Math.min(next + 2, to);
       default -> next + 1;
     };
   }
 
-  /** Whether the sequence is a colour or the like, which stands within words, too. */
+  /** Whether the sequence is a colour or similar code, which can also occur inside a word. */
   static boolean isWithinText(byte[] text, int from, int to) {
     return from + 1 < to && "[()".indexOf(text[from + 1]) >= 0;
   }
 
-  /** Parameters, then one letter or sign that says what to do. */
+  /** A control sequence consists of parameters and one final character. */
   private static int endOfControl(byte[] text, int from, int to) {
     int at = endOfParameters(text, from, to);
     return at < to && isLast(text[at]) ? at + 1 : at;
@@ -49,7 +49,7 @@ public final class TerminalSequence {
   }
 
   /**
-   * Where a sequence within text would end if its begin were before this piece of it; 0 if none
+   * Returns where an inline sequence would end if it had started before this fragment, or 0 if none
    * can.
    */
   static int endOfRest(byte[] text, int to) {
@@ -64,7 +64,9 @@ public final class TerminalSequence {
     return isLast(text[at]) ? at + 1 : 0;
   }
 
-  /** Such as a link: a text up to the bell or the next sequence. One without an end is none. */
+  /**
+   * A command, such as a hyperlink, runs to BEL or the next escape. An unterminated one is empty.
+   */
   private static int endOfCommand(byte[] text, int from, int to) {
     int at = from;
     while (at < to && text[at] != BELL && text[at] != ESCAPE) {

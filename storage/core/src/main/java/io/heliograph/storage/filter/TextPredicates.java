@@ -9,12 +9,12 @@ import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.RowSet;
 import java.util.List;
 
-/** The conditions that look into a text. */
+/** Predicates that search within a string. */
 final class TextPredicates {
 
   private TextPredicates() {}
 
-  /** The words of {@code text} one after the other; the last one may only begin so. */
+  /** Matches the words of {@code text} consecutively; the last one may be a prefix. */
   static ValuePredicate phrase(String text, boolean lastIsPrefix) {
     Tokenizer tokenizer = new Tokenizer();
     List<Bytes> words = tokenizer.words(Bytes.utf8(text));

@@ -6,10 +6,10 @@ import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.RowSet;
 import java.util.List;
 
-/** Walks the entries of a column, which lie one behind the other. */
+/** Scans the entries of a column, which are stored contiguously. */
 final class TextScan {
 
-  /** Bytes read between two looks at the clock. */
+  /** The number of bytes scanned between timeout checks. */
   private static final int CLOCK_INTERVAL = 1 << 20;
 
   /** A condition on a byte string. */
@@ -43,8 +43,8 @@ final class TextScan {
   }
 
   /**
-   * The matching entries among all that contain a byte string. The latter are found by one search
-   * through all entries, which costs less than one for each.
+   * The matching entries among those that contain a byte string. One search over the whole column
+   * finds these candidates, which is cheaper than a search per entry.
    */
   static RowSet entriesWith(
       ByteSearch wanted, BytesColumn column, BytesPredicate test, SearchBudget budget) {
@@ -68,7 +68,10 @@ final class TextScan {
     return found;
   }
 
-  /** The matching entries among those that contain one of some byte strings, if any are given. */
+  /**
+   * The matching entries among those that contain any given byte string, or among all if none is
+   * given.
+   */
   static RowSet entriesWithAny(
       List<ByteSearch> wanted, BytesColumn column, BytesPredicate test, SearchBudget budget) {
     if (wanted.isEmpty()) {

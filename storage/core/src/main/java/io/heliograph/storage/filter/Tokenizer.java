@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Cuts UTF-8 text into lower-cased words; the same for text that is indexed and text that is asked
- * for. Reused; confined to one thread.
+ * Splits UTF-8 text into lower-case words, identically for indexing and for queries. Reusable;
+ * confined to one thread.
  */
 public final class Tokenizer {
 
   /*
    * A word is a longest run of letters, digits, marks and underscores of any script, so identifiers,
-   * hexadecimal numbers and camelCase names are one word each. Besides:
+   * hexadecimal numbers and camelCase names are one word each. In addition:
    *
    *   - a full stop between two ASCII digits joins them: 12.5, 10.0.0.1 and v1.2.3 are one word;
    *   - a UUID in its usual form is one word, hyphens included: as five words it would cost five
@@ -21,22 +21,22 @@ public final class Tokenizer {
    *   - a character of a script that is written without spaces (Han, Kana, Thai, ...) is a word of
    *     its own; several of them in a row are found as a phrase.
    *
-   * Everything else separates, so paths, URLs and key=value text come apart at their punctuation.
-   * Lower case is that of single code points, independent of locale. Bytes that are not UTF-8
-   * separate too. What isn't seen of a text is left out before, see VisibleText.
+   * Everything else is a separator, so paths, URLs and key=value text split at their punctuation.
+   * Lower-casing works per code point, independent of locale. Invalid UTF-8 bytes are also
+   * separators. Invisible characters are removed first; see VisibleText.
    */
 
-  /** A letter, digit or underscore of ASCII. */
+  /** An ASCII letter, digit or underscore. */
   private static final int WORD = 1;
 
   private static final int DIGIT = 2;
 
-  /** A byte that lower case may change. */
+  /** A byte that lower-casing may change. */
   private static final int NOT_LOWER = 4;
 
   /**
-   * The kind of each byte, as a sum of these flags; a table, because branches on text predict
-   * badly.
+   * The kind of each byte, as a combination of these flags. A table is used because branches on
+   * text predict badly.
    */
   private static final byte[] KINDS = new byte[256];
 
@@ -48,7 +48,7 @@ public final class Tokenizer {
 
   private byte[] lowered = new byte[256];
 
-  /** Is given the words of a text in order. */
+  /** Receives the words of a string in order. */
   @FunctionalInterface
   public interface TokenSink {
     /** One lower-cased word; the array is valid during the call only. */
@@ -72,7 +72,7 @@ public final class Tokenizer {
     return KINDS[letter & 0xff];
   }
 
-  /** Gives the words of {@code text[offset, offset + length)} to {@code sink}. */
+  /** Passes the words of {@code text[offset, offset + length)} to {@code sink}. */
   public void tokenize(byte[] text, int offset, int length, TokenSink sink) {
     if (VisibleText.isPlain(text, offset, offset + length)) {
       tokenizeAsWritten(text, offset, length, sink);
@@ -96,7 +96,7 @@ public final class Tokenizer {
     }
   }
 
-  /** The words of a text. */
+  /** The words of a string. */
   public List<Bytes> words(Bytes text) {
     List<Bytes> words = new ArrayList<>();
     tokenize(text.unsafeArray(), 0, text.length(), into(words));
@@ -108,8 +108,8 @@ public final class Tokenizer {
   }
 
   /**
-   * The words by which an index knows a text that is asked for: one list for each way in which
-   * pages may have them. Older pages have the words of texts as they are written.
+   * Returns the index words for a query string: one list for each form that pages may contain.
+   * Older pages were tokenized without normalization.
    */
   public List<List<Bytes>> indexedWords(Bytes text) {
     if (VisibleText.isPlain(text.unsafeArray(), 0, text.length())) {
@@ -124,7 +124,7 @@ public final class Tokenizer {
     return text[at] >= 0 ? 1 : Utf8.length(Utf8.codePoint(text, at, end));
   }
 
-  /** Where the word that begins at {@code from} ends; {@code from} itself if none does. */
+  /** The end of the word that starts at {@code from}, or {@code from} if no word starts there. */
   static int wordEnd(byte[] text, int from, int end) {
     if (isUuid(text, from, end)) {
       return from + UuidText.LENGTH;

@@ -1,9 +1,9 @@
 package io.heliograph.storage.filter;
 
-/** Code points in UTF-8 bytes. */
+/** Decodes and encodes UTF-8 code points. */
 final class Utf8 {
 
-  /** Stands for bytes that are no code point. */
+  /** The result for an invalid byte sequence. */
   static final int INVALID = -1;
 
   private Utf8() {}
@@ -29,7 +29,7 @@ final class Utf8 {
     return length(codePoint) == length ? codePoint : INVALID;
   }
 
-  /** Bytes of a code point; 1 for {@link #INVALID}, so that a reader goes on. */
+  /** The encoded length of a code point; 1 for {@link #INVALID}, so that readers advance. */
   static int length(int codePoint) {
     if (codePoint < 0x80) {
       return 1;
@@ -40,7 +40,7 @@ final class Utf8 {
     return codePoint < 0x10000 ? 3 : codePoint <= Character.MAX_CODE_POINT ? 4 : 0;
   }
 
-  /** Writes a code point and returns the position behind it. */
+  /** Writes a code point and returns the position after it. */
   static int write(int codePoint, byte[] target, int at) {
     int length = length(codePoint);
     if (length == 1) {

@@ -3,7 +3,7 @@ package io.heliograph.storage.filter;
 /** Recognizes UUIDs in their usual form: 8-4-4-4-12 hexadecimal digits of either case. */
 public final class UuidText {
 
-  /** Bytes of a UUID. */
+  /** The length of a UUID in bytes. */
   public static final int LENGTH = 36;
 
   private UuidText() {}

@@ -5,19 +5,19 @@ import io.heliograph.storage.page.Bytes;
 /** A typed constant in a filter. Immutable. */
 public sealed interface Value {
 
-  /** Text; equals text only, ordered by code points. */
+  /** A string; equals only strings, and is ordered by code point. */
   record Text(Bytes utf8) implements Value {}
 
-  /** An integer; compared by number with integers and doubles. */
+  /** An integer; compared numerically with integers and doubles. */
   record Int(long value) implements Value {}
 
-  /** A double; compared by number with integers and doubles. NaN equals nothing. */
+  /** A double; compared numerically with integers and doubles. NaN equals nothing. */
   record Real(double value) implements Value {}
 
   /** A boolean; equals booleans only and has no order. */
   record Bool(boolean value) implements Value {}
 
-  /** Bytes that are no text, such as an ID; ordered by unsigned bytes. */
+  /** Binary data, such as an ID; ordered by unsigned bytes. */
   record Binary(Bytes bytes) implements Value {}
 
   static Value of(String text) {

@@ -7,17 +7,17 @@ import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import java.util.List;
 
-/** A condition on one value, whatever its type. Confined to one thread, because of buffers. */
+/** A predicate on one value of any type. Confined to one thread, because it may have buffers. */
 public interface ValuePredicate {
 
-  /** A page is about to be tested; a test that may take long asks {@code budget} for the time. */
+  /** Called before testing a page. A slow predicate uses {@code budget} to check for timeouts. */
   default void begin(SearchBudget budget) {}
 
   default boolean text(byte[] data, int offset, int length) {
     return false;
   }
 
-  /** The entries of a column of texts that match. */
+  /** The matching entries of a string column. */
   default RowSet texts(BytesColumn column, SearchBudget budget) {
     return TextScan.entries(column, this::text, budget);
   }
@@ -30,7 +30,7 @@ public interface ValuePredicate {
     return false;
   }
 
-  /** The values of a column of integers that match. */
+  /** The matching values of an integer column. */
   default RowSet integers(LongColumn column) {
     long[] values = column.toArray();
     return RowSet.all(values.length).where(i -> integer(values[i]));
@@ -45,8 +45,8 @@ public interface ValuePredicate {
   }
 
   /**
-   * Whether it looks into texts: then also into those inside a map. Comparisons are about whole
-   * values.
+   * Whether this is a text search, which also applies to the strings inside a map. Comparisons
+   * apply only to whole values.
    */
   default boolean looksIntoTexts() {
     return false;
@@ -57,7 +57,7 @@ public interface ValuePredicate {
     return List.of();
   }
 
-  /** Whether a value that can't be compared matches: one that holds nothing, a map. */
+  /** Whether a value that cannot be compared matches, such as an empty value or a map. */
   default boolean other() {
     return false;
   }

@@ -9,13 +9,12 @@ import java.nio.ByteOrder;
 import java.text.Normalizer;
 
 /**
- * Texts as people see them. Words are cut from these, so that colours, the remains of UTF-16 and
- * the ways to write an accent hide none.
+ * Normalizes text to its visible form before tokenizing, so that colour codes, UTF-16 remnants and
+ * different encodings of accents do not hide words.
  *
- * <p>Left out are {@linkplain TerminalSequence colours of terminals} and the zero bytes that stand
- * behind each letter where UTF-16 was taken for UTF-8; other zero bytes separate. Letters and their
- * accents are composed (Unicode's form C). Most texts are seen as they are written, and are only
- * looked through, eight bytes at a time.
+ * <p>Removes {@linkplain TerminalSequence terminal colour codes} and the zero byte that follows
+ * each letter when UTF-16 is read as UTF-8; other zero bytes separate words. Composes letters and
+ * accents (Unicode NFC). Most strings need no change and are only scanned, eight bytes at a time.
  */
 public final class VisibleText {
 
@@ -26,12 +25,12 @@ public final class VisibleText {
   private static final long HIGH_BITS = 0x8080808080808080L;
   private static final long ESCAPES = LOW_BITS * TerminalSequence.ESCAPE;
 
-  /** The first byte of U+0300, before which nothing is composed. */
+  /** The first byte of U+0300. Lower code points never combine with a preceding letter. */
   private static final int FIRST_ACCENT = 0xcc;
 
   private VisibleText() {}
 
-  /** Whether a text is seen as it is written. */
+  /** Whether the string needs no normalization. */
   static boolean isPlain(byte[] text, int from, int to) {
     int last = to - Long.BYTES;
     if (last < from) {
@@ -45,7 +44,7 @@ public final class VisibleText {
     return !isSpecial(text, last) || isPlainByBytes(text, from, to);
   }
 
-  /** Whether one of eight bytes is hidden, or begins a letter beyond ASCII. */
+  /** Whether any of eight bytes is hidden or starts a non-ASCII character. */
   private static boolean isSpecial(byte[] text, int at) {
     long eight = (long) LONGS.get(text, at);
     return (hidden(eight) | (eight & (eight << 1) & HIGH_BITS)) != 0;
@@ -62,7 +61,7 @@ public final class VisibleText {
     return !mayCompose || isComposed(text, from, to);
   }
 
-  /** Not zero if one of eight bytes is zero or an escape. */
+  /** Non-zero if any of eight bytes is zero or an escape. */
   private static long hidden(long eight) {
     long escapes = eight ^ ESCAPES;
     return (((eight - LOW_BITS) & ~eight) | ((escapes - LOW_BITS) & ~escapes)) & HIGH_BITS;
@@ -88,7 +87,7 @@ public final class VisibleText {
     return at;
   }
 
-  /** The visible part of a text that isn't plain. */
+  /** The normalized form of a string that is not plain. */
   static byte[] of(byte[] text, int from, int to) {
     Bytes shown = shown(text, from, to);
     byte[] utf8 = shown.unsafeArray();
@@ -97,7 +96,7 @@ public final class VisibleText {
         : Normalizer.normalize(shown.utf8(), Normalizer.Form.NFC).getBytes(UTF_8);
   }
 
-  /** A text without what is hidden; its letters are as they are. */
+  /** Returns the string without its hidden bytes. Does not compose accents. */
   public static Bytes shown(byte[] text, int from, int to) {
     byte[] shown = new byte[to - from];
     int length = 0;
@@ -114,17 +113,17 @@ public final class VisibleText {
     return Bytes.copyOf(shown, 0, length);
   }
 
-  /** Whether a text has something hidden. */
+  /** Whether the string contains a zero byte or an escape. */
   public static boolean hides(byte[] text, int from, int to) {
     return firstHidden(text, from, to) < to;
   }
 
-  /** Every other byte is zero there. */
+  /** Whether the zero byte is part of an alternating pattern, as in UTF-16. */
   private static boolean isOfUtf16(byte[] text, int at, int from, int to) {
     return (at - 2 >= from && text[at - 2] == 0) || (at + 2 < to && text[at + 2] == 0);
   }
 
-  /** Whether a word may go on behind something hidden. */
+  /** Whether hidden bytes may occur inside a word. */
   static boolean hidesWithinWord(byte[] text, int from, int to) {
     int at = firstHidden(text, from, to);
     while (at < to) {

@@ -9,23 +9,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the texts that can have some words by searching for bytes, which is many times faster than
- * to cut every text into words. Immutable.
+ * Finds the strings that may contain given words by searching for bytes, which is many times faster
+ * than tokenizing every string. Immutable.
  */
 final class WordSearch {
 
   /*
    * A word is lower-cased, the text is not. ASCII letters are searched in either case, and so are
-   * the two others whose lower case is an ASCII letter. For letters beyond ASCII there is no such
-   * short list, so only the ASCII part of a word is searched for. Where something that isn't seen
-   * interrupts a word, the text is cut into words.
+   * the two other letters whose lower case is an ASCII letter. For letters beyond ASCII there is no such
+   * short list, so only the ASCII part of a word is searched for. A string with hidden bytes inside a word is tokenized.
    */
 
   private static final String CAPITAL_I_WITH_DOT = "\u0130";
   private static final String CAPITAL_I_AND_DOT = "I\u0307";
   private static final String KELVIN_SIGN = "\u212a";
 
-  /** A text with the words has one of these; if there is none, nothing is known. */
+  /** A string with the words contains one of these. If empty, no string can be ruled out. */
   private final List<ByteSearch> forms;
 
   private WordSearch(List<ByteSearch> forms) {
@@ -33,7 +32,7 @@ final class WordSearch {
   }
 
   /**
-   * @param words as the tokenizer cuts them
+   * @param words the tokenized words
    */
   static WordSearch of(List<Bytes> words) {
     Bytes longest = Bytes.EMPTY;
@@ -71,7 +70,7 @@ final class WordSearch {
     return Bytes.copyOf(letters, from, length);
   }
 
-  /** The entries that match, for a test that no text passes without the words. */
+  /** The matching entries, for a predicate that only strings with the words can satisfy. */
   RowSet entries(BytesColumn column, TextScan.BytesPredicate test, SearchBudget budget) {
     RowSet found = TextScan.entriesWithAny(forms, column, test, budget);
     if (!forms.isEmpty() && hides(column)) {
@@ -86,7 +85,7 @@ final class WordSearch {
     return found;
   }
 
-  /** Whether a word may be written with something in it that isn't seen. */
+  /** Whether any entry contains hidden bytes, which may interrupt a word. */
   private static boolean hides(BytesColumn column) {
     int entries = column.entryCount();
     return entries > 0

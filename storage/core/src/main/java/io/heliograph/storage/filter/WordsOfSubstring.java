@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The words that every text has that contains a given substring.
+ * Finds the words that must occur in any string that contains a given substring.
  *
- * <p>The first and the last word of the substring may be parts of longer ones. So may those beside
- * a full stop or a hyphen, which can belong to a number or a UUID, and those where something is not
- * seen. All others are whole.
+ * <p>The first and last words of the substring may be parts of longer words. So may words next to
+ * hidden bytes, or next to a full stop or hyphen, which can belong to a number or a UUID. All other
+ * words are whole.
  */
 final class WordsOfSubstring {
 
@@ -21,7 +21,7 @@ final class WordsOfSubstring {
     Tokenizer tokenizer = new Tokenizer();
     int hidden = VisibleText.firstHidden(text, 0, text.length);
     int at = 0;
-    // The substring may begin within a colour, and a word may go on behind that.
+    // The substring may start inside a colour code, and a word may continue after the code.
     int certain = TerminalSequence.endOfRest(text, hidden);
     while (at < hidden) {
       int end = Tokenizer.wordEnd(text, at, hidden);
@@ -47,7 +47,7 @@ final class WordsOfSubstring {
     return from > 0 && to < text.length && separates(text[from - 1]) && separates(text[to]);
   }
 
-  /** Whether an ASCII byte ends a word whatever is around it. */
+  /** Whether an ASCII byte ends a word regardless of its context. */
   private static boolean separates(byte letter) {
     return letter >= 0
         && letter != '.'

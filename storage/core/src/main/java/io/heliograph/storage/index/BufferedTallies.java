@@ -17,8 +17,8 @@ import org.apache.lucene.store.ByteBuffersDataOutput;
 import org.apache.lucene.util.BytesRef;
 
 /**
- * The tallies of buffered pages as Lucene's doc values: a set of keys, and the rows of each in the
- * order of the keys, which a merge keeps. Confined to the thread of its owner.
+ * The tallies of buffered pages as Lucene doc values: a set of keys, and their row counts in key
+ * order, which merges preserve. Confined to the thread of its owner.
  */
 final class BufferedTallies {
 
@@ -29,7 +29,7 @@ final class BufferedTallies {
   private final Map<Bytes, Integer> ordinals = new HashMap<>();
 
   /**
-   * @param tallies by the numbers of their pages
+   * @param tallies the tallies by page number
    */
   BufferedTallies(Map<Integer, Tally> tallies) {
     this.tallies = tallies;

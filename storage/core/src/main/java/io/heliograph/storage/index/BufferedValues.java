@@ -9,7 +9,7 @@ import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.index.SortedSetDocValues;
 
 /**
- * The numbers and tallies of buffered pages as Lucene's doc values. Confined to the thread of its
+ * The numbers and tallies of buffered pages as Lucene doc values. Confined to the thread of its
  * owner.
  */
 final class BufferedValues extends EmptyDocValuesProducer {
@@ -60,13 +60,13 @@ final class BufferedValues extends EmptyDocValuesProducer {
     };
   }
 
-  /** The keys of the tallies are the only sets. */
+  /** The tally keys are the only sorted set field. */
   @Override
   public SortedSetDocValues getSortedSet(FieldInfo field) {
     return tallies.keys();
   }
 
-  /** The rows of the tallies are the only byte strings. */
+  /** The tally row counts are the only binary field. */
   @Override
   public BinaryDocValues getBinary(FieldInfo field) {
     return tallies.rows();

@@ -4,7 +4,7 @@ import io.heliograph.storage.page.Bytes;
 import java.util.List;
 
 /**
- * A question to the page index: which pages can hold a matching row. Always answered with a
+ * A page index query for the pages that can contain a matching row. The result is always a
  * superset. Immutable.
  */
 public sealed interface Candidates {
@@ -18,7 +18,7 @@ public sealed interface Candidates {
   /** Pages with a term. */
   record Term(String field, Bytes term) implements Candidates {}
 
-  /** Pages whose {@link PageRange} meets [min, max]. */
+  /** Pages whose {@link PageRange} overlaps [min, max]. */
   record Range(String name, long min, long max) implements Candidates {}
 
   /** Pages that are candidates of all parts. */

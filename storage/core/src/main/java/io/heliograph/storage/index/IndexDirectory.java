@@ -13,9 +13,8 @@ import org.apache.lucene.store.NIOFSDirectory;
 import org.apache.lucene.store.NoLockFactory;
 
 /**
- * A Lucene directory whose names are durable when it says so: Lucene's own passes over a failed
- * force of a directory in silence. One process owns a data directory, so nothing is locked.
- * Thread-safe.
+ * A Lucene directory that reports a failed directory fsync, which Lucene's own implementation
+ * ignores. It takes no locks, because one process owns the data directory. Thread-safe.
  */
 final class IndexDirectory extends FilterDirectory {
 
@@ -35,8 +34,9 @@ final class IndexDirectory extends FilterDirectory {
   }
 
   /**
-   * Deletes all commits but the last one. Lucene did so itself, but a power cut may have undone a
-   * part of it, and of a commit that lacks files the index writer would say that it is corrupt.
+   * Deletes all commits except the last. Lucene has already done so, but a power loss may have
+   * partly undone the deletion, and the index writer reports a commit with missing files as
+   * corrupt.
    */
   void deleteOlderCommits() throws IOException {
     String[] files = listAll();

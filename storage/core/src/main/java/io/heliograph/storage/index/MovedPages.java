@@ -18,8 +18,8 @@ import org.apache.lucene.util.FixedBitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some pages of an index segment as they are in another page file: with their terms, numbers and
- * tallies, but at other offsets. For {@link
+ * A view of selected pages of an index segment after they were copied to another page file: the
+ * same terms, numbers and tallies, at new offsets. Input for {@link
  * org.apache.lucene.index.IndexWriter#addIndexes(CodecReader...)}. Confined to one thread.
  */
 final class MovedPages extends FilterCodecReader {
@@ -28,7 +28,7 @@ final class MovedPages extends FilterCodecReader {
   private final FixedBitSet moved;
 
   /**
-   * @param offsets where each page is now, by where it was; the others are left out
+   * @param offsets maps old page offsets to new ones; other pages are omitted
    */
   MovedPages(CodecReader pages, Map<Long, Long> offsets) throws IOException {
     super(pages);
@@ -67,7 +67,7 @@ final class MovedPages extends FilterCodecReader {
     return null;
   }
 
-  /** The numbers of the pages, of which one is the offset. */
+  /** The doc values of the pages, with the offsets replaced. */
   private final class Numbers extends DocValuesProducer {
 
     private final DocValuesProducer old;
@@ -123,7 +123,7 @@ final class MovedPages extends FilterCodecReader {
       super(old);
     }
 
-    /** Pages that are left out are asked, too. */
+    /** Also called for omitted pages. */
     @Override
     public long longValue() throws IOException {
       return offsets.getOrDefault(in.longValue(), 0L);

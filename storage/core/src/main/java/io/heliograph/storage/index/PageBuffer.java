@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Pages that are in no segment of the index yet: their terms, numbers and tallies. Confined to the
+ * The terms, numbers and tallies of pages not yet written to an index segment. Confined to the
  * thread of its owner.
  */
 final class PageBuffer {
@@ -58,7 +58,7 @@ final class PageBuffer {
     return numbers;
   }
 
-  /** The tallies of those pages that have one, by the pages' numbers. */
+  /** The tallies by page number, for the pages that have one. */
   Map<Integer, Tally> tallies() {
     return tallies;
   }

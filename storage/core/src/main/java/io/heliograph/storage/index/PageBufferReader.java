@@ -27,9 +27,9 @@ import org.apache.lucene.util.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows buffered pages to Lucene as a segment with postings and doc values, for {@link
+ * Presents buffered pages to Lucene as a segment with postings and doc values, for {@link
  * org.apache.lucene.index.IndexWriter#addIndexes(CodecReader...)} to write. Searches never see it,
- * so what only they need is not there. Confined to the thread of its owner.
+ * so it omits search-only features. Confined to the thread of its owner.
  */
 final class PageBufferReader extends CodecReader {
 
@@ -113,7 +113,7 @@ final class PageBufferReader extends CodecReader {
     return new NoStoredFields();
   }
 
-  /** Lucene wants a stored document of each page, and these have none. */
+  /** Lucene requires a stored fields reader, but pages have no stored fields. */
   private static final class NoStoredFields extends StoredFieldsReader {
     @Override
     public void document(int page, StoredFieldVisitor visitor) {}

@@ -4,7 +4,10 @@ import static org.apache.lucene.search.DocIdSetIterator.NO_MORE_DOCS;
 
 import java.util.BitSet;
 
-/** Walks the buffered pages that have some value, as Lucene walks documents. One thread. */
+/**
+ * Iterates over the buffered pages that have a value, like a Lucene iterator. Confined to one
+ * thread.
+ */
 final class PageCursor {
 
   private final BitSet pages;
@@ -14,25 +17,25 @@ final class PageCursor {
     this.pages = pages;
   }
 
-  /** The page come to; -1 before the first, {@code NO_MORE_DOCS} after the last. */
+  /** The current page; -1 before the first, {@code NO_MORE_DOCS} after the last. */
   int page() {
     return page;
   }
 
-  /** Goes to a page; returns whether it has the value. */
+  /** Moves to a page; returns whether it has the value. */
   boolean moveTo(int target) {
     page = target;
     return pages.get(target);
   }
 
-  /** Goes to the first page at or after {@code target} that has the value. */
+  /** Advances to the first page at or after {@code target} that has the value. */
   int advance(int target) {
     int next = pages.nextSetBit(target);
     page = next < 0 ? NO_MORE_DOCS : next;
     return page;
   }
 
-  /** How many pages have the value. */
+  /** The number of pages that have the value. */
   int count() {
     return pages.cardinality();
   }

@@ -1,6 +1,6 @@
 package io.heliograph.storage.index;
 
-/** Names of the Lucene fields that every page's document has. They reach the disk. */
+/** Names of the Lucene fields that every page's document has. They are persisted. */
 final class PageFields {
 
   static final String OFFSET = "page.offset";
@@ -23,7 +23,7 @@ final class PageFields {
     return "range." + range + ".max";
   }
 
-  /** The range of which {@code field} holds the least value; empty if it is another field. */
+  /** The name of the range whose minimum is stored in {@code field}; empty for any other field. */
   static String rangeOfMin(String field) {
     return field.startsWith("range.") && field.endsWith(".min")
         ? field.substring("range.".length(), field.length() - ".min".length())

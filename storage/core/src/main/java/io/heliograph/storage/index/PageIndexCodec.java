@@ -4,7 +4,9 @@ import io.heliograph.storage.postings.PagePostingsFormat;
 import org.apache.lucene.codecs.PostingsFormat;
 import org.apache.lucene.codecs.lucene104.Lucene104Codec;
 
-/** Lucene's own codec but for the postings. Lucene finds the format of a field in its index. */
+/**
+ * Lucene's codec with a custom postings format. Lucene records each field's format in the index.
+ */
 final class PageIndexCodec extends Lucene104Codec {
 
   private final PostingsFormat postings = new PagePostingsFormat();

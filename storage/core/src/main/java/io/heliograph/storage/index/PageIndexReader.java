@@ -43,7 +43,7 @@ public final class PageIndexReader implements Closeable {
     return new PageIndexReader(reader, sizeBytes(reader), null);
   }
 
-  /* While the commit is the last one: later its files may be gone from the directory. */
+  /* Call only while the commit is the latest; its files may be deleted afterwards. */
   private static long sizeBytes(DirectoryReader reader) throws IOException {
     long bytes = 0;
     for (String file : reader.getIndexCommit().getFileNames()) {
@@ -52,7 +52,7 @@ public final class PageIndexReader implements Closeable {
     return bytes;
   }
 
-  /** Opens the last commit of an index that nobody writes. */
+  /** Opens the last commit of an index that has no writer. */
   public static PageIndexReader open(Path path) throws IOException {
     IndexDirectory directory = IndexDirectory.open(path);
     try {
@@ -65,9 +65,9 @@ public final class PageIndexReader implements Closeable {
   }
 
   /**
-   * Opens an index whose files are read by position. It holds nothing that has to be closed.
+   * Opens an index whose files are read by position. It does not need to be closed.
    *
-   * @param files by name
+   * @param files the files by name
    */
   public static PageIndexReader open(Map<String, ReadableFile> files) throws IOException {
     return open(DirectoryReader.open(new ReadOnlyDirectory(files)));
@@ -108,7 +108,7 @@ public final class PageIndexReader implements Closeable {
   /**
    * Reads every file of the index.
    *
-   * @throws IOException if one doesn't fit its checksum
+   * @throws IOException if a checksum does not match
    */
   public void verify() throws IOException {
     for (LeafReaderContext leaf : reader.leaves()) {
@@ -120,13 +120,13 @@ public final class PageIndexReader implements Closeable {
     return reader.leaves();
   }
 
-  /** The distinct hashes of the terms of a merged index. */
+  /** The number of distinct term hashes in a merged index. */
   public long hashCount() throws IOException {
     Terms terms = mergedTerms();
     return terms == null ? 0 : terms.size();
   }
 
-  /** Shows them, ascending as unsigned numbers. */
+  /** Visits the term hashes of a merged index in ascending unsigned order. */
   public void forEachHash(IntConsumer visitor) throws IOException {
     Terms terms = mergedTerms();
     TermsEnum hashes = terms == null ? TermsEnum.EMPTY : terms.iterator();
@@ -141,7 +141,7 @@ public final class PageIndexReader implements Closeable {
     return segments.isEmpty() ? null : segments.getFirst().reader().terms(PagePostingsFormat.FIELD);
   }
 
-  /** Length of the commit's files. */
+  /** The total size of the commit's files. */
   public long sizeBytes() {
     return sizeBytes;
   }
@@ -151,8 +151,8 @@ public final class PageIndexReader implements Closeable {
   }
 
   /**
-   * The pages that can hold a match and have event times in [minTime, maxTime], both inclusive, in
-   * no order.
+   * The pages that can contain a match and have event times in [minTime, maxTime], both inclusive,
+   * in no particular order.
    */
   public List<PageAddress> candidates(
       Candidates candidates, long minTimeUnixNanos, long maxTimeUnixNanos) throws IOException {
@@ -167,10 +167,10 @@ public final class PageIndexReader implements Closeable {
   }
 
   /**
-   * Adds up the tallies of the pages that {@code isWhole} accepts, one tally a segment.
+   * Sums the tallies of the pages that {@code isWhole} accepts, producing one tally per segment.
    *
    * @return the other pages with event times in [minTime, maxTime], and those without a tally, in
-   *     no order
+   *     no particular order
    */
   public List<PageAddress> tally(
       long minTimeUnixNanos,
@@ -197,9 +197,9 @@ public final class PageIndexReader implements Closeable {
   }
 
   /**
-   * Whether a page was not taken out.
+   * Whether a page has not been removed.
    *
-   * @param present null if none was
+   * @param present the live documents; null if no page was removed
    */
   private static boolean isPresent(@Nullable Bits present, int page) {
     return present == null || present.get(page);

@@ -16,15 +16,15 @@ import org.apache.lucene.index.SerialMergeScheduler;
 import org.apache.lucene.index.SlowCodecReaderWrapper;
 
 /**
- * Writes the index of one partition. Merges run on the thread that adds, so that nothing happens
- * behind its back. Confined to the thread of its owner.
+ * Writes the index of one partition. Merges run on the calling thread, so there is no background
+ * activity. Confined to the thread of its owner.
  */
 public final class PageIndexWriter implements Closeable {
 
-  /** Memory for terms and tallies after which a segment is written without a commit. */
+  /** The buffer size for terms and tallies at which a segment is flushed without a commit. */
   private static final long BUFFER_BYTES = 32L << 20;
 
-  /** Segments of about the same size that are merged into one. */
+  /** The number of similarly sized segments that are merged into one. */
   private static final int MERGE_FACTOR = 16;
 
   private final IndexDirectory directory;
@@ -36,7 +36,7 @@ public final class PageIndexWriter implements Closeable {
     this.writer = writer;
   }
 
-  /** Opens an index at its last commit; what was added after it is gone. Makes a new one empty. */
+  /** Opens an index at its last commit, discarding later additions, or creates an empty index. */
   public static PageIndexWriter open(Path path) throws IOException {
     IndexDirectory directory = IndexDirectory.open(path);
     try {
@@ -71,9 +71,9 @@ public final class PageIndexWriter implements Closeable {
   }
 
   /**
-   * Adds a page; neither terms nor address are kept.
+   * Adds a page; neither terms nor address are retained.
    *
-   * @param tally of the page's rows, or {@link Tally#NONE}
+   * @param tally the tally of the page's rows, or {@link Tally#NONE}
    */
   public void add(PageTerms terms, PageAddress page, Tally tally) throws IOException {
     buffer.add(terms, page, tally);
@@ -85,7 +85,7 @@ public final class PageIndexWriter implements Closeable {
   /**
    * Adds pages of another index, with their terms and tallies.
    *
-   * @param offsets where each of them is now, by where it was; the others are left out
+   * @param offsets maps old page offsets to new ones; other pages are omitted
    */
   public void addMoved(PageIndexReader pages, Map<Long, Long> offsets) throws IOException {
     for (LeafReaderContext leaf : pages.segments()) {
@@ -96,7 +96,7 @@ public final class PageIndexWriter implements Closeable {
     }
   }
 
-  /** Takes pages out, by their offsets. */
+  /** Removes the pages with the given offsets. */
   public void remove(Collection<Long> offsets) throws IOException {
     writeBuffer();
     long[] values = offsets.stream().mapToLong(Long::longValue).toArray();
@@ -126,7 +126,7 @@ public final class PageIndexWriter implements Closeable {
   /**
    * Reads every file of the last commit.
    *
-   * @throws IOException if one doesn't fit its checksum
+   * @throws IOException if a checksum does not match
    */
   public void verify() throws IOException {
     try (PageIndexReader commit = reader()) {
@@ -139,7 +139,7 @@ public final class PageIndexWriter implements Closeable {
     return PageIndexReader.open(DirectoryReader.open(directory));
   }
 
-  /** Forgets what was not committed. */
+  /** Closes the writer and discards uncommitted changes. */
   @Override
   public void close() throws IOException {
     try (directory) {

@@ -3,7 +3,7 @@ package io.heliograph.storage.index;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/** A number of each page, which some pages may lack. Confined to the thread of its owner. */
+/** An optional numeric value for each page. Confined to the thread of its owner. */
 final class PageNumbers {
 
   private final BitSet present = new BitSet();

@@ -3,8 +3,7 @@ package io.heliograph.storage.index;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * The least and greatest value of something that a store wants pages to be skipped by, such as a
- * duration.
+ * A page's minimum and maximum of a value, such as a duration, that queries use to skip pages.
  *
  * @param name letters, digits and dots; fixed by the store's schema
  */

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A page's metadata, known without reading it.
+ * A page's metadata, available without reading the page.
  *
- * @param rowCount rows, at least one
- * @param minTimeUnixNanos least event time of a row
- * @param maxTimeUnixNanos greatest event time of a row
+ * @param rowCount the number of rows, at least one
+ * @param minTimeUnixNanos earliest event time of a row
+ * @param maxTimeUnixNanos latest event time of a row
  * @param minLogOffset offset of the earliest frame with a row in the page
  * @param maxLogOffset offset of the latest frame with a row in the page
  * @param ranges the store's own ranges
@@ -31,10 +31,9 @@ public record PageSummary(
   }
 
   /**
-   * Whether the page can hold a matching row, for a page that no index answers for; true if in
-   * doubt.
+   * Whether a page that is not indexed can contain a matching row; true if in doubt.
    *
-   * @param hasTerm whether the page can have a term
+   * @param hasTerm whether the page can contain a term
    */
   public boolean canMatch(Candidates candidates, Predicate<Candidates.Term> hasTerm) {
     return switch (candidates) {

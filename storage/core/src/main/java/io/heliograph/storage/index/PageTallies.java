@@ -25,10 +25,10 @@ public final class PageTallies {
 
   private final PageIndexReader index;
 
-  /** From the offset of a page to its document. */
+  /** Maps page offsets to document numbers. */
   private @Nullable LongMap documents;
 
-  /** Decoded keys, by the number of the segment in the upper half and of the key in the lower. */
+  /** Decoded keys, by segment ordinal (upper 32 bits) and key ordinal (lower 32 bits). */
   private final Map<Long, Bytes> keys = new HashMap<>();
 
   public PageTallies(PageIndexReader index) {

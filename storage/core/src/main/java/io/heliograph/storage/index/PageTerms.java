@@ -13,17 +13,17 @@ import java.util.function.IntConsumer;
  */
 public final class PageTerms {
 
-  /** A term that every field has that has any. */
+  /** A marker term, added to every field that has at least one term. */
   static final Bytes ANY = Bytes.EMPTY;
 
   private static final int INITIAL = 1 << 10;
 
-  /** Spreads hashes over the table in a way that no sender can foresee. */
+  /** A random multiplier, so that clients cannot predict table slots. */
   private static final int SPREAD = new SecureRandom().nextInt() | 1;
 
   private final Map<String, TermSet> fields = new LinkedHashMap<>();
 
-  /** Open addressing; 0 is free, for which {@link #hasZero} stands in. */
+  /** An open-addressing table. 0 marks a free slot, so {@link #hasZero} represents hash 0. */
   private int[] table = new int[INITIAL];
 
   private int size;
@@ -77,7 +77,7 @@ public final class PageTerms {
     }
   }
 
-  /** Shows every hash, in no order. */
+  /** Visits every hash, in no particular order. */
   void forEach(IntConsumer visitor) {
     if (hasZero) {
       visitor.accept(0);

@@ -15,7 +15,7 @@ import org.apache.lucene.store.IndexInput;
 import org.apache.lucene.store.IndexOutput;
 import org.apache.lucene.store.NoLockFactory;
 
-/** Files that are read by position, as a directory of Lucene's. Thread-safe. */
+/** A read-only Lucene directory over files that are read by position. Thread-safe. */
 final class ReadOnlyDirectory extends BaseDirectory {
 
   private final Map<String, ReadableFile> files;

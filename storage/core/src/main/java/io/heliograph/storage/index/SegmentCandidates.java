@@ -14,9 +14,9 @@ import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.util.Bits;
 
 /**
- * Answers {@link Candidates} for one segment, as sets of its pages. A segment has few documents and
- * a term few postings, so that planning a query of Lucene's would cost more than its answer.
- * Confined to one thread.
+ * Evaluates {@link Candidates} for one segment, as sets of its pages. A segment has few documents
+ * and a term few postings, so planning a Lucene query would cost more than executing it. Confined
+ * to one thread.
  */
 final class SegmentCandidates {
 
@@ -29,7 +29,7 @@ final class SegmentCandidates {
     this.terms = field == null ? TermsEnum.EMPTY : field.iterator();
   }
 
-  /** The pages that can hold a match, without removed ones. */
+  /** The pages that can contain a match, excluding removed pages. */
   static BitSet of(LeafReader segment, Candidates candidates) throws IOException {
     BitSet every = new BitSet();
     every.set(0, segment.maxDoc());

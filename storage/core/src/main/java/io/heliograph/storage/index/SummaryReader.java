@@ -8,7 +8,10 @@ import org.apache.lucene.index.FieldInfo;
 import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.NumericDocValues;
 
-/** Reads the addresses and summaries of a segment's pages, in ascending order. One thread. */
+/**
+ * Reads the addresses and summaries of a segment's pages, in ascending order. Confined to one
+ * thread.
+ */
 final class SummaryReader {
 
   private record Range(String name, NumericDocValues min, NumericDocValues max) {}
@@ -42,7 +45,7 @@ final class SummaryReader {
     }
   }
 
-  /** Whether the page has a time in [min, max]. To be asked before {@link #address}. */
+  /** Whether the page's time range overlaps [min, max]. Call before {@link #address}. */
   boolean meets(int page, long min, long max) throws IOException {
     return value(timeMax, page) >= min && value(timeMin, page) <= max;
   }

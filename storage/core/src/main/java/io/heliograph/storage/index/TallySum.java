@@ -11,7 +11,7 @@ import org.apache.lucene.index.SortedSetDocValues;
 import org.apache.lucene.store.ByteArrayDataInput;
 import org.apache.lucene.util.BytesRef;
 
-/** Adds up the tallies of a segment's pages, which come in ascending order. One thread. */
+/** Sums the tallies of a segment's pages, added in ascending order. Confined to one thread. */
 final class TallySum {
 
   /** Bounds the memory of a search. Pages of segments with more keys are read. */
@@ -21,7 +21,7 @@ final class TallySum {
   private final BinaryDocValues rows;
   private final ByteArrayDataInput pageRows = new ByteArrayDataInput();
 
-  /** By the keys' numbers in the segment; empty if there are too many. */
+  /** Indexed by key ordinal; empty if the segment has too many keys. */
   private final long[] rowsByKey;
 
   private long rowCount;
@@ -32,7 +32,7 @@ final class TallySum {
     rowsByKey = new long[keys.getValueCount() > KEYS_MAX ? 0 : (int) keys.getValueCount()];
   }
 
-  /** Adds the tally of a page of so many rows; returns false if there is none. */
+  /** Adds the tally of a page with the given row count; returns false if it has no usable tally. */
   boolean add(int page, int pageRowCount) throws IOException {
     if (rowsByKey.length < keys.getValueCount() || !rows.advanceExact(page)) {
       return false;

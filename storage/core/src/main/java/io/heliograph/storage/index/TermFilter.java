@@ -1,9 +1,8 @@
 package io.heliograph.storage.index;
 
 /**
- * The terms of one page, for the question whether it can have some term: a Bloom filter of their
- * hashes, in which the bits of a term are in one word. Says yes to about 2 % of the terms that the
- * page doesn't have. Immutable.
+ * A Bloom filter of one page's term hashes, in which all bits of a term are in one word. The false
+ * positive rate is about 2%. Immutable.
  */
 final class TermFilter {
 
@@ -12,7 +11,7 @@ final class TermFilter {
   /** The golden ratio's fractional part: spreads hashes over all bits of a long. */
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
-  /** As many as a power of two. */
+  /** The length is a power of two. */
   private final long[] words;
 
   private TermFilter(int size) {
@@ -31,9 +30,9 @@ final class TermFilter {
   }
 
   /**
-   * Whether the page can have a term.
+   * Whether the page may contain a term.
    *
-   * @param hash as {@link TermHash} makes it
+   * @param hash computed by {@link TermHash}
    */
   boolean canHave(int hash) {
     long spread = hash * MULTIPLIER;

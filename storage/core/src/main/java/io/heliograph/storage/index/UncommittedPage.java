@@ -1,8 +1,8 @@
 package io.heliograph.storage.index;
 
 /**
- * A page that can be read and that no commit of the index has yet. It answers the index's question
- * by itself, so that a search while much is written doesn't read every new page. Immutable.
+ * A readable page that is not yet in an index commit. It evaluates index queries itself, so that a
+ * search during heavy ingestion does not read every new page. Immutable.
  */
 public final class UncommittedPage {
 
@@ -11,8 +11,8 @@ public final class UncommittedPage {
   private final Tally tally;
 
   /**
-   * @param terms all of the page's; not kept
-   * @param tally of the page's rows, or {@link Tally#NONE}
+   * @param terms all terms of the page; not retained
+   * @param tally the tally of the page's rows, or {@link Tally#NONE}
    */
   public UncommittedPage(PageAddress address, PageTerms terms, Tally tally) {
     this.address = address;
@@ -33,7 +33,7 @@ public final class UncommittedPage {
     return tally;
   }
 
-  /** Whether the page can hold a matching row; true if in doubt. */
+  /** Whether the page can contain a matching row; true if in doubt. */
   public boolean canMatch(Candidates candidates) {
     return summary()
         .canMatch(candidates, term -> terms.canHave(TermHash.of(term.field(), term.term())));

@@ -1,15 +1,15 @@
 /**
  * The page index: one Lucene document for each page, holding the page's distinct terms, its ranges,
- * its tally and its place in the page file. It says which pages can match; the pages say what
- * matches.
+ * its tally and its location in the page file. The index finds candidate pages, and matches are
+ * verified in the pages.
  *
  * <p>Starting points: {@link io.heliograph.storage.index.PageTerms} collects a page's terms, {@link
  * io.heliograph.storage.index.PageIndexWriter} writes, {@link
- * io.heliograph.storage.index.PageIndexReader} answers a {@link
- * io.heliograph.storage.index.Candidates} question.
+ * io.heliograph.storage.index.PageIndexReader} evaluates a {@link
+ * io.heliograph.storage.index.Candidates} query.
  *
- * <p>A writer belongs to the thread of its shard; a reader may be used by any thread. The format is
- * described in docs/format/page-index.md.
+ * <p>A writer is confined to the thread of its shard; a reader may be used by any thread. The
+ * format is described in docs/format/page-index.md.
  */
 @NullMarked
 package io.heliograph.storage.index;

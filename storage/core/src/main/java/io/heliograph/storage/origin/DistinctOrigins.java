@@ -15,8 +15,8 @@ final class DistinctOrigins {
   private final Consumer<OriginEntry> addNew;
 
   /**
-   * @param absent column for the rows of resources or scopes that were not sent
-   * @param addNew adds one to the page, whose next row it gets
+   * @param absent the column that lists the rows of absent resources or scopes
+   * @param addNew adds a new resource or scope to the page, as the next row
    */
   DistinctOrigins(PageBuilder page, ColumnKey absent, Consumer<OriginEntry> addNew) {
     this.absent = page.longs(absent);

@@ -2,7 +2,7 @@ package io.heliograph.storage.origin;
 
 import io.heliograph.storage.page.ColumnKey;
 
-/** The columns of resources and scopes besides their attributes. Names reach the disk. */
+/** The columns of resources and scopes besides their attributes. The names are persisted. */
 public final class OriginColumns {
 
   /** Per row of the page: the row of its resource. */

@@ -13,9 +13,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Makes OTLP messages of the resources and scopes of a page, with everything that was sent. Each is
- * made once and is the same array from then on, to be read only. Confined to the thread of the page
- * reader.
+ * Rebuilds the OTLP messages of a page's resources and scopes, without loss. Each is built once and
+ * cached, so the returned arrays are read-only. Confined to the thread of the page reader.
  */
 public final class OriginEncoder {
 
@@ -45,12 +44,12 @@ public final class OriginEncoder {
     return rows;
   }
 
-  /** The resource in a row of the table, as {@link OriginEntry} has it. */
+  /** The resource in a row of the table, in the format of {@link OriginEntry}. */
   public byte[] resource(int row) {
     return resources.computeIfAbsent(row, this::encodeResource);
   }
 
-  /** The scope in a row of the table, as {@link OriginEntry} has it. */
+  /** The scope in a row of the table, in the format of {@link OriginEntry}. */
   public byte[] scope(int row) {
     return scopes.computeIfAbsent(row, this::encodeScope);
   }

@@ -8,9 +8,9 @@ import io.heliograph.wire.WireCursor;
 import io.heliograph.wire.WireWriter;
 
 /**
- * A resource or scope as one byte string: the message that it stood in, such as {@code
- * ResourceSpans} or {@code ScopeLogs}, without what was below it. Written before items it is such a
- * message again. Confined to one thread; the slices are reused.
+ * A resource or scope as one byte string: its enclosing message, such as {@code ResourceSpans} or
+ * {@code ScopeLogs}, without the nested scopes or items. Appending them restores the complete
+ * message. Confined to one thread; the slices are reused.
  */
 public final class OriginEntry {
 
@@ -30,7 +30,7 @@ public final class OriginEntry {
     out.bytesUnlessDefault(OtlpTag.ScopeItems.SCHEMA_URL, scope.schemaUrl());
   }
 
-  /** Shows the first {@code length} bytes of {@code encoded}: a resource or a scope. */
+  /** Wraps the first {@code length} bytes of {@code encoded}: a resource or a scope. */
   public OriginEntry wrap(byte[] encoded, int length) {
     message.clear();
     schemaUrl.clear();

@@ -23,15 +23,16 @@ public final class OriginsBuilder {
   }
 
   /**
-   * The row of a resource, which is added if the page hasn't it yet.
+   * Returns the row of a resource, adding it if it is new.
    *
-   * @param encoded begins with {@code length} bytes as {@link OriginEntry} writes them; not kept
+   * @param encoded starts with {@code length} bytes in the format of {@link OriginEntry}; not
+   *     retained
    */
   public int resource(byte[] encoded, int length) {
     return resources.row(encoded, length);
   }
 
-  /** The row of a scope, the same way. */
+  /** Returns the row of a scope, adding it if it is new. */
   public int scope(byte[] encoded, int length) {
     return scopes.row(encoded, length);
   }
@@ -42,7 +43,7 @@ public final class OriginsBuilder {
     scopeRows.add(scope);
   }
 
-  /** Adds the index terms of all attributes. To be called once, before the page is encoded. */
+  /** Adds the index terms of all attributes. Call once, before the page is encoded. */
   public void collectTerms(PageTerms terms) {
     resources.collectTerms(terms);
     scopes.collectTerms(terms);

@@ -1,12 +1,12 @@
 /**
- * Where the items of a page were sent from: each distinct resource and scope once, as columns that
- * filters search and that the OTLP messages are made from again.
+ * The origins of a page's items. Each distinct resource and scope is stored once, in columns that
+ * filters search and from which the OTLP messages are rebuilt.
  *
  * <p>Starting points: {@link io.heliograph.storage.origin.OriginsBuilder} writes, {@link
- * io.heliograph.storage.origin.OriginEncoder} makes the messages. docs/format/page-file.md
+ * io.heliograph.storage.origin.OriginEncoder} rebuilds the messages. docs/format/page-file.md
  * describes the columns.
  *
- * <p>Writing belongs to the thread of the page builder, reading to the thread of the page reader.
+ * <p>Writing is confined to the page builder's thread, and reading to the page reader's thread.
  */
 @NullMarked
 package io.heliograph.storage.origin;

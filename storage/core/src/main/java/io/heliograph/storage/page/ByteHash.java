@@ -5,8 +5,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * A fast 64-bit hash of byte strings with a seed. Tables in memory use a seed of their process, so
- * that no sender can prepare collisions; what reaches the disk uses fixed seeds.
+ * A fast, seeded 64-bit hash of byte strings. In-memory tables use a random per-process seed, so
+ * that clients cannot craft collisions. Persisted hashes use fixed seeds.
  */
 public final class ByteHash {
 
@@ -41,7 +41,7 @@ public final class ByteHash {
     return mix(value ^ MULTIPLIER_A, seed ^ MULTIPLIER_B);
   }
 
-  /** The last 0 to 7 bytes in one number; of four and more by two loads that overlap. */
+  /** Packs the last 0 to 7 bytes into one number. Four or more take two overlapping loads. */
   private static long tail(byte[] source, int from, int end) {
     int length = end - from;
     if (length >= 4) {

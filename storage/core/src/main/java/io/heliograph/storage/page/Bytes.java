@@ -43,12 +43,12 @@ public final class Bytes implements Comparable<Bytes> {
     return content.clone();
   }
 
-  /** The bytes themselves, for code of this module that promises not to write to them. */
+  /** The backing array. Callers must not modify it. */
   public byte[] unsafeArray() {
     return content;
   }
 
-  /** The bytes as text; what is not UTF-8 becomes the replacement character. */
+  /** Decodes the bytes as UTF-8. Invalid sequences become the replacement character. */
   public String utf8() {
     return new String(content, UTF_8);
   }

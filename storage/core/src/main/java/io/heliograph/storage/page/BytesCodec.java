@@ -9,8 +9,8 @@ import io.heliograph.storage.page.codec.SectionReader;
 import io.heliograph.storage.page.codec.SectionWriter;
 
 /**
- * A column of byte strings. Sections: lengths of the entries (none if they have one width), the
- * entries one behind the other, and with a dictionary the entry of each value.
+ * Encodes a column of byte strings. Sections: lengths of the entries (none if they have one width),
+ * the concatenated entries, and with a dictionary the entry of each value.
  */
 final class BytesCodec {
 
@@ -20,11 +20,11 @@ final class BytesCodec {
   private BytesCodec() {}
 
   /**
-   * @param keepEntries whether others refer to the column's entries by number
+   * @param keepEntries whether other columns refer to the column's entries by number
    */
   static ColumnEncoding encode(
       BytesColumn column, int width, boolean keepEntries, SectionWriter out) {
-    // Without a repetition entry and value are the same, in either form.
+    // Without repeated values, entry and value numbers are equal in both encodings.
     boolean repeats = column.hasDictionary() && column.entryCount() < column.count();
     if (repeats && (keepEntries || dictionaryPays(column))) {
       writeLengths(column, width, out);

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The decoded values of a {@link ColumnKind#BYTES} or {@link ColumnKind#FIXED} column.
  *
- * <p>Values refer to <em>entries</em>, the byte strings that the page really holds. With a
- * dictionary several values share an entry, so a predicate is evaluated once for each entry;
- * without one, entry {@code i} is value {@code i}. As {@link LongColumn}, rows in memory never
- * change, and a written page's belong to the thread that reads it.
+ * <p>Values refer to <em>entries</em>, the byte strings that the page stores. With a dictionary
+ * several values share an entry, so a predicate is evaluated once for each entry; without one,
+ * entry {@code i} is value {@code i}. As with {@link LongColumn}, a column of in-memory rows is
+ * immutable, and a column of an encoded page is confined to the reading thread.
  */
 public final class BytesColumn {
 
@@ -26,8 +26,8 @@ public final class BytesColumn {
   private final int entryCount;
 
   /*
-   * The entry of each value: as the page builder has them or as they were written; neither if entry
-   * and value are the same.
+   * The entry of each value, either as the builder's array or as an encoded column. Both are null
+   * if entry and value numbers are equal.
    */
   private final int @Nullable [] entries;
   private final @Nullable LongColumn references;
@@ -65,18 +65,20 @@ public final class BytesColumn {
     this.count = count;
   }
 
-  /** The same entries, referred to by values. */
+  /** Returns a column with the same entries and the given value-to-entry references. */
   BytesColumn withReferences(LongColumn ofValues) {
     return new BytesColumn(data, offsets, width, entryCount, null, ofValues, ofValues.count());
   }
 
-  /** Decompresses all entries, and returns the memory of the column in bytes. */
+  /** Decompresses all entries, and returns the column's memory usage in bytes. */
   long decompress() {
     long referenceBytes = references == null ? 0 : references.stored().sizeBytes();
     return data().length + (long) Integer.BYTES * offsets.length + referenceBytes;
   }
 
-  /** The column for another thread, after {@link #decompress}. This one must not be read. */
+  /**
+   * Returns a view for another thread, after {@link #decompress}. This instance must not be read.
+   */
   BytesColumn view() {
     return references == null ? this : withReferences(new LongColumn(references.stored()));
   }
@@ -105,7 +107,7 @@ public final class BytesColumn {
     return references == null ? index : (int) references.at(index);
   }
 
-  /** Writes the entries of some values into an array, from its begin on. */
+  /** Writes the entry numbers of a range of values to the start of an array. */
   public void readEntries(int from, int to, long[] target) {
     if (references == null) {
       for (int index = from; index < to; index++) {
@@ -116,14 +118,14 @@ public final class BytesColumn {
     }
   }
 
-  /** The entry of each value, in an array that is the caller's. */
+  /** The entry number of each value, in a new array. */
   public long[] entriesOfValues() {
     long[] all = new long[count];
     readEntries(0, count, all);
     return all;
   }
 
-  /** The same as ints. */
+  /** The entry number of each value, as ints. */
   public int[] entryCodes() {
     if (references != null) {
       return references.toInts();
@@ -131,7 +133,7 @@ public final class BytesColumn {
     return entries == null ? RowSet.all(count).toArray() : Arrays.copyOf(entries, count);
   }
 
-  /** As {@link #in(RowSet)}, but values outside {@code among} may be missing. */
+  /** Like {@link #in(RowSet)}, but values outside {@code among} may be omitted. */
   public RowSet in(RowSet wanted, RowSet among) {
     return hasDictionary() && among.isSparse()
         ? among.where(i -> wanted.contains(entryOf(i)))
@@ -156,9 +158,9 @@ public final class BytesColumn {
   }
 
   /**
-   * This column, after a look at every value.
+   * Checks every value and returns this column.
    *
-   * @throws DamagedBytesException if one has no entry
+   * @throws DamagedBytesException if a value refers to a nonexistent entry
    */
   BytesColumn verified() {
     byte[] ignored = data();
@@ -172,12 +174,14 @@ public final class BytesColumn {
     return this;
   }
 
-  /** The array that holds all entries; to be read only, within {@link #start} and {@link #end}. */
+  /**
+   * The array that holds all entries; read-only, and valid within {@link #start} and {@link #end}.
+   */
   public byte[] data() {
     return data.all();
   }
 
-  /** The same array when few of many entries are read: only {@code entry} is sure to be in it. */
+  /** The same array, for sparse reads: only {@code entry} is guaranteed to be decompressed. */
   public byte[] dataOf(int entry) {
     return data.with(start(entry), end(entry));
   }
@@ -209,7 +213,7 @@ public final class BytesColumn {
     out.bytes(tag, dataOf(entry), start(entry), length(entry));
   }
 
-  /** The same, unless the value or the whole column is empty. */
+  /** Writes a value as a protobuf field, unless the value or the whole column is empty. */
   public void writeUnlessEmpty(int index, WireWriter out, int tag) {
     if (count > 0 && !isEmpty(index)) {
       write(index, out, tag);
@@ -226,7 +230,9 @@ public final class BytesColumn {
     return Bytes.copyOf(dataOf(entry), start(entry), length(entry));
   }
 
-  /** The entry equal to {@code value}, or -1; the least one if the column has no dictionary. */
+  /**
+   * The entry equal to {@code value}, or -1; the first such entry if the column has no dictionary.
+   */
   public int find(Bytes value) {
     for (int entry = 0; entry < entryCount; entry++) {
       if (value.contentEquals(dataOf(entry), start(entry), length(entry))) {

@@ -12,15 +12,15 @@ import java.util.Arrays;
 /**
  * Collects byte strings, with a dictionary as long as values repeat.
  *
- * <p>A column that is asked to keep a dictionary but sees mostly new values stops hashing them for
- * the rest of the page and begins the next {@value #PLAIN_PAGES} pages without one, then tries
- * again. Confined to the thread of its page builder.
+ * <p>An adaptive column that sees mostly new values stops hashing them for the rest of the page and
+ * begins the next {@value #PLAIN_PAGES} pages without a dictionary, then tries again. Confined to
+ * the thread of its page builder.
  */
 public final class BytesColumnBuilder extends ColumnBuilder {
 
   private static final int INITIAL = 16;
 
-  /** Values to see before deciding that a dictionary doesn't pay. */
+  /** The number of values after which the builder decides whether a dictionary is worthwhile. */
   private static final int TRIAL = 512;
 
   private static final int PLAIN_PAGES = 15;
@@ -81,7 +81,7 @@ public final class BytesColumnBuilder extends ColumnBuilder {
     return add(value.array(), value.offset(), value.length());
   }
 
-  /** Adds a value that is there already, by the number that adding it returned. */
+  /** Adds a repeated value by its existing entry number. */
   public void addEntry(int entry) {
     assert dictionaryWanted : "a plain column has no entries to refer to";
     if (count == ids.length) {

@@ -10,9 +10,9 @@ import java.util.Arrays;
 /**
  * Distinct byte strings, numbered from 0 in the order in which they were first added.
  *
- * <p>They lie one after the other in a growing array. Arrays only grow and the parts once written
- * don't change until {@link #clear}, so that a reader that was given the arrays and a count sees
- * stable content. Confined to the thread of its owner.
+ * <p>They are stored contiguously in a growing array. Written data does not change until {@link
+ * #clear}, so that a reader that was given the arrays and a count sees stable content. Confined to
+ * the thread of its owner.
  */
 public final class BytesDictionary {
 
@@ -68,7 +68,7 @@ public final class BytesDictionary {
     return -1;
   }
 
-  /** Adds an entry without looking whether it is there already; it can't be found afterwards. */
+  /** Appends an entry without checking for duplicates. Lookups do not find it. */
   int append(byte[] source, int offset, int length) {
     int start = offsets[size];
     int end = Math.addExact(start, length);
@@ -83,14 +83,14 @@ public final class BytesDictionary {
     return size++;
   }
 
-  /** Whether an entry, which there is, has the bytes {@code source[offset, offset + length)}. */
+  /** Whether an existing entry has the bytes {@code source[offset, offset + length)}. */
   public boolean isEntry(int entry, byte[] source, int offset, int length) {
     int start = offsets[entry];
     return offsets[entry + 1] - start == length
         && Arrays.equals(data, start, start + length, source, offset, offset + length);
   }
 
-  /** The array that holds all entries; to be read only. */
+  /** The array that holds all entries; read-only. */
   public byte[] data() {
     return data;
   }
@@ -112,7 +112,7 @@ public final class BytesDictionary {
     return offsets;
   }
 
-  /** Forgets all entries; the memory is kept unless it is much more than was used. */
+  /** Removes all entries. Keeps the arrays unless they are much larger than needed. */
   public void clear() {
     numbers.clear();
     if (data.length > INITIAL_BYTES && sizeBytes() < data.length / 16) {
@@ -121,7 +121,7 @@ public final class BytesDictionary {
     size = 0;
   }
 
-  /** Forgets all entries and leaves the arrays to the callers that were given them. */
+  /** Removes all entries and allocates new arrays, because readers may still use the old ones. */
   void abandon() {
     numbers.clear();
     data = new byte[INITIAL_BYTES];

@@ -33,13 +33,13 @@ public abstract sealed class ColumnBuilder
   /** Encodes all values; the sections' total raw length is known to {@code out}. */
   abstract ColumnEncoding encode(SectionWriter out);
 
-  /** An immutable view of the values so far, of the class that readers get. */
+  /** An immutable view of the values so far, as the column class that readers use. */
   abstract Object snapshot();
 
-  /** Forgets the values, keeping the arrays unless a reader may still use them. */
+  /** Clears the values, keeping the arrays unless a reader may still use them. */
   abstract void reset(boolean arraysShared);
 
-  /** Ends a page and returns for how many pages in a row the column has had no value. */
+  /** Ends a page and returns the number of consecutive pages in which the column was empty. */
   final int endPage(boolean arraysShared) {
     idlePages = count() == 0 ? idlePages + 1 : 0;
     reset(arraysShared);

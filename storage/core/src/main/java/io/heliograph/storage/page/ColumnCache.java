@@ -38,7 +38,7 @@ public final class ColumnCache {
 
   private static final long ENTRY_OVERHEAD_BYTES = 200;
 
-  /** First reads that are remembered at most; the filter takes about a byte for each. */
+  /** The maximum number of first reads to remember. The filter takes about a byte for each. */
   private static final int FIRST_READS_MAX = 250_000;
 
   /**
@@ -105,7 +105,7 @@ public final class ColumnCache {
     return entries.containsKey(key);
   }
 
-  /** Notes a read that missed, and returns whether the value should be {@linkplain #add added}. */
+  /** Records a cache miss, and returns whether the value should be {@linkplain #add added}. */
   boolean admits(Key key, long valueBytes) {
     return hasRoom(sizeBytes.get(), valueBytes) && wasRead(key);
   }
@@ -164,7 +164,7 @@ public final class ColumnCache {
     }
   }
 
-  /** The estimated heap of all entries. */
+  /** The estimated heap usage of all entries. */
   public long sizeBytes() {
     return sizeBytes.get();
   }
@@ -174,7 +174,7 @@ public final class ColumnCache {
     return hits.sum();
   }
 
-  /** Reads that were not. */
+  /** Reads that missed the cache. */
   public long misses() {
     return misses.sum();
   }

@@ -3,7 +3,7 @@ package io.heliograph.storage.page;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * The name of a column within its page: a family, which says who owns the name, and the name.
+ * The name of a column within its page: a family, which is a namespace, and a name.
  *
  * @param family 0 for the fixed columns of a store, 16 and above for attributes
  * @param name unique within the family

@@ -2,7 +2,7 @@ package io.heliograph.storage.page;
 
 import io.heliograph.storage.encoding.DamagedBytesException;
 
-/** The type of a column's values. The code reaches the disk. */
+/** The type of a column's values. The codes are persisted. */
 public enum ColumnKind {
   /** 64-bit integers: times, durations, counts, references to rows of another table. */
   LONG(1),

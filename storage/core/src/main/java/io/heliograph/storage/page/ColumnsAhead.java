@@ -1,8 +1,9 @@
 package io.heliograph.storage.page;
 
 /**
- * Decodes the columns of a page before its reader asks for them. It touches no file, so it may
- * outlive the reader's lease. Confined to one thread, which need not be the reader's.
+ * Decodes the columns of a page before its reader requests them. It accesses no file, so it may
+ * outlive the reader's reference to the file. Confined to one thread, which need not be the
+ * reader's.
  */
 @FunctionalInterface
 public interface ColumnsAhead {
@@ -10,6 +11,6 @@ public interface ColumnsAhead {
   /** For a page that has nothing to decode. */
   ColumnsAhead NONE = () -> false;
 
-  /** Decodes a column that the reader has not come to; false if there is none left. */
+  /** Decodes one column that the reader has not requested yet; returns false if none is left. */
   boolean decodeNext();
 }

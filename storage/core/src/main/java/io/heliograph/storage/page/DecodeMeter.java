@@ -1,6 +1,6 @@
 package io.heliograph.storage.page;
 
-/** Is told what reading a page costs, before the bytes are decoded. */
+/** Receives the cost of reading a page, before the bytes are decoded. */
 @FunctionalInterface
 public interface DecodeMeter {
 
@@ -8,7 +8,7 @@ public interface DecodeMeter {
   DecodeMeter NONE = bytes -> {};
 
   /**
-   * Some bytes of a column are about to be decoded.
+   * Called before bytes of a column are decoded.
    *
    * @param rawBytes their length after decompression
    */

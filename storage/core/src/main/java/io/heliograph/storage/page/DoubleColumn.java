@@ -2,7 +2,7 @@ package io.heliograph.storage.page;
 
 import static java.util.Objects.checkIndex;
 
-/** The decoded values of a {@link ColumnKind#DOUBLE} column, bit by bit as written. Immutable. */
+/** The decoded values of a {@link ColumnKind#DOUBLE} column, bit for bit as written. Immutable. */
 public final class DoubleColumn {
 
   static final DoubleColumn EMPTY = new DoubleColumn(new long[0], 0);

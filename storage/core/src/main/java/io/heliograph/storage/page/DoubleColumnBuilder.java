@@ -8,7 +8,7 @@ import io.heliograph.storage.page.codec.DoubleCodec;
 import io.heliograph.storage.page.codec.SectionWriter;
 import java.util.Arrays;
 
-/** Collects doubles bit by bit. Confined to the thread of its page builder. */
+/** Collects doubles, preserving their exact bits. Confined to the thread of its page builder. */
 public final class DoubleColumnBuilder extends ColumnBuilder {
 
   private static final int INITIAL = 16;

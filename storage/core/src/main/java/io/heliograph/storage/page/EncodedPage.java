@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A page in its encoded form. Opening reads the directory; each column is read, verified against
- * its checksum and decoded when asked for. Confined to the thread that reads.
+ * its checksum and decoded on demand. Confined to the reading thread.
  */
 public final class EncodedPage implements PageReader {
 
-  /** Bytes read at first: header and, for most pages, the whole directory. */
+  /** The size of the first read: the header and, for most pages, the whole directory. */
   private static final int FIRST_READ = 4096;
 
-  /** Longer pages are not read as a whole: their few long values may be of no interest. */
+  /** Larger pages are not read ahead, because their few long values may not be needed. */
   private static final int READ_AHEAD_MAX = 1 << 20;
 
-  /** Marks a column that the reader has asked for, so that no other thread decodes it. */
+  /** Marks a column that the reader has requested, so that no other thread decodes it. */
   private static final Object TAKEN = new Object();
 
   private final ReadableFile file;
@@ -44,7 +44,7 @@ public final class EncodedPage implements PageReader {
   private final ColumnCache cache;
   private final PageDirectory columns;
 
-  /** By the place of a column: its values, once they were asked for. */
+  /** The values of each column by position, once requested. */
   private final @Nullable Object[] values;
 
   private @Nullable Prefetch prefetch;
@@ -52,8 +52,8 @@ public final class EncodedPage implements PageReader {
   /**
    * A page that was read ahead.
    *
-   * @param decoded by the place of a column: its values as another thread has decoded them, or
-   *     {@link #TAKEN}
+   * @param decoded for each column position, the values decoded by another thread, or {@link
+   *     #TAKEN}
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Prefetch(byte[] page, AtomicReferenceArray<@Nullable Object> decoded) {}
@@ -72,13 +72,13 @@ public final class EncodedPage implements PageReader {
   /**
    * Opens the page at {@code [offset, offset + length)} of a file.
    *
-   * @throws CorruptFileException if that is no undamaged page
+   * @throws CorruptFileException if the range is not a valid page
    */
   public static EncodedPage open(ReadableFile file, long offset, int length, DecodeMeter meter) {
     return open(file, offset, length, meter, ColumnCache.NONE);
   }
 
-  /** The same through a cache. The meter is charged for cached columns too. */
+  /** Opens a page through a cache. The meter is charged for cached columns too. */
   public static EncodedPage open(
       ReadableFile file, long offset, int length, DecodeMeter meter, ColumnCache cache) {
     return new EncodedPage(file, offset, length, meter, cache);
@@ -159,7 +159,7 @@ public final class EncodedPage implements PageReader {
   /**
    * Reads every column.
    *
-   * @throws CorruptFileException at the first one that is damaged
+   * @throws CorruptFileException at the first corrupt column
    */
   public void verify() {
     for (int place = 0; place < columns.columnCount(); place++) {
@@ -170,7 +170,7 @@ public final class EncodedPage implements PageReader {
     }
   }
 
-  /** Reads the page at once. A column is charged to the meter when it is asked for, as ever. */
+  /** Reads the whole page at once. Columns are still charged to the meter only when requested. */
   @Override
   public ColumnsAhead readAhead() {
     if (length > READ_AHEAD_MAX) {
@@ -191,7 +191,7 @@ public final class EncodedPage implements PageReader {
     return () -> !left.isEmpty() && decodeAhead(left.removeLast(), whole);
   }
 
-  /** On any thread. Damage ends it, and is found again by the reader if it needs the column. */
+  /** Runs on any thread. Stops at corruption, which the reader detects if it needs the column. */
   private boolean decodeAhead(Column column, Prefetch whole) {
     try {
       int place = column.place();
@@ -239,7 +239,10 @@ public final class EncodedPage implements PageReader {
     return new ColumnCache.Key(file, start + column.offset());
   }
 
-  /* From the column's own bytes: values that refer to a prefetched page would retain all of it. */
+  /*
+   * Decodes from a separate read, because values that refer to a prefetched page would retain all
+   * of it.
+   */
   private SharedColumn loadIntoCache(Column column, ColumnCache.Key key) {
     Object decoded = decode(column);
     SharedColumn shared = Decoding.at(file.path(), key.offset(), () -> SharedColumn.of(decoded));

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LivePage implements PageReader {
 
-  /** A column and its values, which are of the class that the kind says. */
+  /** A column and its values, whose class depends on the column kind. */
   record Column(ColumnEntry entry, Object values) {
     static Column of(ColumnBuilder builder) {
       int raw = (int) Math.min(builder.sizeBytes(), Integer.MAX_VALUE);
@@ -34,7 +34,9 @@ public final class LivePage implements PageReader {
     this.pin = pin;
   }
 
-  /** Keeps the rows readable until {@link #release()}; false if they are gone already. */
+  /**
+   * Keeps the rows readable until {@link #release()}; returns false if they were already discarded.
+   */
   public boolean tryRetain() {
     return pin.tryRetain();
   }
@@ -48,7 +50,7 @@ public final class LivePage implements PageReader {
     return rowCount;
   }
 
-  /** All columns; least and greatest values and distinct counts are not known yet and 0. */
+  /** All columns. Minimums, maximums and distinct counts are not yet known and are 0. */
   @Override
   public List<ColumnEntry> columns() {
     return columns.values().stream().map(Column::entry).toList();

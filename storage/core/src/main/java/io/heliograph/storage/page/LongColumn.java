@@ -9,14 +9,15 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of a {@link ColumnKind#LONG} column. For rows in memory they never change; a written
- * page's are decoded when enough of them were asked for, by the one thread that reads the page.
+ * The values of a {@link ColumnKind#LONG} column. A column of in-memory rows is immutable. A column
+ * of an encoded page is unpacked once enough values were read, and is confined to the reading
+ * thread.
  */
 public final class LongColumn {
 
   static final LongColumn EMPTY = new LongColumn(new long[0], 0);
 
-  /** One in so many values is read where it stands before all are decoded. */
+  /** The column is unpacked after one in this many values has been read individually. */
   private static final int SOME = 16;
 
   private final int count;
@@ -31,19 +32,19 @@ public final class LongColumn {
     this(new StoredIntegers.Unpacked(values, count));
   }
 
-  /** A column of integers as a section has them. */
+  /** Wraps the stored integers of a section. */
   public LongColumn(StoredIntegers stored) {
     this.count = stored.count();
     this.stored = stored;
     this.values = stored instanceof StoredIntegers.Unpacked unpacked ? unpacked.values() : null;
   }
 
-  /** The column in the next section. */
+  /** Reads a column from the next section. */
   static LongColumn read(SectionReader in, int count) {
     return new LongColumn(in.nextStoredIntegers(count));
   }
 
-  /** A column of values that were worked out for the time of reading; they are not copied. */
+  /** Wraps values computed at read time, without copying them. */
   public static LongColumn of(long[] values) {
     return new LongColumn(values, values.length);
   }
@@ -70,14 +71,14 @@ public final class LongColumn {
     return stored.at(index);
   }
 
-  /** All values, in an array that is the caller's. */
+  /** All values, in a new array. */
   public long[] toArray() {
     long[] all = new long[count];
     read(0, count, all, 0);
     return all;
   }
 
-  /** All values cast to int, for columns of codes, in an array that is the caller's. */
+  /** All values cast to int, in a new array. Intended for columns of codes. */
   public int[] toInts() {
     int[] all = new int[count];
     stored.scan(
@@ -97,7 +98,7 @@ public final class LongColumn {
     return all;
   }
 
-  /** Writes the values of some places into an array, without keeping what it decodes for that. */
+  /** Copies a range of values into an array. Reading the whole column caches nothing. */
   public void read(int from, int to, long[] target, int at) {
     checkPositionIndexes(from, to, count);
     long[] decoded = values;
@@ -112,12 +113,12 @@ public final class LongColumn {
     }
   }
 
-  /** Shows all values in order, as runs or blocks, without an array for all of them. */
+  /** Visits all values in order, as runs or blocks, without materializing them. */
   public void scan(StoredIntegers.Visitor visitor) {
     stored.scan(visitor);
   }
 
-  /** The places whose values are in {@code [least, greatest]}. */
+  /** The positions whose values are in {@code [least, greatest]}. */
   public RowSet between(long least, long greatest) {
     RowSet places = RowSet.none(count);
     if (least <= greatest) {
@@ -139,12 +140,12 @@ public final class LongColumn {
     return places;
   }
 
-  /** As {@link #in(RowSet)}, but places outside {@code among} may be missing. */
+  /** Like {@link #in(RowSet)}, but positions outside {@code among} may be omitted. */
   public RowSet in(RowSet numbers, RowSet among) {
     return among.isSparse() ? among.where(i -> numbers.contains((int) at(i))) : in(numbers);
   }
 
-  /** The places whose values are in a set of numbers. */
+  /** The positions whose values are in a set of numbers. */
   public RowSet in(RowSet numbers) {
     if (!numbers.isEmpty() && numbers.isFull()) {
       return RowSet.all(count);

@@ -10,19 +10,19 @@ import java.util.function.Function;
 /**
  * Collects rows column by column and encodes them as a page.
  *
- * <p>Columns are made on first use and kept for the next page, so that a steady stream allocates
- * nothing. A column builder of the family {@link ColumnKey#INTRINSIC} stays valid for ever; any
- * other one until {@link #clear()}, for it is dropped when it had no value for some pages. Columns
- * may have any number of values: which of them belong to which row is known to the code that
- * defined the columns. A builder is readable while it grows, through {@link #snapshot()}. Confined
- * to the thread of its owner.
+ * <p>Columns are created on first use and kept for the next page, so that a steady stream allocates
+ * nothing. A column builder of the family {@link ColumnKey#INTRINSIC} stays valid forever. Any
+ * other is valid until {@link #clear()}, because it is dropped after several pages without a value.
+ * Columns may have any number of values: the code that defines a column knows how its values map to
+ * rows. A builder is readable while it grows, through {@link #snapshot()}. Confined to the thread
+ * of its owner.
  */
 public final class PageBuilder implements AutoCloseable {
 
-  /** Pages without a value after which a column's memory is given back. */
+  /** The number of consecutive pages without a value after which a column is dropped. */
   private static final int IDLE_PAGES = 4;
 
-  /** Memory of a column's objects and first arrays. */
+  /** The memory overhead of a column's objects and initial arrays. */
   private static final int COLUMN_BYTES = 1_500;
 
   private final Map<ColumnKey, ColumnBuilder> columns = new LinkedHashMap<>();
@@ -57,12 +57,12 @@ public final class PageBuilder implements AutoCloseable {
     return column(key, BytesColumnBuilder.class, BytesColumnBuilder::plain);
   }
 
-  /** A column of byte strings with a dictionary: entries are distinct, always. */
+  /** A column of byte strings that always has a dictionary, so its entries are distinct. */
   public BytesColumnBuilder dictionary(ColumnKey key) {
     return column(key, BytesColumnBuilder.class, BytesColumnBuilder::dictionary);
   }
 
-  /** A column of byte strings with a dictionary as long as it pays. */
+  /** A column of byte strings that uses a dictionary as long as values repeat. */
   public BytesColumnBuilder adaptive(ColumnKey key) {
     return column(key, BytesColumnBuilder.class, BytesColumnBuilder::adaptive);
   }
@@ -77,7 +77,7 @@ public final class PageBuilder implements AutoCloseable {
     return type.cast(column);
   }
 
-  /** Ends a row: the page now has one more. */
+  /** Ends a row and increments the row count. */
   public void endRow() {
     rowCount++;
   }
@@ -87,8 +87,8 @@ public final class PageBuilder implements AutoCloseable {
   }
 
   /**
-   * Memory that the rows take, roughly: a page of few values under very many keys is large too.
-   * Walks all columns.
+   * The approximate memory usage, including the per-column overhead that matters for pages with
+   * many keys. Iterates over all columns.
    */
   public long sizeBytes() {
     long sum = 0;
@@ -99,8 +99,8 @@ public final class PageBuilder implements AutoCloseable {
   }
 
   /**
-   * An immutable view of the rows so far, for readers in other threads once it was published
-   * safely. Costs an object for each column, so make one for a batch, not for a row.
+   * An immutable view of the rows so far, for readers in other threads after safe publication.
+   * Allocates per column, so create one per batch, not per row.
    */
   public LivePage snapshot() {
     Map<ColumnKey, LivePage.Column> view = LinkedHashMap.newLinkedHashMap(columns.size());
@@ -112,19 +112,19 @@ public final class PageBuilder implements AutoCloseable {
     return new LivePage(view, rowCount, pin);
   }
 
-  /** The page's bytes, as they go to a file. They are valid until the next call; the rows stay. */
+  /** Encodes the page. The bytes are valid until the next call. The rows are not cleared. */
   public ByteBuffer encode() {
     return encoder.encode(columns.values(), rowCount);
   }
 
-  /** Calls {@code listener} whenever the rows are forgotten. */
+  /** Calls {@code listener} whenever the rows are cleared. */
   public void onClear(Runnable listener) {
     clearListeners.add(listener);
   }
 
   /**
-   * Forgets the rows. Memory is reused unless a snapshot is being read; then it is left to the
-   * reader. A snapshot that nobody retained can't be retained any more.
+   * Removes the rows. Memory is reused unless a snapshot is being read, in which case the reader
+   * keeps it. A snapshot that is not retained now can no longer be retained.
    */
   public void clear() {
     boolean shared = !pin.retire();
@@ -137,7 +137,7 @@ public final class PageBuilder implements AutoCloseable {
     clearListeners.forEach(Runnable::run);
   }
 
-  /** Gives back the compressor's native memory. */
+  /** Releases the compressor's native memory. */
   @Override
   public void close() {
     encoder.close();

@@ -7,50 +7,48 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which columns an encoded page has, and where. A page has a hundred of them and more, and a search
- * reads a few, so an entry is read when its column is asked for. Thread-safe: threads that read an
- * entry at the same time create equal, immutable objects.
+ * The names and locations of an encoded page's columns. A page may have over a hundred columns and
+ * a search reads only a few, so entries are parsed on demand. Thread-safe: threads that parse an
+ * entry concurrently create equal, immutable objects.
  */
 final class PageDirectory {
 
   /**
-   * An entry with what is needed to read the column.
+   * A directory entry and the details needed to read its column.
    *
-   * @param place of the column among those of the page
-   * @param offset of the column in the page
+   * @param place the column's position in the directory
+   * @param offset the column's byte offset in the page
    */
   record Column(ColumnEntry entry, int place, int encoding, int offset, int crc) {}
 
-  /** Up to so many columns, looking through them is faster than a table. */
+  /** Up to this many columns, a linear scan is faster than a hash table. */
   private static final int SCANNED_MAX = 512;
 
-  /** Memory per column: its numbers here, and an entry that was read. */
+  /** The memory per column: its array elements and a parsed entry. */
   private static final int COLUMN_BYTES = 160;
 
   private final ByteInput content;
   private final int rowCount;
 
-  /** By column: where its entry begins. */
+  /** The start of each column's directory entry. */
   private final int[] entries;
 
-  /** By column: where it begins in the page. */
+  /** The offset of each column in the page. */
   private final int[] offsets;
 
-  /** By column: see {@link #tag}. */
+  /** The {@link #tag} of each column. */
   private final int[] tags;
 
   private final @Nullable Column[] columns;
 
-  /**
-   * The columns by their names, where there are too many to look through; made when it is needed.
-   */
+  /** The columns by key; built lazily if there are too many to scan. */
   private volatile @Nullable Map<ColumnKey, Column> names;
 
   private final int end;
 
   /**
    * @param offset of the first column in the page
-   * @throws DamagedBytesException if the content is not so many entries
+   * @throws DamagedBytesException if the content does not hold that many valid entries
    */
   PageDirectory(ByteInput content, int rowCount, int columnCount, int offset) {
     if (columnCount < 0 || columnCount > content.remaining()) {
@@ -72,9 +70,7 @@ final class PageDirectory {
     this.end = at;
   }
 
-  /**
-   * Looks at an entry, so that reading it later cannot fail; returns the column's stored length.
-   */
+  /** Validates and skips an entry, so that parsing cannot fail later. Returns the stored length. */
   private int skipEntry(int column) {
     int family = content.size();
     int nameLength = content.size();
@@ -92,7 +88,7 @@ final class PageDirectory {
     return stored;
   }
 
-  /** Tells most columns apart. */
+  /** A cheap hash that distinguishes most columns. */
   private static int tag(int family, byte[] name, int offset, int length) {
     return (family << 16) ^ (length << 8) ^ (length == 0 ? 0 : name[offset + length - 1]);
   }
@@ -114,7 +110,7 @@ final class PageDirectory {
     return entries.length;
   }
 
-  /** A column by its place. */
+  /** The column at a position. */
   Column column(int place) {
     Column known = columns[place];
     if (known == null) {

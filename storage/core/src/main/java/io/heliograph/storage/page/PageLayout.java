@@ -1,7 +1,7 @@
 package io.heliograph.storage.page;
 
 /**
- * The bytes of a page; docs/format/page-file.md has the picture.
+ * The layout of a page; see docs/format/page-file.md for a diagram.
  *
  * <pre>
  *  header, 28 bytes   u32 magic, u8 version, u8 directory codec, u16 0,
@@ -20,13 +20,13 @@ final class PageLayout {
 
   static final int VERSION = 2;
 
-  /** The oldest version of pages that is read. Newer ones may have sections in parts. */
+  /** The oldest readable page version. Later versions may split sections into parts. */
   static final int OLDEST_VERSION = 1;
 
   static final int HEADER_LENGTH = 28;
   static final int CRC_OFFSET = 24;
 
-  /** No column has more values: a damaged number must not become an allocation. */
+  /** The maximum values per column, so that a corrupt count cannot cause a huge allocation. */
   static final int VALUES_MAX = 1 << 26;
 
   private PageLayout() {}

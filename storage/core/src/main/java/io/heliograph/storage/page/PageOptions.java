@@ -3,13 +3,15 @@ package io.heliograph.storage.page;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * How pages are encoded.
+ * Page encoding options.
  *
- * @param zstdLevel level for columns of values
+ * @param zstdLevel the Zstandard level for column data
  */
 public record PageOptions(int zstdLevel) {
 
-  /** Pages that the ingest thread writes: the fastest level whose size is still near the best. */
+  /**
+   * For pages that the ingest thread writes: the fastest level whose size is still near the best.
+   */
   public static final PageOptions LIVE = new PageOptions(1);
 
   public PageOptions {

@@ -3,11 +3,10 @@ package io.heliograph.storage.page;
 import java.util.List;
 
 /**
- * A page being read. Columns are decoded when first asked for and kept until the reader is dropped.
+ * Reads a page. Columns are decoded on first use and cached for the life of the reader.
  *
- * <p>A column that no row of the page needed is absent; asked for, it is empty (count 0). Asking
- * for a column as another kind than it has is a bug of the caller. Confined to the thread that
- * reads, one reader for each query.
+ * <p>A column without values is absent, and reads as empty (count 0). Requesting a column as the
+ * wrong kind is a bug in the caller. Confined to the reading thread; each query has its own reader.
  */
 public sealed interface PageReader permits EncodedPage, LivePage {
 
@@ -18,7 +17,7 @@ public sealed interface PageReader permits EncodedPage, LivePage {
 
   boolean has(ColumnKey key);
 
-  /** A column of the class that its kind says; {@code empty} if it is absent. */
+  /** Returns a column as the class that matches its kind, or {@code empty} if it is absent. */
   <C> C column(ColumnKey key, Class<C> type, C empty);
 
   default LongColumn longs(ColumnKey key) {
@@ -39,9 +38,9 @@ public sealed interface PageReader permits EncodedPage, LivePage {
   }
 
   /**
-   * Prepares for being asked for nearly all columns.
+   * Prepares for a read of nearly all columns.
    *
-   * @return may decode them on another thread meanwhile, or be left alone
+   * @return a decoder that the caller may run on another thread, or ignore
    */
   default ColumnsAhead readAhead() {
     return ColumnsAhead.NONE;

@@ -3,7 +3,8 @@ package io.heliograph.storage.page;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Counts the readers of a builder's arrays, so that they aren't reused under a reader. Thread-safe.
+ * Counts the readers of a builder's arrays, so that they are not reused while being read.
+ * Thread-safe.
  */
 final class Pin {
 
@@ -11,7 +12,7 @@ final class Pin {
 
   private final AtomicInteger readers = new AtomicInteger();
 
-  /** Keeps the arrays; false if they were given up already. */
+  /** Retains the arrays; returns false if they were already retired. */
   boolean tryRetain() {
     int now = readers.get();
     while (now != RETIRED) {
@@ -29,7 +30,7 @@ final class Pin {
     assert now >= 0 : "page released more often than retained";
   }
 
-  /** Ends all sharing; false if somebody reads and will go on to do so. */
+  /** Prevents further retains; returns false and does nothing if there is a reader. */
   boolean retire() {
     return readers.compareAndSet(0, RETIRED);
   }

@@ -8,12 +8,12 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /**
- * A set of rows, or of values, out of a fixed number of them: the result of a filter on a page.
- * Confined to one thread.
+ * A fixed-size bit set of rows or values, such as the result of a filter on a page. Confined to one
+ * thread.
  */
 public final class RowSet {
 
-  /** One row in so many is few. */
+  /** A set with fewer than one in this many rows is sparse. */
   private static final int SPARSE = 16;
 
   private final long[] words;
@@ -36,7 +36,7 @@ public final class RowSet {
     return set;
   }
 
-  /** How many rows there are to choose from. */
+  /** The total number of rows, whether in the set or not. */
   public int size() {
     return size;
   }
@@ -47,10 +47,10 @@ public final class RowSet {
   }
 
   /**
-   * Adds the places at which a number of this set stands.
+   * Finds the positions of the numbers that are in this set.
    *
-   * @param places gets them
-   * @param first place of the first number, a multiple of 64
+   * @param places receives the positions
+   * @param first the position of the first number, a multiple of 64
    */
   void findIn(long[] numbers, int count, RowSet places, int first) {
     for (int from = 0; from < count; from += Long.SIZE) {
@@ -63,7 +63,9 @@ public final class RowSet {
     }
   }
 
-  /** As {@link #findIn}, for the numbers in {@code [least, greatest]}, which is not empty. */
+  /**
+   * Like {@link #findIn}, for the numbers in {@code [least, greatest]}, which must not be empty.
+   */
   static void findBetween(
       long least, long greatest, long[] numbers, int count, RowSet places, int first) {
     long width = greatest - least + Long.MIN_VALUE;
@@ -81,7 +83,7 @@ public final class RowSet {
     words[row >>> 6] |= 1L << row;
   }
 
-  /** Adds neighbouring rows, from the first one to the one before {@code to}. */
+  /** Adds the rows from {@code from}, inclusive, to {@code to}, exclusive. */
   public void add(int from, int to) {
     checkFromToIndex(from, to, size);
     if (from == to) {
@@ -125,7 +127,7 @@ public final class RowSet {
     return count() == size;
   }
 
-  /** The least row at or above {@code from} in the set, or -1. */
+  /** The first row at or above {@code from} in the set, or -1. */
   public int next(int from) {
     if (from >= size) {
       return -1;
@@ -159,7 +161,9 @@ public final class RowSet {
     return rows;
   }
 
-  /** Whether so few rows are in the set that looking at each of them is less than at all. */
+  /**
+   * Whether the set is so small that checking its rows individually is cheaper than a full scan.
+   */
   public boolean isSparse() {
     return count() < size / SPARSE;
   }
@@ -179,9 +183,9 @@ public final class RowSet {
   }
 
   /**
-   * The rows of this set whose ranks in it are in another one: the first row has rank 0.
+   * Selects the rows of this set whose ranks are in another set. The first row has rank 0.
    *
-   * @param ranks out of as many as this set has rows
+   * @param ranks a set whose size is the number of rows in this set
    */
   public RowSet ranked(RowSet ranks) {
     RowSet chosen = none(size);
@@ -211,7 +215,7 @@ public final class RowSet {
     return ranks;
   }
 
-  /** 64 members from {@code first} on. */
+  /** The 64 bits starting at {@code first}. */
   private long from(int first) {
     int index = first >>> 6;
     long low = index < words.length ? words[index] >>> first : 0;

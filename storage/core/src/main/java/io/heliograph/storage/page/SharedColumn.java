@@ -17,7 +17,7 @@ final class SharedColumn {
     this.sizeBytes = sizeBytes;
   }
 
-  /** Takes over a column that was just decoded, and decompresses the rest of it. */
+  /** Takes ownership of a newly decoded column and decompresses it fully. */
   static SharedColumn of(Object column) {
     return switch (column) {
       case LongColumn longs -> {

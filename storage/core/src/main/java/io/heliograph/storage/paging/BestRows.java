@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * The best {@code capacity} rows of all that were offered, in order. What a row is is up to the
- * store; the comparator must be total over rows that differ, or paging skips some. Confined to one
+ * Keeps the top {@code capacity} rows of all that are offered. The store defines the row type. The
+ * comparator must be a total order on distinct rows, or pagination skips some. Confined to one
  * thread.
  *
- * @param <T> a row, or what is kept of it
+ * @param <T> a row, or the retained part of one
  */
 public final class BestRows<T> {
 
@@ -23,7 +23,7 @@ public final class BestRows<T> {
   private final PriorityQueue<T> rows;
 
   /**
-   * @param order the better row comes first
+   * @param order sorts better rows first
    */
   public BestRows(int capacity, Comparator<? super T> order) {
     checkArgument(capacity > 0, "rows wanted: %s (expected: > 0)", capacity);
@@ -32,7 +32,7 @@ public final class BestRows<T> {
     this.rows = new PriorityQueue<>(order.reversed());
   }
 
-  /** Offers a row; false if it is no better than the worst of a full set. */
+  /** Offers a row; returns false if it is no better than the worst of a full set. */
   public boolean offer(T row) {
     if (isFull()) {
       if (order.compare(row, worst()) >= 0) {
@@ -47,7 +47,7 @@ public final class BestRows<T> {
     return rows.size() == capacity;
   }
 
-  /** The worst row kept; there must be one. */
+  /** The worst retained row. The set must not be empty. */
   public T worst() {
     return rows.element();
   }

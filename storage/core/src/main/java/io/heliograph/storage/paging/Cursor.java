@@ -14,19 +14,20 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Where an answer ended, so that the next one continues there and asking twice gives the same.
+ * A pagination cursor: where a response ended, so that the next request continues there and is
+ * repeatable.
  *
  * <p>The encoded form is URL-safe Base64 of: u8 version, u64 query hash, i64 sort key, u16 number
  * of positions, each u32 partition and u64 offset, u16 length of the tie, tie, u32 CRC-32C of all
- * before; little-endian. The checksum tells a mangled cursor from a good one; it is no protection
- * against forgery, and need not be: a cursor grants nothing.
+ * preceding bytes; little-endian. The checksum detects corrupt cursors. It does not prevent
+ * forgery, which is harmless because a cursor grants no access.
  *
- * @param queryHash of everything that the order and the set of rows depend on; a cursor of another
- *     query is refused
- * @param pinned the frames that the whole paging sees
- * @param sortKey of the last row given out: a time, a duration
- * @param tie what tells the last row from others with the same sort key, in the store's own form;
- *     it must not depend on whether the row is live, in a page or in a merged one
+ * @param queryHash a hash of everything that the order and the set of rows depend on; a cursor of
+ *     another query is rejected
+ * @param pinned the frames visible to all pages of the result
+ * @param sortKey the sort key of the last returned row, such as a time or a duration
+ * @param tie a store-specific tiebreaker among rows with the same sort key; it must not depend on
+ *     whether the row is live, in a page or in a merged one
  */
 public record Cursor(long queryHash, LogEnds pinned, long sortKey, Bytes tie) {
 
@@ -56,9 +57,9 @@ public record Cursor(long queryHash, LogEnds pinned, long sortKey, Bytes tie) {
   }
 
   /**
-   * Reads what {@link #encode()} wrote.
+   * Decodes the result of {@link #encode()}.
    *
-   * @throws IllegalArgumentException if {@code text} is not a cursor, or one of another query
+   * @throws IllegalArgumentException if {@code text} is not a cursor, or belongs to another query
    */
   public static Cursor decode(String text, long queryHash) {
     Cursor cursor = decode(text);
@@ -68,7 +69,7 @@ public record Cursor(long queryHash, LogEnds pinned, long sortKey, Bytes tie) {
   }
 
   /**
-   * The same whatever query it is of.
+   * Decodes a cursor without checking its query.
    *
    * @throws IllegalArgumentException if {@code text} is not a cursor
    */
@@ -90,7 +91,8 @@ public record Cursor(long queryHash, LogEnds pinned, long sortKey, Bytes tie) {
   /**
    * The pinned frames, for a search of {@code snapshot}.
    *
-   * @throws StoreBehindException if it lacks some of them: the page would be short
+   * @throws StoreBehindException if the snapshot lacks some of them, so the page would be
+   *     incomplete
    */
   public LogEnds pinnedIn(SearchSnapshot snapshot) {
     if (!pinned.isWithin(snapshot.applied())) {

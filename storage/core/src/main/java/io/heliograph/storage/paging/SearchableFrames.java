@@ -3,12 +3,12 @@ package io.heliograph.storage.paging;
 import io.heliograph.storage.LogEnds;
 import java.time.Duration;
 
-/** How far into the log the searches of one store see. Thread-safe. */
+/** The log position up to which a store's data is searchable. Thread-safe. */
 public interface SearchableFrames {
 
-  /** The frames of which a search that begins now finds all the tenant's rows. */
+  /** The frames whose rows for this tenant are all visible to a search that starts now. */
   LogEnds applied(String tenant);
 
-  /** Waits until those include {@code needed}, the store is closed or the time is over. */
+  /** Waits until {@code needed} is searchable, the store is closed or the timeout expires. */
   void await(String tenant, LogEnds needed, Duration patience) throws InterruptedException;
 }

@@ -3,16 +3,17 @@ package io.heliograph.storage.paging;
 import io.heliograph.storage.LogEnds;
 
 /**
- * A request goes on from frames that the store does not show yet: another server on the log was
- * further, or this one before it started again. The same request will be answered later.
+ * Thrown when a request depends on frames that the store has not made visible yet, because its
+ * cursor came from a server that was further ahead, or from this one before a restart. The request
+ * can be retried.
  */
 public final class StoreBehindException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param applied the frames that the store shows
-   * @param needed the frames that it would have to show
+   * @param applied the frames that are visible
+   * @param needed the frames that the request requires
    */
   public StoreBehindException(LogEnds applied, LogEnds needed) {
     super(

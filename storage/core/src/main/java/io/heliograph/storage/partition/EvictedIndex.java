@@ -22,9 +22,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The index of an evicted partition. The summary answers what it can; Lucene is opened over the
- * object for the postings of terms that the partition has, and for the tallies of some of its
- * pages. Whatever fails is a {@link CorruptFileException}, of which nothing is kept. Thread-safe.
+ * The index of an evicted partition. Queries use the local summary where possible. Lucene is opened
+ * on the remote object only for the postings of terms that the partition contains, and for the
+ * tallies of a subset of its pages. Every failure is a {@link CorruptFileException}, and failures
+ * are not cached. Thread-safe.
  */
 public final class EvictedIndex implements PartitionIndex {
 
@@ -40,7 +41,7 @@ public final class EvictedIndex implements PartitionIndex {
     this.remote = remote;
   }
 
-  /** The page file in the data. */
+  /** The page file within the object's data. */
   ReadableFile pageFile() {
     return new FilePart(data, sizeBytes(), data.sizeBytes() - sizeBytes());
   }
@@ -49,7 +50,7 @@ public final class EvictedIndex implements PartitionIndex {
     return data;
   }
 
-  /** The manifest of what is in the data. */
+  /** The manifest of the files in the object's data. */
   public PartitionManifest packedManifest() {
     return SealedPartition.parseManifest(Stubs.summary(data.path()), summary.manifest());
   }
@@ -123,7 +124,7 @@ public final class EvictedIndex implements PartitionIndex {
     return files;
   }
 
-  /** Lucene takes a read that fails for damage, and keeps the reason as one that it suppressed. */
+  /** Lucene reports a failed read as corruption, with the real cause as a suppressed exception. */
   private CorruptFileException failure(IOException e) {
     return Throwables.getCausalChain(e).stream()
         .flatMap(cause -> Stream.concat(Stream.of(cause), Stream.of(cause.getSuppressed())))

@@ -3,8 +3,8 @@ package io.heliograph.storage.partition;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A reference count that ends a resource when its last user has gone. Born with one lease, the
- * owner's. Thread-safe.
+ * A reference count that closes a resource when the last reference (lease) is released. It starts
+ * at one, for the owner. Thread-safe.
  */
 public final class Leases {
 
@@ -15,7 +15,7 @@ public final class Leases {
     this.end = end;
   }
 
-  /** Another lease, unless it was ended. */
+  /** Acquires a reference; returns false if the resource is already closed. */
   public boolean tryRetain() {
     int now = count.get();
     while (now > 0) {
@@ -28,7 +28,7 @@ public final class Leases {
     return false;
   }
 
-  /** Another lease of something that the caller knows to be in use. */
+  /** Acquires a reference to a resource that the caller knows to be open. */
   public void retain() {
     if (!tryRetain()) {
       throw new IllegalStateException("retained after its end");

@@ -29,12 +29,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A partition that pages are added to.
+ * A partition that pages are appended to.
  *
- * <p>Committed pages survive; pages added after the last commit don't, and come again from the log.
- * After any failure of the disk the partition takes nothing more and must be opened anew: nobody
- * knows what a failed write or force left. Confined to the thread of its shard, except that {@code
- * PartitionSealer} takes a closed one over.
+ * <p>Committed pages survive a crash. Later pages are lost and replayed from the log. After any
+ * disk failure the partition rejects writes and must be reopened, because the effect of a failed
+ * write or fsync is unknown. Confined to the thread of its shard, except that {@code
+ * PartitionSealer} takes over a closed partition.
  */
 public final class LivePartition implements Closeable {
 
@@ -69,12 +69,12 @@ public final class LivePartition implements Closeable {
     this.reader = newReader();
   }
 
-  /** Makes a new partition in {@code parent}, with an empty first commit. */
+  /** Creates a new partition in {@code parent}, with an empty first commit. */
   public static LivePartition create(Path parent, PartitionId id) {
     return createAt(parent.resolve(id.directoryName()), id);
   }
 
-  /** Makes a new partition in a directory of any name. */
+  /** Creates a new partition in a directory of any name. */
   public static LivePartition createAt(Path directory, PartitionId id) {
     try {
       DurableFiles.createDirectories(directory);
@@ -91,13 +91,12 @@ public final class LivePartition implements Closeable {
   }
 
   /**
-   * Opens a partition at its last commit, reads its index once, and cuts off what was written
-   * behind it.
+   * Opens a partition at its last commit, verifies its index, and truncates any later writes.
    *
-   * @throws CorruptFileException if what was committed is not there
+   * @throws CorruptFileException if committed data is missing
    */
   static LivePartition recover(Path directory, PartitionId id) throws IOException {
-    // A commit that a killed process had not got durable counts from here on.
+    // A killed process may not have fsynced its last commit. Make it durable before relying on it.
     DurableFiles.forceDirectory(directory.resolve(INDEX));
     LivePartition partition = open(directory, id);
     try {
@@ -164,14 +163,12 @@ public final class LivePartition implements Closeable {
     return directory;
   }
 
-  /** The partition with everything that was added, committed or not. */
+  /** The state including all added pages, committed or not. */
   public PartitionState state() {
     return state;
   }
 
-  /**
-   * A reader of the last commit, to be retained by a caller that uses it beyond the next commit.
-   */
+  /** A reader of the last commit. A caller must retain it to use it beyond the next commit. */
   public PartitionReader reader() {
     return reader;
   }
@@ -188,7 +185,7 @@ public final class LivePartition implements Closeable {
     });
   }
 
-  /** Appends pages of another partition as they are, with their terms and tallies. */
+  /** Appends pages of another partition unchanged, with their terms and tallies. */
   public void appendAll(PartitionReader source, List<PageAddress> wanted) {
     checkUsable();
     state =
@@ -209,9 +206,9 @@ public final class LivePartition implements Closeable {
   }
 
   /**
-   * Puts edited pages in the place of the old ones, whose bytes stay in the page file until the
-   * partition is sealed. Readers see both or neither, and a crash leaves both or neither: the next
-   * commit has them.
+   * Replaces pages with their edited versions. The old bytes stay in the page file until the
+   * partition is sealed. The removal and the addition take effect atomically with the next commit,
+   * for readers and across a crash.
    */
   public void replace(List<PageAddress> old, PartitionReader edited) {
     checkUsable();
@@ -240,8 +237,8 @@ public final class LivePartition implements Closeable {
    * Makes everything added durable.
    *
    * @param endOffset exclusive end of the frames whose rows were added
-   * @param frames those with rows in the partition
-   * @param closing whether no row will be added any more
+   * @param frames the frames that have rows in the partition
+   * @param closing whether this is the last commit that adds rows
    */
   public void commit(long endOffset, PartitionFrames frames, boolean closing) {
     checkUsable();
@@ -261,7 +258,7 @@ public final class LivePartition implements Closeable {
     checkState(!state.isClosed(), "partition %s is closed", directory);
   }
 
-  /** A step that writes; whatever it throws leaves the partition unusable. */
+  /** A write operation. Any exception leaves the partition unusable. */
   private interface Step<T> {
     T run() throws IOException;
   }
@@ -279,7 +276,9 @@ public final class LivePartition implements Closeable {
     }
   }
 
-  /** Merges the index of a closed partition and ends the page file; the files are final then. */
+  /**
+   * Merges the index of a closed partition and writes the page file's footer, making both final.
+   */
   public void finish() throws IOException {
     checkState(state.isClosed() && !failed, "partition %s is not closed", directory);
     index.mergeAll();
@@ -288,7 +287,7 @@ public final class LivePartition implements Closeable {
     pages.force();
   }
 
-  /** Gives up what was not committed. */
+  /** Closes the partition and discards uncommitted pages. */
   @Override
   public void close() throws IOException {
     if (closed) {

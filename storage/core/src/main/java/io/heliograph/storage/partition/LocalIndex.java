@@ -24,11 +24,11 @@ final class LocalIndex implements PartitionIndex {
   private final PageIndexReader index;
   private final Object verification = new Object();
 
-  /** Whether the index must be read as a whole before its answers can be trusted. */
+  /** Whether the index's checksums must be verified before its results can be trusted. */
   private volatile boolean isUnverified;
 
   /**
-   * @param directory of the partition
+   * @param directory the partition's directory
    * @param isUnverified whether the files were found on the disk, not written by this process
    */
   LocalIndex(Path directory, PageIndexReader index, boolean isUnverified) {
@@ -84,7 +84,7 @@ final class LocalIndex implements PartitionIndex {
   }
 
   /*
-   * Lucene doesn't compare terms and postings with their checksums when it reads them, so a flipped
+   * Lucene does not verify the checksums of terms and postings when it reads them, so a flipped
    * bit could hide a page. Reading the files once, at the first search, rules that out.
    */
   private void verifyOnce() throws IOException {

@@ -17,7 +17,7 @@ import org.apache.lucene.index.IndexFormatTooNewException;
 import org.apache.lucene.index.IndexFormatTooOldException;
 import org.apache.lucene.index.IndexNotFoundException;
 
-/** The result of opening a partition's directory at the start. */
+/** The result of opening a partition's directory at startup. */
 public sealed interface OpenedPartition {
 
   /** An immutable partition. */
@@ -26,16 +26,16 @@ public sealed interface OpenedPartition {
   /** A partition that was being written, rolled back to its last commit. */
   record Live(LivePartition partition) implements OpenedPartition {}
 
-  /** A partition that can't be read as it should; it was renamed and stays on the disk. */
+  /** A corrupt partition. It was quarantined by renaming, and stays on disk. */
   record Damaged(Path directory, String reason) implements OpenedPartition {}
 
-  /** A partition of which no row was committed; it was deleted, and comes again from the log. */
+  /** A partition without committed rows. It was deleted, and its rows are replayed from the log. */
   record Unborn() implements OpenedPartition {}
 
   /**
-   * Opens the directory of a partition whatever its condition.
+   * Opens the directory of a partition in any condition.
    *
-   * @throws StorageUnavailableException if the disk refuses
+   * @throws StorageUnavailableException if a disk operation fails
    * @throws UnknownVersionException if another version of the program wrote it
    */
   static OpenedPartition open(Path directory, PartitionId id, RemotePartitions remote) {

@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A local partition as it is uploaded: its files one after the other in the order of the manifest,
- * which is the index and then the page file. They are open, so nothing takes them away.
- * Thread-safe.
+ * A local partition prepared for upload: its files concatenated in manifest order, which is the
+ * index and then the page file. The files are held open, so deleting them does not affect the
+ * upload. Thread-safe.
  */
 public final class PackedPartition implements PackedUnit {
 
@@ -37,12 +37,12 @@ public final class PackedPartition implements PackedUnit {
   }
 
   /**
-   * Compares a partition's files with its manifest, and writes its summary.
+   * Verifies a partition's files against its manifest, and writes its summary.
    *
-   * @param partition whose reader the caller has retained
+   * @param partition the partition, whose reader the caller has retained
    * @param scratch the directory for the summary
-   * @return empty if the partition was dropped or replaced meanwhile
-   * @throws CorruptFileException if it is damaged
+   * @return empty if the partition was dropped or replaced in the meantime
+   * @throws CorruptFileException if the partition is corrupt
    */
   public static Optional<PackedUnit> of(
       SealedPartition partition, Identifiers identifiers, Path scratch) throws IOException {

@@ -5,15 +5,15 @@ import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.index.Tally;
 import java.nio.ByteBuffer;
 
-/** Takes finished pages. */
+/** Receives finished pages. */
 @FunctionalInterface
 public interface PageSink {
 
   /**
-   * Writes and indexes a page. Neither {@code page} nor {@code terms} is kept.
+   * Writes and indexes a page. Neither {@code page} nor {@code terms} is retained.
    *
    * @param page what {@link io.heliograph.storage.page.PageBuilder#encode()} returned
-   * @param tally of the page's rows, or {@link Tally#NONE}
+   * @param tally the tally of the page's rows, or {@link Tally#NONE}
    */
   void page(ByteBuffer page, PageTerms terms, PageSummary summary, Tally tally);
 }

@@ -8,19 +8,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The partitions of a tenant as directories. */
+/** Operations on a tenant's partition directories. */
 public final class PartitionDirectories {
 
   private PartitionDirectories() {}
 
-  /** The entries of a directory, by name. */
+  /** The entries of a directory, sorted by name. */
   public static List<Path> children(Path directory) throws IOException {
     try (Stream<Path> children = Files.list(directory)) {
       return children.sorted().toList();
     }
   }
 
-  /** Ends what was being done with whole partitions when the process ended. */
+  /** Completes the partition replacements and deletions that a shutdown or crash interrupted. */
   public static void tidy(Path tenantDirectory) throws IOException {
     for (Path child : children(tenantDirectory)) {
       if (child.getFileName().toString().endsWith(PartitionFiles.REWRITTEN_SUFFIX)) {
@@ -32,7 +32,7 @@ public final class PartitionDirectories {
             .filter(child -> child.getFileName().toString().endsWith(PartitionFiles.DROPPED_SUFFIX))
             .toList();
     if (!dropped.isEmpty()) {
-      // A killed process may not have got their names durable: they must not come back in parts.
+      // Make the renames durable first, so that a partly deleted partition cannot reappear.
       DurableFiles.forceDirectory(tenantDirectory);
     }
     for (Path child : dropped) {
@@ -40,7 +40,7 @@ public final class PartitionDirectories {
     }
   }
 
-  /** Whether a directory is a partition that was set aside as damaged. */
+  /** Whether a directory is a quarantined partition. */
   public static boolean isSetAside(Path directory) {
     return directory.getFileName().toString().endsWith(PartitionFiles.DAMAGED_SUFFIX);
   }

@@ -19,16 +19,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
-/** The files of a partition's directory, and the directory as a whole. */
+/** Operations on a partition's directory and its files. */
 public final class PartitionFiles {
 
-  /** Ending of a directory that is about to be deleted. */
+  /** The suffix of a directory that is about to be deleted. */
   public static final String DROPPED_SUFFIX = ".dropped";
 
-  /** Ending of a directory that was found damaged. */
+  /** The suffix of a quarantined directory. */
   static final String DAMAGED_SUFFIX = ".damaged";
 
-  /** Ending of a directory with a partition that is to replace the one without the ending. */
+  /** The suffix of a partition that will replace the one with the same name and no suffix. */
   static final String REWRITTEN_SUFFIX = ".rewritten";
 
   private static final int BUFFER = 1 << 18;
@@ -37,7 +37,7 @@ public final class PartitionFiles {
 
   private PartitionFiles() {}
 
-  /** Every file but the manifest, with size and checksum, by name. */
+  /** Lists every file except the manifest, with size and checksum, sorted by name. */
   public static List<PartitionManifest.FileEntry> list(Path directory) throws IOException {
     List<PartitionManifest.FileEntry> entries = new ArrayList<>();
     for (Path file : files(directory)) {
@@ -69,7 +69,7 @@ public final class PartitionFiles {
     return (int) crc.getValue();
   }
 
-  /** Compares a file, of which a checksum was made, with what a manifest says of it. */
+  /** Checks a file's size and computed checksum against its manifest entry. */
   public static void check(ReadableFile file, PartitionManifest.FileEntry entry, int crc32c) {
     if (file.sizeBytes() != entry.sizeBytes() || crc32c != entry.crc32c()) {
       throw new CorruptFileException(
@@ -85,22 +85,22 @@ public final class PartitionFiles {
     }
   }
 
-  /** Deletes a partition so that a crash leaves it whole or marked as dropped. */
+  /** Deletes a partition. A crash leaves it either intact or marked as dropped. */
   public static void drop(Path directory) throws IOException {
     FileLinks.deleteTree(markDropped(directory));
   }
 
-  /** Renames a partition that is to be deleted, and returns its new place. */
+  /** Renames a partition that is to be deleted, and returns its new path. */
   static Path markDropped(Path directory) throws IOException {
     return renameWith(directory, DROPPED_SUFFIX);
   }
 
-  /** Renames a damaged partition and returns its new place. */
+  /** Quarantines a corrupt partition by renaming it, and returns its new path. */
   static Path setAside(Path directory) throws IOException {
     return renameWith(directory, DAMAGED_SUFFIX);
   }
 
-  /** A place beside a partition that nobody else uses, and that a start deletes. */
+  /** Creates a unique temporary directory next to a partition. Startup deletes leftovers. */
   public static Path scratch(Path directory, String purpose) throws IOException {
     String ending = "." + purpose + "-" + SCRATCHES.incrementAndGet() + DROPPED_SUFFIX;
     Path scratch = directory.resolveSibling(directory.getFileName() + ending);
@@ -108,7 +108,7 @@ public final class PartitionFiles {
     return Files.createDirectory(scratch);
   }
 
-  /** Deletes what was being written when something failed. */
+  /** Deletes a partly written directory after a failure. */
   public static void deleteAfter(Exception failure, Path directory) {
     try {
       FileLinks.deleteTree(directory);
@@ -117,16 +117,16 @@ public final class PartitionFiles {
     }
   }
 
-  /** Where a partition is written that is to replace another. */
+  /** The directory in which a partition's replacement is written. */
   public static Path rewritten(Path directory) {
     return directory.resolveSibling(directory.getFileName() + REWRITTEN_SUFFIX);
   }
 
   /**
-   * Gives a partition's place to the one that was written to replace it. In between there is only
-   * the new one, not yet in its place; {@link #finishReplacing} puts it there.
+   * Replaces a partition with its rewritten version, in two renames. After a crash between them,
+   * {@link #finishReplacing} does the second.
    *
-   * @return where the old one is, marked as dropped
+   * @return the path of the old partition, marked as dropped
    */
   public static Path replace(Path directory) throws IOException {
     Path dropped = markDropped(directory);
@@ -135,9 +135,9 @@ public final class PartitionFiles {
   }
 
   /**
-   * Ends a replacement that was cut short.
+   * Completes or discards an interrupted replacement.
    *
-   * @param rewritten directory with the ending
+   * @param rewritten the directory with the replacement suffix
    */
   static void finishReplacing(Path rewritten) throws IOException {
     String name = rewritten.getFileName().toString();

@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Tells the pages of a partition, as {@link PartitionReader} says. Thread-safe. */
+/**
+ * Finds the pages of a partition for {@link PartitionReader}, which documents the methods.
+ * Thread-safe.
+ */
 sealed interface PartitionIndex permits LocalIndex, EvictedIndex {
 
   /** The size of its files. */
   long sizeBytes();
 
-  /** Whether some page can hold a match; true if in doubt. Makes no request. */
+  /** Whether any page can contain a match; true if in doubt. Makes no object store request. */
   boolean canMatch(TermProbe probe);
 
   List<PageAddress> candidates(Candidates candidates, long minTime, long maxTime);

@@ -12,22 +12,21 @@ import java.nio.file.Path;
 import java.util.Collection;
 
 /**
- * Links the files of a partition into a snapshot while it may be sealed, replaced or dropped. An
- * {@link IOException} leaves links that are of no use.
+ * Hard-links the files of a partition into a snapshot, even while the partition is sealed, replaced
+ * or dropped concurrently. After an {@link IOException} the links are unusable.
  */
 public final class PartitionLinks {
 
   /*
-   * A directory that has lost its name never gets it back. So if the file that was linked first is
-   * still the one of that name after the last, all are of one directory.
-   *
-   * Lucene is only let at the links: it makes a directory that it does not find, which would take
-   * the name that a rewritten partition is about to get.
+   * A renamed directory never gets its name back. If the first linked file is still current after
+   * the last one is linked, all files therefore come from the same directory. Lucene only opens the
+   * links, because it creates missing directories and could take the name that a rewritten
+   * partition is about to get.
    */
 
   private PartitionLinks() {}
 
-  /** Links a partition if it is sealed, unless that has been done; false if it is not sealed. */
+  /** Links a sealed partition unless it is already linked. Returns false if it is not sealed. */
   public static boolean linkSealed(Path directory, FileLinks links) throws IOException {
     Path manifest = directory.resolve(PartitionManifest.FILE_NAME);
     if (links.isCurrent(manifest)) {
@@ -51,7 +50,7 @@ public final class PartitionLinks {
     }
   }
 
-  /** Links whatever a partition without a manifest has; {@link #keepLastCommit} must follow. */
+  /** Links all files of an unsealed partition; {@link #keepLastCommit} must follow. */
   public static void linkUnsealed(Path directory, FileLinks links) throws IOException {
     Path pages = directory.resolve(PageFileLayout.FILE_NAME);
     links.link(pages);
@@ -62,10 +61,10 @@ public final class PartitionLinks {
   }
 
   /**
-   * Leaves of those links the files of the last commit, which never change, and the pages that it
-   * has, which a roll-back does not cut off.
+   * Reduces the links to the last commit: its index files, which never change, and its pages, which
+   * a rollback does not truncate.
    *
-   * @throws IOException if a merge has ended meanwhile, so that there is no whole commit
+   * @throws IOException if a merge finished during linking, so that the linked commit is incomplete
    */
   public static void keepLastCommit(Path directory, FileLinks links) throws IOException {
     Path index = links.linkOf(directory.resolve(LivePartition.INDEX));

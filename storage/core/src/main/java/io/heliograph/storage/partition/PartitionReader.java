@@ -24,8 +24,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Reads the pages of a partition as of one commit. Counted: each user retains and releases it, and
- * the last one closes what it holds. Thread-safe.
+ * Reads the pages of a partition as of one commit. Reference-counted: each user retains and
+ * releases it, and the last release closes its files. Thread-safe.
  */
 public final class PartitionReader {
 
@@ -37,7 +37,7 @@ public final class PartitionReader {
   private final Leases leases;
 
   /**
-   * @param end closes what the reader holds, and whatever else is due then
+   * @param end runs after the last release, to close files and do any other cleanup
    */
   PartitionReader(
       Path directory,
@@ -62,7 +62,7 @@ public final class PartitionReader {
     return id;
   }
 
-  /** The partition as of the commit that is read. */
+  /** The partition's state at this commit. */
   public PartitionState state() {
     return state;
   }
@@ -72,12 +72,12 @@ public final class PartitionReader {
     return state.pageFileLength() + index.sizeBytes();
   }
 
-  /** Keeps the reader usable until {@link #release()}; the caller holds another lease. */
+  /** Keeps the reader usable until {@link #release()}; the caller must already hold a reference. */
   public void retain() {
     leases.retain();
   }
 
-  /** The same without another lease; false if the reader has ended. */
+  /** Retains the reader without holding a reference; returns false if it is already closed. */
   public boolean tryRetain() {
     return leases.tryRetain();
   }
@@ -91,24 +91,25 @@ public final class PartitionReader {
     return index instanceof EvictedIndex;
   }
 
-  /** Whether some page can hold a match; true if in doubt. Makes no request. */
+  /** Whether any page can contain a match; true if in doubt. Makes no object store request. */
   public boolean canMatch(TermProbe probe) {
     return index.canMatch(probe);
   }
 
   /**
-   * The committed pages that can hold a match and have event times in [min, max], both inclusive,
-   * in no order.
+   * The committed pages that can contain a match and have event times in [min, max], both
+   * inclusive, in no particular order.
    */
   public List<PageAddress> candidates(Candidates candidates, long minTime, long maxTime) {
     return index.candidates(candidates, minTime, maxTime);
   }
 
   /**
-   * Adds up the tallies of the committed pages that {@code isWhole} accepts.
+   * Sums the tallies of the committed pages that {@code isWhole} accepts.
    *
-   * @param tallies takes them, each the sum of many pages
-   * @return the other pages with event times in [min, max], and those without a tally, in no order
+   * @param tallies receives tallies, each the sum of many pages
+   * @return the other pages with event times in [min, max], and those without a tally, in no
+   *     particular order
    */
   public List<PageAddress> tally(
       long minTime, long maxTime, Predicate<PageSummary> isWhole, Consumer<Tally> tallies) {
@@ -123,7 +124,7 @@ public final class PartitionReader {
     return index instanceof LocalIndex local ? local.pageTallies() : _ -> Tally.NONE;
   }
 
-  /** All committed pages, in no order. */
+  /** All committed pages, in no particular order. */
   public List<PageAddress> pages() {
     return candidates(Candidates.ALL, Long.MIN_VALUE, Long.MAX_VALUE);
   }
@@ -138,7 +139,7 @@ public final class PartitionReader {
     return ((LocalIndex) index).reader();
   }
 
-  /** The page file: the same object for all readers of it, in which a page never changes. */
+  /** The page file. All readers of it share this object, and its pages never change. */
   public ReadableFile pageFile() {
     return pages;
   }
@@ -150,7 +151,7 @@ public final class PartitionReader {
     return ByteBuffer.wrap(bytes);
   }
 
-  /** Reads a page and keeps nothing, so that a cache has it. */
+  /** Reads a page and discards the bytes, to warm the cache. */
   public void fetch(PageAddress page) throws IOException {
     long offset = page.offset() + PageFileLayout.FRAME_HEADER_LENGTH;
     var _ = FileChunks.read(new FilePart(pages, offset, page.length()), (chunk, length) -> {});
@@ -161,7 +162,7 @@ public final class PartitionReader {
     return open(page, meter, ColumnCache.NONE);
   }
 
-  /** The same through a cache. */
+  /** Opens a page through a column cache. */
   public EncodedPage open(PageAddress page, DecodeMeter meter, ColumnCache cache) {
     long offset = page.offset() + PageFileLayout.FRAME_HEADER_LENGTH;
     return EncodedPage.open(pages, offset, page.length(), meter, cache);

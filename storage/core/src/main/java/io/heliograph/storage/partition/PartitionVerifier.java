@@ -18,9 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads every byte of a partition that nobody writes and reports damage, one line each. Of a sealed
- * one every file is compared with the manifest; of a live one the files that its last commit refers
- * to are checked; of a stub the local files, not its object. Changes nothing.
+ * Reads every byte of a partition that has no writer, and reports each corruption on one line. For
+ * a sealed partition it checks every file against the manifest; for a live one, the files of the
+ * last commit; for a stub, the local files but not the object. Changes nothing.
  */
 public final class PartitionVerifier {
 
@@ -28,7 +28,7 @@ public final class PartitionVerifier {
   private final Path index;
   private final List<String> damage = new ArrayList<>();
 
-  /** A part of the work, which throws at the first damage. */
+  /** One check, which throws at the first corruption. */
   private interface Check {
     void run() throws IOException;
   }
@@ -38,7 +38,9 @@ public final class PartitionVerifier {
     this.index = directory.resolve(LivePartition.INDEX);
   }
 
-  /** The damage, file and offset first; empty if there is none. */
+  /**
+   * Returns the corruptions found, each starting with the file and offset; empty if there are none.
+   */
   public static List<String> verify(Path directory) {
     PartitionVerifier verifier = new PartitionVerifier(directory);
     boolean ignored = verifier.isSound(directory, verifier::verify);
@@ -104,7 +106,7 @@ public final class PartitionVerifier {
         isIndexSound &= isSound(directory.resolve(file.name()), () -> verifyFile(file));
       }
     }
-    // The pages tell the place of a damage, the checksum of the whole file doesn't.
+    // Check the pages first: unlike the whole-file checksum, they locate the corruption.
     Path pages = directory.resolve(PageFileLayout.FILE_NAME);
     boolean arePagesSound = isSound(pages, () -> verifyPages(id, manifest.state(), true));
     for (PartitionManifest.FileEntry file : manifest.files()) {

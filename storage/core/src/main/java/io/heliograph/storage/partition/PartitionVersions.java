@@ -13,20 +13,20 @@ import java.nio.file.Path;
 import org.apache.lucene.index.IndexFormatTooNewException;
 import org.apache.lucene.index.IndexFormatTooOldException;
 
-/** The format versions that the files of a partition say they have. */
+/** Checks the format versions of a partition's files. */
 public final class PartitionVersions {
 
   private PartitionVersions() {}
 
-  /** A look at a file, which throws if the version is unknown or the file is damaged. */
+  /** Reads a file, and throws if its version is unknown or it is corrupt. */
   private interface Look {
     void run() throws IOException;
   }
 
   /**
-   * Looks at the files of a partition, live or sealed, and changes nothing.
+   * Checks the files of a live or sealed partition. Changes nothing.
    *
-   * @throws UnknownVersionException if this program does not know the version of one
+   * @throws UnknownVersionException if a file has an unknown version
    */
   public static void check(Path directory, PartitionId id) {
     Path index = directory.resolve(LivePartition.INDEX);
@@ -45,7 +45,7 @@ public final class PartitionVersions {
     } catch (IndexFormatTooOldException | IndexFormatTooNewException e) {
       throw new UnknownVersionException(index, e);
     } catch (IOException | CorruptFileException | IllegalArgumentException e) {
-      // Opening the partition meets the damage again, and sets it aside.
+      // Opening the partition detects the corruption again and quarantines it.
     }
   }
 }

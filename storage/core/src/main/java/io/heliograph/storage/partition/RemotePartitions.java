@@ -6,16 +6,16 @@ import io.heliograph.storage.index.PageIndexReader;
 import io.heliograph.storage.remote.RemoteObjects;
 
 /**
- * The state that a store's evicted partitions share: access to their data, and the few indexes that
- * are open. Those hold nothing but heap, so one that is given up stays usable for a reader that has
- * it. Thread-safe.
+ * The state that a store's evicted partitions share: access to their data, and a small cache of
+ * open indexes. These use only heap, so an index that leaves the cache stays usable for its current
+ * readers. Thread-safe.
  */
 public final class RemotePartitions {
 
   /** For a store that has no object store. */
   static final RemotePartitions NONE = new RemotePartitions(RemoteObjects.NONE);
 
-  /** An open index takes some 30 kB. */
+  /** An open index takes about 30 kB. */
   private static final int OPEN_MAX = 128;
 
   private final RemoteObjects objects;

@@ -16,16 +16,16 @@ import java.nio.file.Path;
 import java.util.concurrent.Executor;
 
 /**
- * An immutable partition, local or evicted. Its owner holds the first lease of its reader and gives
- * it up by {@link #close()} or {@link #drop}; files are closed, and deleted if dropped, when the
- * last user is gone. Thread-safe.
+ * An immutable partition, local or evicted. The owner holds the first reference to its reader and
+ * releases it with {@link #close()} or {@link #drop}; files are closed, and deleted if dropped,
+ * when the last reference is released. Thread-safe.
  */
 public final class SealedPartition {
 
   private final PartitionManifest manifest;
   private final PartitionReader reader;
 
-  /** The action on the directory when nobody reads it any more. */
+  /** The action to run on the directory after the last reader has finished. */
   private volatile Runnable end = () -> {};
 
   private volatile boolean isCurrent = true;
@@ -61,11 +61,11 @@ public final class SealedPartition {
   }
 
   /**
-   * Opens a sealed partition or its stub, without a request. Sizes are compared with the manifest;
-   * contents are verified when they are read.
+   * Opens a sealed partition or its stub, without an object store request. Sizes are compared with
+   * the manifest; contents are verified when they are read.
    *
    * @param isUnverified whether the files were found on the disk, not written by this process
-   * @throws CorruptFileException if the manifest is damaged or a file doesn't fit it
+   * @throws CorruptFileException if the manifest is corrupt or a file does not match it
    */
   static SealedPartition open(Path directory, boolean isUnverified, RemotePartitions remote)
       throws IOException {
@@ -119,12 +119,12 @@ public final class SealedPartition {
     return reader;
   }
 
-  /** Whether its owner has it still, and its directory is its own. */
+  /** Whether the partition has not been closed, dropped or replaced. */
   public boolean isCurrent() {
     return isCurrent;
   }
 
-  /** Gives up the owner's lease. */
+  /** Releases the owner's reference. */
   public void close() {
     isCurrent = false;
     reader.release();
@@ -140,8 +140,8 @@ public final class SealedPartition {
   }
 
   /**
-   * Marks the directory as dropped and gives up the owner's lease; {@code executor} deletes it
-   * after the last one.
+   * Marks the directory as dropped and releases the owner's reference. {@code executor} deletes the
+   * directory after the last reference is released.
    */
   public void drop(Executor executor) {
     isCurrent = false;
@@ -172,11 +172,12 @@ public final class SealedPartition {
   }
 
   /**
-   * Puts what {@code PartitionRewriter} or {@link Stubs} wrote in the place of this partition,
-   * which is dropped. A crash leaves one of them; when this returns it is the new one.
+   * Replaces this partition with the one that {@code PartitionRewriter} or {@link Stubs} wrote, and
+   * drops this one. A crash leaves one of the two; after this method returns, it is the new one.
    *
-   * @return the new one, opened
-   * @throws StorageUnavailableException if the disk refuses; then nobody knows which one is there
+   * @return the new partition, opened
+   * @throws StorageUnavailableException if a disk operation fails; either partition may then be in
+   *     place
    */
   public SealedPartition replaceByRewritten(Executor executor, RemotePartitions remote) {
     isCurrent = false;

@@ -23,21 +23,21 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * The directories that take the places of evicted partitions: a summary, and a manifest that names
- * it and the object. A stub is written beside its place, and is whole and durable before it is
- * renamed.
+ * Manages stubs, the directories that replace evicted partitions. A stub contains a summary, and a
+ * manifest that names the summary and the object. It is written next to its final path, and is
+ * complete and durable before it is renamed.
  */
 public final class Stubs {
 
   /**
-   * A stub that is not in its place yet. Confined to one thread at a time.
+   * A stub that is not yet at its final path. Confined to one thread at a time.
    *
-   * @param place of the partition
+   * @param place the partition's directory
    */
   public record Staged(Path directory, Path place, PartitionManifest manifest)
       implements Closeable {
 
-    /** Makes it what {@link SealedPartition#replaceByRewritten} takes. */
+    /** Renames the stub to the path that {@link SealedPartition#replaceByRewritten} expects. */
     public void offer() {
       Path rewritten = PartitionFiles.rewritten(place);
       try {
@@ -50,7 +50,7 @@ public final class Stubs {
       }
     }
 
-    /** Deletes it unless it was offered. */
+    /** Deletes the stub unless it was offered. */
     @Override
     public void close() throws IOException {
       FileLinks.deleteTree(directory);
@@ -67,7 +67,9 @@ public final class Stubs {
     return directory.resolve(PartitionSummary.FILE_NAME);
   }
 
-  /** The object of a stub, also of one that a start would give its place; else empty. */
+  /**
+   * The object of a stub, including one whose installation startup would complete; otherwise empty.
+   */
   public static Optional<RemoteObject> objectOf(Path directory) throws IOException {
     String name = directory.getFileName().toString();
     String plain = name.replace(PartitionFiles.REWRITTEN_SUFFIX, "");
@@ -79,7 +81,7 @@ public final class Stubs {
         : Optional.empty();
   }
 
-  /** Writes a stub to its place in a store that is not open, whatever is there. */
+  /** Writes a stub into a store that is not open, replacing anything at that path. */
   public static void write(Path place, RemoteObject object, InputStream summary)
       throws IOException {
     DurableFiles.createDirectories(requireNonNull(place.toAbsolutePath().getParent(), "parent"));
@@ -94,10 +96,10 @@ public final class Stubs {
   }
 
   /**
-   * Writes a stub beside its place.
+   * Writes a stub next to its final path.
    *
-   * @throws CorruptFileException if the summary is damaged
-   * @throws IllegalArgumentException if it is not of the object, or not of that place
+   * @throws CorruptFileException if the summary is corrupt
+   * @throws IllegalArgumentException if the summary does not match the object or the path
    */
   public static Staged stage(Path place, RemoteObject object, InputStream summary)
       throws IOException {

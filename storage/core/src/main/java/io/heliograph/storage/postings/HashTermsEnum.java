@@ -9,12 +9,12 @@ import org.apache.lucene.index.SlowImpactsEnum;
 import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
 
-/** Walks and seeks hashes; the pages of the current one are read with it. One thread. */
+/** Iterates and seeks term hashes, reading the pages of each. Confined to one thread. */
 final class HashTermsEnum extends BaseTermsEnum {
 
   private final BytesRef term = new BytesRef(Integer.BYTES);
 
-  /** Behind the postings of the current term. */
+  /** Positioned after the postings of the current term. */
   private final PostingList.Seeker cursor;
 
   private boolean hasSought;

@@ -5,7 +5,7 @@ import org.apache.lucene.index.MergeState;
 import org.apache.lucene.util.PriorityQueue;
 
 /**
- * The postings of several segments in order, with the pages' numbers in the new one. One thread.
+ * Merges the postings of several segments in order, renumbering the pages. Confined to one thread.
  */
 final class MergedPostings implements PostingCursor {
 
@@ -52,7 +52,7 @@ final class MergedPostings implements PostingCursor {
   /**
    * Adds a segment.
    *
-   * @param pages keeps the order of the pages; one that is dropped has a negative number
+   * @param pages an order-preserving map of page numbers; negative for dropped pages
    */
   void add(PostingCursor postings, MergeState.DocMap pages) throws IOException {
     parts.add(new Part(postings, pages));

@@ -16,7 +16,7 @@ public final class PagePostings extends FieldsProducer {
   private final int pageCount;
 
   /**
-   * @param pageCount pages of the segment
+   * @param pageCount the number of pages in the segment
    */
   public PagePostings(PostingBuffer postings, int pageCount) {
     this((PostingList) postings, pageCount);

@@ -14,14 +14,14 @@ import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lucene's way to {@link PostingBlocks}. There is one indexed field, {@value #FIELD}; its terms are
- * hashes, four bytes each, big-endian. Thread-safe.
+ * The Lucene postings format for {@link PostingBlocks}. There is one indexed field, {@value
+ * #FIELD}; its terms are hashes, four bytes each, big-endian. Thread-safe.
  */
 public final class PagePostingsFormat extends PostingsFormat {
 
   public static final String FIELD = "terms";
 
-  /** Made by Lucene, which finds the class by its name in the index. */
+  /** Called by Lucene, which finds the class by its name in the index. */
   public PagePostingsFormat() {
     super("HeliographPages1");
   }
@@ -60,8 +60,8 @@ public final class PagePostingsFormat extends PostingsFormat {
   }
 
   /**
-   * Writes the postings of a new segment, which is always made of others: of pages that were
-   * buffered or of older segments. Confined to one thread.
+   * Writes the postings of a new segment, which is always merged from buffered pages or older
+   * segments. Confined to one thread.
    */
   private static final class PagePostingsConsumer extends FieldsConsumer {
 

@@ -5,14 +5,14 @@ import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
 
-/** The pages of one term, without frequency or position. One thread. */
+/** The pages of one term, without frequency or position. Confined to one thread. */
 final class PagesEnum extends PostingsEnum {
 
   private final int[] pages;
   private int at = -1;
 
   /**
-   * @param pages ascending
+   * @param pages in ascending order
    */
   PagesEnum(int[] pages) {
     this.pages = pages;

@@ -6,7 +6,7 @@ package io.heliograph.storage.postings;
  */
 public final class Posting {
 
-  /** Behind every posting. */
+  /** A sentinel that is greater than every posting. */
   static final long END = Long.MAX_VALUE;
 
   private static final int PAGE_BITS = 31;

@@ -32,7 +32,7 @@ final class PostingBlocks {
   /** A block's first hash and its offset. */
   static final int INDEX_ENTRY_LENGTH = Integer.BYTES + Long.BYTES;
 
-  /** Longest block: each hash and page in full width. */
+  /** The maximum block length, with every hash and page at full width. */
   static final int LENGTH_MAX = 1 + 2 * Integer.BYTES * BLOCK;
 
   private PostingBlocks() {}

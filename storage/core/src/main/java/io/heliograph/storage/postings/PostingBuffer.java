@@ -3,8 +3,8 @@ package io.heliograph.storage.postings;
 import java.util.Arrays;
 
 /**
- * Postings that are in no segment yet. Pages are added in ascending order; reading begins when all
- * are there. Confined to the thread of its owner.
+ * Postings not yet written to a segment. Pages must be added in ascending order, and all before
+ * reading starts. Confined to the thread of its owner.
  */
 public final class PostingBuffer implements PostingList {
 
@@ -16,7 +16,7 @@ public final class PostingBuffer implements PostingList {
   private int size;
   private boolean isSorted = true;
 
-  /** Adds a page that has the term of {@code hash}, once. */
+  /** Adds a posting for {@code hash} and a page. Each pair may be added only once. */
   public void add(int hash, int page) {
     if (size == postings.length) {
       postings = Arrays.copyOf(postings, 2 * size);
@@ -25,12 +25,12 @@ public final class PostingBuffer implements PostingList {
     isSorted = false;
   }
 
-  /** Memory that the postings take, sorting them included. */
+  /** The memory usage, including the space needed for sorting. */
   public long sizeBytes() {
     return 2L * Long.BYTES * size;
   }
 
-  /** Forgets all; some memory is kept for the next ones. */
+  /** Removes all postings, keeping some memory for reuse. */
   public void clear() {
     if (postings.length > INITIAL && size < postings.length / 4) {
       postings = new long[postings.length / 2];
@@ -86,8 +86,8 @@ public final class PostingBuffer implements PostingList {
   }
 
   /**
-   * The first {@code size} postings by their hash; {@code postings} is used up. A stable radix sort
-   * in four passes over a byte each, since hashes are spread evenly.
+   * Sorts the first {@code size} postings by hash, overwriting {@code postings}. A stable radix
+   * sort in four passes over a byte each, since hashes are spread evenly.
    */
   private static long[] sorted(long[] postings, int size) {
     long[] from = postings;

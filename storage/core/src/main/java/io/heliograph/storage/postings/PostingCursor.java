@@ -2,12 +2,12 @@ package io.heliograph.storage.postings;
 
 import java.io.IOException;
 
-/** Walks postings in order. Confined to one thread. */
+/** Iterates over postings in order. Confined to one thread. */
 interface PostingCursor {
 
-  /** The posting that the cursor stands at, or {@link Posting#END}. */
+  /** The current posting, or {@link Posting#END}. */
   long current();
 
-  /** Goes on to the next one. */
+  /** Advances to the next posting. */
   void advance() throws IOException;
 }

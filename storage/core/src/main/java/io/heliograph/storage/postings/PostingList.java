@@ -2,7 +2,7 @@ package io.heliograph.storage.postings;
 
 import java.io.IOException;
 
-/** The postings of a segment in order, wherever they are. Thread-safe. */
+/** The postings of a segment in order, in memory or in a file. Thread-safe. */
 interface PostingList {
 
   /** Number of postings. */
@@ -11,20 +11,20 @@ interface PostingList {
   /** Number of distinct hashes. */
   long hashCount();
 
-  /** A cursor at the first posting whose hash is, unsigned, at least {@code hash}. */
+  /** A cursor at the first posting whose unsigned hash is at least {@code hash}. */
   default PostingCursor from(int hash) throws IOException {
     Seeker cursor = seeker();
     cursor.seek(hash);
     return cursor;
   }
 
-  /** A cursor that stands nowhere until it has sought. */
+  /** An unpositioned cursor; the caller must seek first. */
   Seeker seeker();
 
-  /** A cursor that can go to any hash. */
+  /** A cursor that can seek to any hash. */
   interface Seeker extends PostingCursor {
 
-    /** Goes to the first posting whose hash is, unsigned, at least {@code hash}. */
+    /** Moves to the first posting whose unsigned hash is at least {@code hash}. */
     void seek(int hash) throws IOException;
   }
 }

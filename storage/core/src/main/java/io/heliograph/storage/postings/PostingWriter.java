@@ -9,7 +9,7 @@ import org.apache.lucene.index.IndexFileNames;
 import org.apache.lucene.index.SegmentWriteState;
 import org.apache.lucene.store.IndexOutput;
 
-/** Writes a segment's postings, which come in order. Confined to one thread. */
+/** Writes a segment's postings, which must be added in order. Confined to one thread. */
 final class PostingWriter implements Closeable {
 
   private final IndexOutput file;
@@ -75,7 +75,7 @@ final class PostingWriter implements Closeable {
     inBlock = 0;
   }
 
-  /** Writes what follows the blocks. */
+  /** Writes the last block, the block index and the footer. */
   void finish() throws IOException {
     if (inBlock > 0) {
       writeBlock();

@@ -17,7 +17,7 @@ final class StoredPostings implements PostingList, Closeable {
   private final long size;
   private final long hashCount;
 
-  /** Where the first hashes of the blocks are, and behind them the offsets. */
+  /** The offset of the blocks' first hashes, which are followed by the block offsets. */
   private final long hashesOffset;
 
   private final int blockCount;

@@ -6,21 +6,21 @@ import java.nio.file.Path;
 
 /**
  * Reads the data of evicted units, through a cache. Thread-safe; reads may wait for the network, so
- * no consumer or lane makes them.
+ * consumers and lanes must not read.
  */
 public interface RemoteObjects {
 
-  /** For a server without an object store: every read fails, and says why. */
+  /** For a server without an object store: every read failswith an explanation. */
   RemoteObjects NONE = (object, stub) -> new UnreachableFile(object, stub);
 
   /**
-   * The object as a file. Makes no request and holds nothing: thousands may be open.
+   * Opens an object as a file. Makes no request and holds no resources, so thousands may be open.
    *
-   * <p>A read of an object that is gone, or while the object store does not answer, throws a {@link
-   * CorruptFileException} whose cause is a {@link RemoteReadException}. Searches leave that part
-   * out and say so, as they do for damage; but nothing may be set aside for it.
+   * <p>If the object is missing or the object store is unavailable, a read throws a {@link
+   * CorruptFileException} whose cause is a {@link RemoteReadException}. Searches skip and report
+   * that data as they do for corruption, but it must not be quarantined.
    *
-   * @param stub is the file's {@link ReadableFile#path}
+   * @param stub used as the file's {@link ReadableFile#path}
    */
   ReadableFile open(RemoteObject object, Path stub);
 }

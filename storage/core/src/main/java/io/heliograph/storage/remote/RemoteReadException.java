@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The data of an evicted unit could not be had. It may be there the next time. */
+/** Thrown when the data of an evicted unit cannot be fetched. A retry may succeed. */
 public final class RemoteReadException extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -14,12 +14,12 @@ public final class RemoteReadException extends IOException {
     super("object " + object.key() + " can't be read: " + why, cause);
   }
 
-  /** As the readers of a file throw it. */
+  /** Wraps this exception in the type that file readers throw. */
   public CorruptFileException at(Path stub, long position) {
     return CorruptFileException.unread(stub, position, this);
   }
 
-  /** Whether something failed for this reason, and not for damage. */
+  /** Whether a failure was caused by a remote read error rather than by corruption. */
   public static boolean isCauseOf(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof RemoteReadException) {

@@ -6,36 +6,36 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A running store whose sealed units can move to an object store. The methods are called by one
- * thread, which is none of the store's, and may take long; {@link #sealed} by any.
+ * A running store whose sealed units can move to an object store. The methods may be slow and are
+ * called by one thread outside the store, except that any thread may call {@link #sealed}.
  */
 public interface SealedStore {
 
   /**
-   * The units of all tenants, local and evicted; none that is set aside as damaged, and none whose
-   * items do not tell what is in it because a deletion is half-way through it.
+   * The units of all tenants, local and evicted. Excludes quarantined units, and local units with a
+   * pending deletion, whose item count does not identify their content.
    */
   List<SealedUnit> sealed();
 
   /**
-   * Reads a local unit, checks it against its checksums, and makes its summary.
+   * Reads a local unit, verifies its checksums, and writes its summary.
    *
    * @param scratch an empty directory, which the caller deletes
-   * @return empty if the store no longer has it as it was
-   * @throws io.heliograph.storage.file.CorruptFileException if it is damaged
+   * @return empty if the unit has changed or is gone
+   * @throws io.heliograph.storage.file.CorruptFileException if the unit is corrupt
    */
   Optional<PackedUnit> pack(SealedUnit unit, Path scratch) throws IOException;
 
   /**
-   * Puts a stub in the place of a unit, local or evicted, without a change to what answers say. A
-   * crash leaves the one or the other. Searches that are under way go on with what they have.
+   * Atomically replaces a unit, local or evicted, with a stub. Query results do not change, and
+   * searches in progress keep using the old unit.
    *
-   * @param object a copy of the same name, perhaps another server's. It has as many items, or fewer
-   *     if the unit is evicted and its object is gone: deletions that this store has still to carry
-   *     out are then in it
+   * @param object a copy with the same name, possibly from another server. It has the same item
+   *     count, or a lower one if the unit is evicted and its object is gone; the copy then reflects
+   *     deletions that this store has not yet applied
    * @param summary the file with that copy's {@link PackedUnit#summary}
-   * @return false if nothing was done, because the store no longer has the unit as it was, or is
-   *     busy with it or does not run
+   * @return false if nothing was done, because the unit has changed or is busy, or the store is not
+   *     running
    */
   boolean evict(SealedUnit unit, RemoteObject object, Path summary)
       throws IOException, InterruptedException;

@@ -4,19 +4,20 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A sealed partition or metric block as a store has it at one moment. Immutable.
+ * A sealed partition or metric block, as of one moment. Immutable.
  *
- * @param name tells it from the tenant's other units, and is the same on every server that has made
- *     it of the same frames; of the characters {@code a-z}, {@code 0-9} and {@code -}
- * @param items rows or points. Only a deletion changes a unit, and lowers this: of two units with
- *     one name, that with fewer is the later revision, and two with as many have the same content
- * @param startOffset of its first frame
- * @param endOffset after its last frame
- * @param lastUnixNanos from which retention counts its age
- * @param sizeBytes of its data, wherever that is
- * @param path its directory or file, which is the stub once it is evicted
- * @param isFinal false while the store is going to merge it with others
- * @param remote where its data is, if it is evicted
+ * @param name unique within the tenant, and equal on all servers that built the unit from the same
+ *     frames; consists of {@code a-z}, {@code 0-9} and {@code -}
+ * @param items the number of rows or points. Only deletions change a unit, and they lower this
+ *     count. Of two units with the same name, the one with fewer items is newer, and equal counts
+ *     mean equal content
+ * @param startOffset the offset of the first frame
+ * @param endOffset the offset after the last frame
+ * @param lastUnixNanos the time from which retention measures the unit's age
+ * @param sizeBytes the data size, local or evicted
+ * @param path the unit's directory or file, which is the stub once it is evicted
+ * @param isFinal false if the store will still compact it with other units
+ * @param remote the object with the data, if the unit is evicted
  */
 public record SealedUnit(
     String tenant,

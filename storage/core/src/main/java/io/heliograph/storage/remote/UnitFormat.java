@@ -4,19 +4,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 
-/** Operations on the units of a kind of store while none is open. Stateless. */
+/** Offline operations on the units of one kind of store. Stateless. */
 public interface UnitFormat {
 
   /**
-   * Writes a stub, durably, where a store that is not open expects a unit: the {@link
-   * SealedUnit#path} that it had on any server. The summary may be of another server's copy of the
-   * same name, with as many items or fewer.
+   * Durably writes a stub into a store that is not open, at the {@link SealedUnit#path} that the
+   * unit had on any server. The summary may come from another server's copy with the same name and
+   * the same or a lower item count.
    *
-   * @param summary what {@link PackedUnit#summary} had
+   * @param summary the content of {@link PackedUnit#summary}
    */
   void writeStub(Path path, RemoteObject object, InputStream summary) throws IOException;
 
-  /** Takes the object of each stub in a store's directory, and the stub's path. */
+  /** Visits the path and object of each stub in a store's directory. */
   void stubs(Path storeDirectory, StubVisitor visitor) throws IOException;
 
   /** See {@link #stubs}. */

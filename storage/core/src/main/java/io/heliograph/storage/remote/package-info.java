@@ -3,9 +3,9 @@
  * it reads data that is no longer on the local disk.
  *
  * <p>A store implements {@link io.heliograph.storage.remote.SealedStore} and is given {@link
- * io.heliograph.storage.remote.RemoteObjects}. In the place of a unit that was evicted it keeps a
- * <em>stub</em>: the key of the object, and a summary from which most searches can tell that they
- * need none of its bytes. Nothing here knows S3, and nothing has a thread.
+ * io.heliograph.storage.remote.RemoteObjects}. For each evicted unit it keeps a <em>stub</em>: the
+ * key of the object, and a summary that lets most searches skip the object. This package does not
+ * depend on S3 and starts no threads.
  */
 @NullMarked
 package io.heliograph.storage.remote;

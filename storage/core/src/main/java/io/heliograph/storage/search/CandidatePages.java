@@ -7,7 +7,7 @@ import io.heliograph.storage.summary.TermProbe;
 import io.heliograph.storage.view.LiveSource;
 import java.util.List;
 
-/** The pages that can hold a match. */
+/** Selects the pages that can contain a match. */
 record CandidatePages(TermProbe probe, TimeRange range) implements PageChoice {
 
   @Override

@@ -7,14 +7,14 @@ import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.PartitionReader;
 import org.jspecify.annotations.Nullable;
 
-/** A page of an evicted partition that a scan came to. Thread-safe. */
+/** A page of an evicted partition that a scan has reached. Thread-safe. */
 final class EvictedPage implements PageScan.PageStep {
 
   private final PartitionReader partition;
   private final PageAddress address;
   private final SearchBudget budget;
 
-  /** Its place in the read-ahead of the scan that has it queued, or had it last. */
+  /** The page's entry in the read-ahead queue of the most recent scan that includes it. */
   private volatile Place place;
 
   private record Place(ReadAhead readAhead, ReadAhead.Page page) {}
@@ -32,12 +32,12 @@ final class EvictedPage implements PageScan.PageStep {
     return new Place(readAhead, page);
   }
 
-  /** Another scan will come to it. */
+  /** Queues the page in another scan's read-ahead. */
   void lineUp(ReadAhead readAhead) {
     place = place(readAhead, new ReadAhead.Page(partition, address));
   }
 
-  /** The scan has come to it. */
+  /** Records that the scan has returned this page. */
   void given() {
     Place now = place;
     now.readAhead().given(now.page());
@@ -71,7 +71,7 @@ final class EvictedPage implements PageScan.PageStep {
     return partition.open(address, budget);
   }
 
-  /** Equality as for a local page: the same in all scans of a search. */
+  /** Like a local page, the same page is equal in all scans of a search. */
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof EvictedPage page && key().equals(page.key());

@@ -19,25 +19,26 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
 /**
- * The evicted partitions that a scan has before it. When it comes to the first, their summaries are
- * asked, which leaves few of thousands; the indexes of the next ones are asked beside the scan,
- * since each takes several requests. Confined to the thread that searches.
+ * The evicted partitions that a scan has yet to visit. When the scan reaches the first, it checks
+ * all their summaries, which typically leaves a few out of thousands. Index lookups for the next
+ * partitions run in parallel with the scan, because each takes several requests. Confined to the
+ * searching thread.
  */
 final class EvictedPartitions {
 
   private static final int AHEAD_MAX = 32;
 
-  /** Summaries that are asked between two looks at the time. */
+  /** The number of summaries checked between timeout checks. */
   private static final int SIFTED_AT_ONCE = 64;
 
   /**
-   * A partition whose turn has come.
+   * An index lookup in one partition.
    *
-   * @param pages is run by the thread that needs them, unless that has begun
+   * @param pages the lookup; the thread that needs the result runs it if it has not started
    */
   record LookUp(PartitionReader partition, FutureTask<List<PageAddress>> pages) {
 
-    /** The chosen pages; throws what asking for them has. */
+    /** Waits for the selected pages, and rethrows any failure of the lookup. */
     List<PageAddress> await() {
       pages.run();
       try {
@@ -72,7 +73,7 @@ final class EvictedPartitions {
     this.waiting = new PriorityQueue<>(first);
   }
 
-  /** Before the scan begins. */
+  /** Adds a partition. Call before the scan begins. */
   void add(PartitionReader partition) {
     unsifted.add(partition);
     minTime = Math.min(minTime, partition.state().minTimeUnixNanos());
@@ -83,12 +84,12 @@ final class EvictedPartitions {
     return unsifted.isEmpty() && waiting.isEmpty() && begun.isEmpty();
   }
 
-  /** In a scan from the oldest, no row that is left is before this time. There is some. */
+  /** For an oldest-first scan, the lower time bound of the remaining rows. Some must remain. */
   long minTime() {
     return unsifted.isEmpty() ? first().state().minTimeUnixNanos() : minTime;
   }
 
-  /** In one from the newest, none is after this one. */
+  /** For a newest-first scan, the upper time bound of the remaining rows. */
   long maxTime() {
     return unsifted.isEmpty() ? first().state().maxTimeUnixNanos() : maxTime;
   }
@@ -97,7 +98,7 @@ final class EvictedPartitions {
     return begun.isEmpty() ? waiting.element() : begun.element().partition();
   }
 
-  /** Whether {@link #next} would give a partition for whose pages nobody has to wait. */
+  /** Whether {@link #next} would return a partition whose pages are available without waiting. */
   boolean isNextAtHand() {
     return unsifted.isEmpty()
         && (begun.isEmpty()
@@ -106,10 +107,10 @@ final class EvictedPartitions {
   }
 
   /**
-   * The first partition; empty the first time, when the summaries are asked, after which the times
-   * are others.
+   * Returns the next partition. The first call only checks the summaries, which changes the time
+   * bounds, and returns empty.
    *
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time is used up
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the search timed out
    */
   Optional<LookUp> next() {
     if (!unsifted.isEmpty()) {
@@ -118,7 +119,7 @@ final class EvictedPartitions {
     }
     LookUp next = begun.isEmpty() ? lookUp(waiting.remove()) : begun.remove();
     taken++;
-    // A term that few partitions have is mostly wanted of all; a common one of the first alone.
+    // A rare term usually needs all its partitions, and a common term only the first.
     int ahead = passedBy > waiting.size() ? AHEAD_MAX : Math.min(taken - 1, AHEAD_MAX);
     while (choice.isLookUp() && begun.size() < ahead && !waiting.isEmpty()) {
       begin(lookUp(waiting.remove()));
@@ -160,8 +161,7 @@ final class EvictedPartitions {
         lookUp.partition(),
         () -> {
           lookUp.pages().run();
-          // The usual find of a rare term: the partitions' pages are then fetched side by side,
-          // too.
+          // A rare term typically hits one page. Prefetch it, so that page reads are parallel too.
           if (lookUp.pages().state() == Future.State.SUCCESS
               && lookUp.pages().resultNow().size() == 1) {
             ReadAhead.fetch(lookUp.partition(), lookUp.pages().resultNow().getFirst());

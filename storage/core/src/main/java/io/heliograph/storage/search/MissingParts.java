@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 
-/** Warnings about the data that a snapshot's answers lack. Thread-safe. */
+/** Warnings about data that is missing from a snapshot's results. Thread-safe. */
 final class MissingParts {
 
-  /** An object store that is away fails for thousands of objects alike. */
+  /** Limits the warnings, because an unavailable object store fails for thousands of objects. */
   private static final int UNREAD_MAX = 8;
 
   private final Set<String> reasons;
 
-  /** By their messages. */
+  /** The failed object reads, by message. */
   private final Map<String, CorruptFileException> unread = new ConcurrentHashMap<>();
 
   MissingParts(List<String> known) {

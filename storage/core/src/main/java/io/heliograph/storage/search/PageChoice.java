@@ -6,14 +6,15 @@ import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.view.LiveSource;
 import java.util.List;
 
-/** Which pages with rows in its range a scan walks. Confined to the thread that searches. */
+/** Selects the pages that a scan visits within its time range. Confined to the searching thread. */
 public interface PageChoice {
 
-  /** The committed pages of a partition that are chosen, in no order. */
+  /** The selected committed pages of a partition, in no particular order. */
   List<PageAddress> pages(PartitionReader partition);
 
   /**
-   * Whether some page of an evicted partition can be chosen; true if in doubt. Makes no request.
+   * Whether any page of an evicted partition may be selected; true if in doubt. Makes no object
+   * store request.
    */
   default boolean canChoose(PartitionReader evicted) {
     return true;
@@ -27,9 +28,9 @@ public interface PageChoice {
     return false;
   }
 
-  /** Whether a page is to be walked; asked once. */
+  /** Whether to visit an uncommitted page. Called once per page. */
   boolean choose(PartitionReader partition, UncommittedPage page);
 
-  /** The same of live rows. */
+  /** Whether to visit live rows. */
   boolean choose(LiveSource rows);
 }

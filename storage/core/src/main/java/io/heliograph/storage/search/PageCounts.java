@@ -1,9 +1,9 @@
 package io.heliograph.storage.search;
 
 /**
- * How much of a store a search has to look through.
+ * The number of pages that a search must consider.
  *
- * @param inRange pages that can have a row in its range of time
- * @param candidates pages in the range that can have a match
+ * @param inRange pages that may have a row in the time range
+ * @param candidates pages in the range that may have a match
  */
 public record PageCounts(int inRange, int candidates) {}

@@ -4,18 +4,18 @@ import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.view.LiveSource;
 
 /**
- * Tells a page from all others of the process, in whichever snapshot: pages with equal keys have
- * the same rows. Immutable.
+ * Identifies a page within the process, across snapshots: pages with equal keys have the same rows.
+ * Immutable.
  */
 public sealed interface PageKey {
 
   /**
-   * A page in a file. It gets another key when its partition is sealed or written anew.
+   * A page in a file. It gets another key when its partition is sealed or rewritten.
    *
-   * @param file the opened file, not its path, which a file with other pages can take
+   * @param file the opened file, not its path, which a different file can reuse
    */
   record Written(ReadableFile file, long offset) implements PageKey {}
 
-  /** Rows in memory, which the key holds on to: it is not to outlive the snapshot. */
+  /** Rows in memory. The key references them, so it must not outlive the snapshot. */
   record Live(LiveSource rows) implements PageKey {}
 }

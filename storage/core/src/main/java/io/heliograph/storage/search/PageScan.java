@@ -24,19 +24,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks chosen pages of a snapshot in time order, opening a partition's index only when its turn
- * comes.
+ * Iterates over the selected pages of a snapshot in time order, opening each partition's index only
+ * when it is reached.
  *
- * <p>Rows of different pages overlap in time, so a page says only how new its rows can be: a caller
- * that has {@code k} rows at or above a time stops when the next page can't have a newer one. That
- * is what {@link #next(long)} is given the bound for. Confined to the thread that searches.
+ * <p>Pages overlap in time, so a page gives only a bound on its rows' times. A caller that has
+ * {@code k} rows at or after some time can stop when the next page cannot have a newer one, and
+ * passes that time to {@link #next(long)}. Confined to the searching thread.
  */
 public final class PageScan {
 
-  /**
-   * A partition or page that is still to be visited; the next one is the one whose rows can come
-   * first.
-   */
+  /** A partition or page still to visit. The next step is the one whose rows can sort first. */
   sealed interface Step permits WholePartition, NextEvicted, PageStep {
     long minTime();
 
@@ -46,7 +43,7 @@ public final class PageScan {
   private record WholePartition(PartitionReader partition, long minTime, long maxTime)
       implements Step {}
 
-  /** The first of the evicted partitions, which wait in a line of their own. */
+  /** The first of the evicted partitions, which have their own queue. */
   private record NextEvicted(long minTime, long maxTime) implements Step {}
 
   /** A single page: its times come from its summary. */
@@ -95,7 +92,7 @@ public final class PageScan {
   private long rows;
 
   /**
-   * @param damage of the whole snapshot, which the scan adds to
+   * @param damage the snapshot's warnings, to which the scan adds
    */
   PageScan(
       PageChoice choice,
@@ -146,9 +143,9 @@ public final class PageScan {
   }
 
   /**
-   * Another scan, which gives pages in the order of a list, whatever their times.
+   * Creates a scan that returns the given pages in list order, regardless of their times.
    *
-   * @param pages that this scan gave
+   * @param pages pages that this scan returned
    */
   public PageScan again(List<ScannedPage> pages) {
     PageScan listed = new PageScan(this);
@@ -202,7 +199,7 @@ public final class PageScan {
     steps.add(page);
   }
 
-  /** Rows of the pages that the scan knows of; if they are scattered, of all once it has begun. */
+  /** The rows in the pages found so far. For a scattered scan that has started, in all pages. */
   long rows() {
     return rows;
   }
@@ -211,12 +208,12 @@ public final class PageScan {
     return range.meets(summary.minTimeUnixNanos(), summary.maxTimeUnixNanos());
   }
 
-  /** The next page whatever its times. */
+  /** The next page, without a time bound. */
   public Optional<ScannedPage> next() {
     return next(widestBound());
   }
 
-  /** All pages that are left, none of them opened. */
+  /** All remaining pages, unopened. */
   public List<ScannedPage> rest() {
     List<ScannedPage> pages = new ArrayList<>();
     for (Optional<ScannedPage> next = next(); next.isPresent(); next = next()) {
@@ -232,9 +229,10 @@ public final class PageScan {
 
   /**
    * The next page that can have a row at or beyond a bound: newest first, at or after it; oldest
-   * first, at or before it. Empty if there is none; a later call with a wider bound goes on.
+   * first, at or before it. Empty if there is none; a later call with a wider bound continues the
+   * scan.
    *
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time is used up
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the search timed out
    */
   public Optional<ScannedPage> next(long boundUnixNanos) {
     budget.checkTime();
@@ -269,7 +267,7 @@ public final class PageScan {
   private PageStep give(PageStep page) {
     if (page instanceof EvictedPage remote) {
       remote.given();
-      // Before its turn, so that the network does not rest between two partitions.
+      // Open the next partition early, so that the network is not idle between partitions.
       if (readAhead.wantsMore() && evicted.isNextAtHand()) {
         openEvicted();
       }
@@ -277,14 +275,14 @@ public final class PageScan {
     return page;
   }
 
-  /** Has a part of the search done beside the thread that searches. */
+  /** Runs a subtask in parallel with the searching thread. */
   void fork(Runnable part) {
     budget.fork(part);
   }
 
   /**
-   * Runs what reads a page. If the page is damaged, the rest of it is left out, and {@link
-   * SearchSnapshot#missing} says so.
+   * Runs an action that reads a page. If the page is corrupt, the rest of it is skipped and
+   * reported by {@link SearchSnapshot#missing}.
    */
   public void read(Runnable reader) {
     try {
@@ -294,7 +292,7 @@ public final class PageScan {
     }
   }
 
-  /** Notes that a page is left out because it is damaged, for {@link SearchSnapshot#missing}. */
+  /** Records a skipped corrupt page for {@link SearchSnapshot#missing}. */
   public void skip(CorruptFileException reason) {
     damage.add(reason);
   }

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows every page of a scan, to several threads at once and in no order: each takes the next page
- * when it is done with one, and none waits for another. Thread-safe.
+ * Visits every page of a scan on several threads, in no particular order. Each thread takes the
+ * next page as soon as it is free. Thread-safe.
  */
 final class PageSweep {
 
@@ -20,7 +20,7 @@ final class PageSweep {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition idle = lock.newCondition();
 
-  /** The task of the other threads, held as long as the sweep is. */
+  /** The task of the other threads. This field keeps it alive, because forks hold it weakly. */
   private final Runnable rest = this::showRest;
 
   private int underWay;
@@ -36,9 +36,9 @@ final class PageSweep {
   }
 
   /**
-   * Returns when no page is looked at any more: all were, or one of them failed.
+   * Runs until all pages are visited or one has failed, and all threads are idle.
    *
-   * @param threads at most, the calling one among them
+   * @param threads the maximum number of threads, including the caller
    */
   void run(int threads) {
     for (int i = 1; i < threads; i++) {
@@ -72,7 +72,7 @@ final class PageSweep {
     }
   }
 
-  /** Takes the next page; empty if there is none or it doesn't matter any more. */
+  /** Takes the next page; empty if there is none or the sweep has failed. */
   private Optional<ScannedPage> begin() {
     lock.lock();
     try {
@@ -98,7 +98,7 @@ final class PageSweep {
     }
   }
 
-  /** The first failure is the one that counts: the others mostly follow from it. */
+  /** Keeps only the first failure, because later ones are usually its consequences. */
   private void fail(Throwable e) {
     lock.lock();
     try {

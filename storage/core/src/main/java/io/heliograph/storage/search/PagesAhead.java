@@ -16,13 +16,13 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Evaluates the next pages of a scan on other threads while the searching thread has the earlier
- * ones, and gives the results in the order of the scan.
+ * Evaluates upcoming pages of a scan on other threads while the searching thread consumes earlier
+ * ones, and returns the results in scan order.
  *
- * <p>Most searches end with their first page. So that is evaluated alone, and with every further
- * one twice as many are begun, up to one for each core. Confined to the thread that searches.
+ * <p>Most searches end with their first page, so that page is evaluated alone. Parallelism then
+ * doubles with each page, up to one page per core. Confined to the searching thread.
  *
- * @param <T> what a page is evaluated to
+ * @param <T> the result for one page
  */
 public final class PagesAhead<T> {
 
@@ -37,8 +37,8 @@ public final class PagesAhead<T> {
   private volatile boolean isOver;
 
   /**
-   * @param evaluation empty if nothing of the page matters; called by several threads at once
-   * @param most pages at once; with 1 the reading thread evaluates them
+   * @param evaluation returns empty for an irrelevant page; called concurrently
+   * @param most the maximum number of concurrent pages; with 1 the searching thread evaluates them
    */
   PagesAhead(PageScan scan, Function<ScannedPage, Optional<T>> evaluation, int most) {
     this.scan = scan;
@@ -46,16 +46,16 @@ public final class PagesAhead<T> {
     this.most = most;
   }
 
-  /** The result of the next page that has one, whatever its times. */
+  /** The result of the next page that has one, without a time bound. */
   public Optional<T> next() {
     return next(scan.widestBound());
   }
 
   /**
-   * The same of the pages that {@link PageScan#next(long)} gives for this bound. What is damaged is
-   * left out, and {@link SearchSnapshot#missing} says so.
+   * The next result among the pages that {@link PageScan#next(long)} returns for this bound.
+   * Corrupt pages are skipped and reported by {@link SearchSnapshot#missing}.
    *
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is used up
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
    */
   public Optional<T> next(long boundUnixNanos) {
     begin(boundUnixNanos);
@@ -70,23 +70,23 @@ public final class PagesAhead<T> {
     return Optional.empty();
   }
 
-  /** Takes what came of the pages of some scans until it has enough of each. */
+  /** Consumes page results from several scans until it has enough from each. */
   public interface Taker<T> {
 
-    /** Whether another page is wanted of the scan with this number. */
+    /** Whether another page is needed from the scan with this index. */
     boolean wantsMore(int scan);
 
     /**
-     * Takes what came of a page.
+     * Consumes the result of a page.
      *
-     * @param share of the scan's rows that were looked at until now, above 0 to 1
+     * @param share the fraction of the scan's rows examined so far; greater than 0 and at most 1
      */
     void take(int scan, T result, double share);
   }
 
   /**
-   * Reads some scans in turn, a page of each. Where pages are scattered, the same ones come in the
-   * same order each time.
+   * Reads several scans round-robin, one page at a time. The order is deterministic, also for
+   * scattered scans.
    *
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is used up
    */
@@ -126,7 +126,7 @@ public final class PagesAhead<T> {
     }
   }
 
-  /** Evaluates the page here unless another thread has begun with it. */
+  /** Evaluates the page on this thread, unless another thread has already started it. */
   private Optional<T> result(FutureTask<Optional<T>> task) {
     task.run();
     try {
@@ -142,7 +142,7 @@ public final class PagesAhead<T> {
     }
   }
 
-  /** Returns when no other thread reads a page any more; what it finds is of no interest. */
+  /** Waits until no other thread is reading a page, and discards the results. */
   void end() {
     isOver = true;
     for (Begun<T> page : begun) {
@@ -150,7 +150,7 @@ public final class PagesAhead<T> {
       try {
         var _ = Uninterruptibles.getUninterruptibly(page.result());
       } catch (ExecutionException e) {
-        // A caller that asked for the page's result would have been told.
+        // No caller requested this page's result, so its failure is irrelevant.
       }
     }
   }

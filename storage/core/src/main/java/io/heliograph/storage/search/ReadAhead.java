@@ -8,13 +8,14 @@ import java.io.IOException;
 import java.util.Queue;
 
 /**
- * Has the next evicted pages of a scan fetched into the cache, each by a virtual thread, so that
- * the network is kept busy. Nothing is fetched before a page is opened, for many scans only count
- * them; and no more than was opened, for most searches end early. Thread-safe.
+ * Prefetches a scan's next evicted pages into the cache, each on a virtual thread, to keep the
+ * network busy. Prefetching starts only when a page is opened, because many scans only count pages.
+ * It stays ahead by about as many bytes as were opened so far, because most searches end early.
+ * Thread-safe.
  */
 final class ReadAhead {
 
-  /** Keeps a network of some gigabits busy, however long its requests take. */
+  /** Enough to keep a network of several gigabits per second busy despite request latency. */
   private static final long AHEAD_BYTES_MAX = 16 << 20;
 
   private static final int AHEAD_PAGES_MAX = 64;
@@ -41,26 +42,26 @@ final class ReadAhead {
   private final Queue<Page> waiting;
   private long openedBytes;
 
-  /** Bytes of the pages whose fetch has begun, and that the scan has not given out yet. */
+  /** Bytes of the pages whose fetch has begun, and that the scan has not returned yet. */
   private long aheadBytes;
 
   private int aheadPages;
 
   /**
-   * @param waiting empty; gives pages in the order of the scan
+   * @param waiting an empty queue that returns pages in scan order
    */
   ReadAhead(Queue<Page> waiting) {
     this.waiting = waiting;
   }
 
-  /** The scan will come to a page. */
+  /** Queues a page that the scan will reach. */
   void add(Page page) {
     synchronized (lock) {
       waiting.add(page);
     }
   }
 
-  /** The scan has come to it. */
+  /** Records that the scan has returned a page. */
   void given(Page page) {
     synchronized (lock) {
       page.isGiven = true;
@@ -74,7 +75,7 @@ final class ReadAhead {
     }
   }
 
-  /** Somebody is about to read it. */
+  /** Records that a page is about to be read, and starts further prefetches. */
   void opened(Page page) {
     synchronized (lock) {
       openedBytes += page.address.length();
@@ -84,7 +85,7 @@ final class ReadAhead {
     }
   }
 
-  /** Whether it would fetch more pages than it knows of. */
+  /** Whether there is prefetch capacity left but no page queued. */
   boolean wantsMore() {
     synchronized (lock) {
       return hasRoom() && waiting.isEmpty();
@@ -104,7 +105,9 @@ final class ReadAhead {
     }
   }
 
-  /** Has a virtual thread read a partition. Nobody waits for it, so it has a lease of its own. */
+  /**
+   * Reads a partition on a virtual thread, which holds its own reference as no caller awaits it.
+   */
   static void beside(PartitionReader partition, Runnable reading) {
     partition.retain();
     Thread.ofVirtual()
@@ -122,7 +125,7 @@ final class ReadAhead {
     try {
       partition.fetch(page);
     } catch (IOException | StorageException e) {
-      // The page's reader is told.
+      // The actual read of the page reports any failure.
     }
   }
 }

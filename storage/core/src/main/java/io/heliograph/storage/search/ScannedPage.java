@@ -4,7 +4,7 @@ import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.Tally;
 import io.heliograph.storage.page.PageReader;
 
-/** A page that a scan came to. Valid as long as the snapshot is open. */
+/** A page that a scan has reached. Valid as long as the snapshot is open. */
 public interface ScannedPage {
 
   PageSummary summary();
@@ -25,6 +25,6 @@ public interface ScannedPage {
     return false;
   }
 
-  /** Opens the page; what is decoded is charged to the scan's budget. */
+  /** Opens the page; decoded bytes are charged to the scan's budget. */
   PageReader open();
 }

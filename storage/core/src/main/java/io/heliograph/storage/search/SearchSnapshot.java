@@ -24,9 +24,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Everything of one tenant that was searchable at one moment: sealed partitions, the committed
- * index of the live one, pages cut since, and rows that are in no page yet. It doesn't change, and
- * nothing of it is deleted until it is closed. Thread-safe, but each scan is confined to a thread.
+ * A tenant's searchable data at one moment: sealed partitions, the committed index of the live
+ * partition, uncommitted pages, and live rows. It never changes, and its data is not deleted until
+ * it is closed. Thread-safe, but each scan is confined to one thread.
  */
 public final class SearchSnapshot implements AutoCloseable {
 
@@ -43,10 +43,10 @@ public final class SearchSnapshot implements AutoCloseable {
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /**
-   * @param missing warnings for every answer
-   * @param missingFrames warnings for answers about a range; asked by any thread
+   * @param missing warnings for every result
+   * @param missingFrames warnings for a time range; called by any thread
    * @param views retained by the caller; released by {@link #close()}
-   * @param pagesAtOnce most pages that a search evaluates at once
+   * @param pagesAtOnce the maximum number of pages that a search evaluates concurrently
    */
   public SearchSnapshot(
       LogEnds applied,
@@ -64,16 +64,16 @@ public final class SearchSnapshot implements AutoCloseable {
   }
 
   /**
-   * The tenant's frames whose rows are all here. There may be rows of later frames; a caller that
-   * pages pins these ends and leaves such rows out.
+   * The frames whose rows for this tenant are all in the snapshot. Rows of later frames may also be
+   * present; a paginating caller pins these ends and skips such rows.
    */
   public LogEnds applied() {
     return applied;
   }
 
   /**
-   * The damaged parts, each with its file or directory, as far as scans have come upon it: an
-   * answer is complete only if this is empty after all reading.
+   * Warnings about missing data found so far, such as corrupt files. A result is complete only if
+   * this is empty after all reads.
    */
   public List<String> missing() {
     return Stream.concat(
@@ -85,7 +85,7 @@ public final class SearchSnapshot implements AutoCloseable {
   /**
    * Names a time range that the read is about. From then on {@link #missing} reports only the gaps
    * of the ingest log that overlap the named ranges, instead of those of every scanned range: a
-   * look-up by ID scans all time, but a gap on another day takes nothing from its result.
+   * look-up by ID scans all time, but a gap on another day does not affect its result.
    */
   public void limitGapsTo(TimeRange subject) {
     gapsOfSubject.addAll(missingFrames.apply(subject));
@@ -97,22 +97,24 @@ public final class SearchSnapshot implements AutoCloseable {
     return !gapsOfScans.isEmpty();
   }
 
-  /** Why an object could not be read, if a scan has come upon one; it is among what is missing. */
+  /**
+   * The failure of an object read, if a scan had one. It is also among the missing data warnings.
+   */
   public Optional<CorruptFileException> unread() {
     return missing.unread();
   }
 
-  /** Starts a walk over the pages that can hold a match. */
+  /** Starts a scan of the pages that can contain a match. */
   public PageScan scan(
       Candidates candidates, TimeRange range, ScanOrder order, SearchBudget budget) {
     return scan(new CandidatePages(new TermProbe(candidates), range), range, order, budget);
   }
 
   /**
-   * Starts a walk over those pages only whose rows can't be counted without being read, by a bound
-   * of the range for example.
+   * Starts a scan of only the pages that must be read to count their rows, for example because they
+   * straddle a bound of the range.
    *
-   * @param tallies takes the tallies of all other rows in the range, in the course of the walk
+   * @param tallies receives the tallies of all other rows in the range during the scan
    */
   public PageScan scanUntallied(TimeRange range, SearchBudget budget, Consumer<Tally> tallies) {
     PageChoice choice = new UntalliedPages(range, applied, tallies);
@@ -120,12 +122,13 @@ public final class SearchSnapshot implements AutoCloseable {
   }
 
   /**
-   * Starts a walk over all pages, for a search of a range whose rows may have relatives anywhere.
-   * Evicted partitions outside the range are left out unless they are small together, and {@link
-   * #missing} says so.
+   * Starts a scan of all pages, for a search whose rows may have related rows outside its range.
+   * Evicted partitions outside the range are skipped unless their total size is small, and {@link
+   * #missing} reports that.
    *
-   * @param evictedBytesMax of those, up to which they are walked
-   * @param what the answer is if they are left out, such as {@code ranked without the spans}
+   * @param evictedBytesMax the total size up to which such partitions are scanned
+   * @param what the start of the warning if they are skipped, such as {@code ranked without the
+   *     spans}
    */
   public PageScan scanAround(
       TimeRange range, long evictedBytesMax, String what, SearchBudget budget) {
@@ -153,9 +156,9 @@ public final class SearchSnapshot implements AutoCloseable {
   }
 
   /**
-   * Evaluates the pages of a scan, several at once.
+   * Evaluates the pages of a scan in parallel.
    *
-   * @param evaluation empty if nothing of the page matters; called by several threads at once
+   * @param evaluation returns empty for an irrelevant page; called concurrently
    */
   public <T> PagesAhead<T> evaluate(PageScan scan, Function<ScannedPage, Optional<T>> evaluation) {
     PagesAhead<T> pages = new PagesAhead<>(scan, evaluation, pagesAtOnce);
@@ -164,18 +167,18 @@ public final class SearchSnapshot implements AutoCloseable {
   }
 
   /**
-   * Shows every page of a scan, several at once and in no order; returns when that is done. What is
-   * damaged is left out, and {@link #missing} says so.
+   * Visits every page of a scan in parallel and in no particular order, and waits until done.
+   * Corrupt pages are skipped and reported by {@link #missing}.
    *
-   * @param visitor called by several threads at once; after a failure of its own it sees no more
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is used up
+   * @param visitor called concurrently; if it throws, no further pages are started
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
    */
   public void sweep(PageScan scan, Consumer<ScannedPage> visitor) {
     sweepByWorker(scan, () -> visitor);
   }
 
   /**
-   * As {@link #sweep}, with a visitor of its own for each thread.
+   * Like {@link #sweep}, with a separate visitor for each thread.
    *
    * @param visitors called once by each thread that gets a page
    */
@@ -183,7 +186,7 @@ public final class SearchSnapshot implements AutoCloseable {
     new PageSweep(scan, visitors).run(pagesAtOnce);
   }
 
-  /** How many pages a search has before it, as the index says; none of them is opened. */
+  /** Counts the pages that a search would consider, using only the index. */
   public PageCounts count(Candidates candidates, TimeRange range, SearchBudget budget) {
     return new PageCounts(pages(Candidates.ALL, range, budget), pages(candidates, range, budget));
   }
@@ -197,7 +200,7 @@ public final class SearchSnapshot implements AutoCloseable {
     return pages;
   }
 
-  /** How much there is, without looking at any row. */
+  /** The amount of data in the snapshot, computed without reading rows. */
   public Holdings holdings() {
     return views.stream().map(ShardView::holdings).reduce(Holdings.NONE, Holdings::plus);
   }

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The pages whose rows must be read to be counted: live pages, pages without a tally, and pages
- * with a row that is out of the range or of a frame that isn't applied as a whole. The tallies of
- * all others are given away.
+ * Selects the pages that must be read to count their rows: live pages, pages without a tally, and
+ * pages with rows outside the range or from a partly applied frame. The tallies of all other pages
+ * go to a callback.
  *
- * @param applied the frames whose rows are all there
- * @param tallies takes each row once, those of many pages together
+ * @param applied the fully applied frames
+ * @param tallies receives tallies that cover each row once; one tally may cover many pages
  */
 record UntalliedPages(TimeRange range, LogEnds applied, Consumer<Tally> tallies)
     implements PageChoice {

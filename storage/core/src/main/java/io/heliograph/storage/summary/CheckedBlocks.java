@@ -10,8 +10,8 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 
 /**
- * The files of an index, one after the other, of which each block is compared with its checksum
- * when it is read: Lucene does not do that, and a flipped bit could hide a page. Thread-safe.
+ * The concatenated files of an index, with each block's checksum verified on read. Lucene does not
+ * do that, and a flipped bit could hide a page. Thread-safe.
  */
 final class CheckedBlocks implements ReadableFile {
 
@@ -23,7 +23,7 @@ final class CheckedBlocks implements ReadableFile {
   private final ReadableFile index;
   private final ReadableFile checksums;
 
-  /** Reads are short, and mostly near the one before. */
+  /** The last block read. Reads are short and mostly close to the previous one. */
   private volatile Block last = new Block(-1, new byte[0]);
 
   /**

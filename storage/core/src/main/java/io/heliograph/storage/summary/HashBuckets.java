@@ -13,8 +13,8 @@ import io.heliograph.storage.file.ReadableFile;
  *
  * <pre>
  *   buckets   by the upper bits of their hashes, each:
- *               varint count, u8 width, each hash's difference to the one before in so many bits
- *               (the first one's to the least that the bucket can have), u32 crc32c xor its number
+ *               varint count, u8 width, each hash's difference to the one before in `width` bits
+ *               (the first one's to the bucket's lowest possible hash), u32 crc32c xor its number
  *   offsets   u32 where each bucket begins, and where the last one ends
  * </pre>
  *
@@ -25,7 +25,7 @@ final class HashBuckets {
 
   private static final int BITS_MAX = 26;
 
-  /** A bucket has between half as many and as many hashes, on average. */
+  /** The average bucket holds between half this many hashes and this many. */
   private static final int BUCKET_HASHES = 128;
 
   private final ReadableFile file;
@@ -34,7 +34,7 @@ final class HashBuckets {
   private final int bits;
 
   /**
-   * @param bits of a hash that choose its bucket
+   * @param bits the number of hash bits that select a bucket
    */
   HashBuckets(ReadableFile file, SummaryHead.Place place, int bits) {
     this.file = file;
@@ -44,9 +44,9 @@ final class HashBuckets {
   }
 
   /**
-   * Reads how many bits choose a bucket.
+   * Reads the number of hash bits that select a bucket.
    *
-   * @throws DamagedBytesException if the offsets of so many buckets do not fit into the place
+   * @throws DamagedBytesException if the section is too small for that many bucket offsets
    */
   static int decodeBits(ByteInput in, SummaryHead.Place place) {
     int bits = in.size("bits of a bucket", BITS_MAX);
@@ -61,7 +61,7 @@ final class HashBuckets {
     return Integer.BYTES * ((1 << bits) + 1);
   }
 
-  /** The bits that choose a bucket in a set of about so many hashes. */
+  /** The number of bucket bits for a set of about this many hashes. */
   static int bitsFor(long count) {
     return Math.min(BitPacking.width(count / BUCKET_HASHES), BITS_MAX);
   }
@@ -76,8 +76,8 @@ final class HashBuckets {
   }
 
   /**
-   * @param buffer is overwritten
-   * @throws CorruptFileException if the hash's bucket is damaged
+   * @param buffer a scratch buffer
+   * @throws CorruptFileException if the hash's bucket is corrupt
    */
   boolean has(int hash, ByteOutput buffer) {
     int bucket = bucketOf(hash, bits);

@@ -24,7 +24,7 @@ final class HashBucketsWriter {
   private int writtenBytes;
 
   /**
-   * @param bits of a hash that choose its bucket
+   * @param bits the number of hash bits that select a bucket
    */
   HashBucketsWriter(OutputStream out, int bits) {
     this.out = out;
@@ -32,7 +32,7 @@ final class HashBucketsWriter {
   }
 
   /**
-   * Adds a hash that is, unsigned, not below the one before.
+   * Adds a hash. Hashes must be in ascending unsigned order.
    *
    * @throws UncheckedIOException if the stream fails
    */
@@ -73,7 +73,7 @@ final class HashBucketsWriter {
     }
   }
 
-  /** Writes the buckets that are left, and the offsets. */
+  /** Writes the remaining buckets and the offsets. */
   void finish() throws IOException {
     writeBucketsBefore(1 << bits);
     offsets.u32(writtenBytes);

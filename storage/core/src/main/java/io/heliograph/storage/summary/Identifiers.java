@@ -5,12 +5,12 @@ import io.heliograph.storage.page.PageReader;
 import java.util.function.Consumer;
 
 /**
- * The terms of a field that are looked for in all of the history, such as trace IDs. Among that
- * many terms the hashes of the index collide, so a summary has another hash of these. Stateless.
+ * The terms of a field that is searched across all time, such as trace IDs. The index's 32-bit
+ * hashes collide among that many terms, so a summary stores a second hash of them. Stateless.
  */
 public interface Identifiers {
 
-  /** Those of a store that has no such field. */
+  /** For a store that has no such field. */
   Identifiers NONE =
       new Identifiers() {
         @Override
@@ -22,9 +22,9 @@ public interface Identifiers {
         public void forEach(PageReader page, Consumer<Bytes> visitor) {}
       };
 
-  /** Of the index; empty if there is none. */
+  /** The name of the index field; empty if there is none. */
   String field();
 
-  /** Shows all terms that the index has of a page in that field: one a row at most, none empty. */
+  /** Visits all of a page's indexed terms in the field: at most one per row, and none empty. */
   void forEach(PageReader page, Consumer<Bytes> visitor);
 }

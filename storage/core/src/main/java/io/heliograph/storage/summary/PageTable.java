@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Addresses and summaries of pages, and tallies, as bytes. */
+/** Encodes and decodes page addresses, page summaries and tallies. */
 final class PageTable {
 
   private PageTable() {}
@@ -96,7 +96,7 @@ final class PageTable {
     return new Tally(rowCount, rowsByKey);
   }
 
-  /** The bounds of all pages as those of one page; empty if there is no page. */
+  /** The combined bounds of all pages, as one summary; empty if there are no pages. */
   static Optional<PageSummary> whole(List<PageAddress> pages) {
     return pages.stream().map(PageAddress::summary).reduce(PageTable::union);
   }

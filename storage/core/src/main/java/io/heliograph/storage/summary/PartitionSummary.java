@@ -20,8 +20,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Reads a summary. Only its head is in memory; whatever else is read is compared with its checksum
- * then, and a {@link CorruptFileException} if it is damaged. Thread-safe.
+ * Reads a summary. Only its head is held in memory. Other parts are verified when read, and a
+ * checksum mismatch throws {@link CorruptFileException}. Thread-safe.
  */
 public final class PartitionSummary implements AutoCloseable {
 
@@ -63,7 +63,7 @@ public final class PartitionSummary implements AutoCloseable {
     }
   }
 
-  /** Reads every byte. */
+  /** Verifies the checksums of all sections. */
   public void verify() throws IOException {
     for (Place place : head.places()) {
       int crc32c = FileChunks.checksum(new FilePart(file, place.offset(), place.length()));
@@ -81,7 +81,7 @@ public final class PartitionSummary implements AutoCloseable {
     return head.indexBytes();
   }
 
-  /** The files of the index in the partition's data, of which no damaged byte can be read. */
+  /** A view of the index files in the partition's data that verifies checksums on every read. */
   public ReadableFile index(ReadableFile data) {
     Place checksums = head.place(Section.BLOCKS);
     return new CheckedBlocks(
@@ -89,7 +89,7 @@ public final class PartitionSummary implements AutoCloseable {
         new FilePart(file, checksums.offset(), checksums.length()));
   }
 
-  /** Whether some page can hold a match; true if in doubt. */
+  /** Whether any page can contain a match; true if in doubt. */
   public boolean canMatch(TermProbe probe) {
     Optional<PageSummary> whole = head.whole();
     return whole.isPresent() && whole.get().canMatch(probe.candidates(), term -> has(term, probe));
@@ -102,16 +102,16 @@ public final class PartitionSummary implements AutoCloseable {
         && terms.has((int) (hash >>> Integer.SIZE), probe.buffer());
   }
 
-  /** All pages, in no order. */
+  /** All pages, in no particular order. */
   public List<PageAddress> pages() {
     return decode(Section.PAGES, PageTable::decodePages);
   }
 
   /**
-   * Gives the sum of the pages' tallies away, if all pages are whole.
+   * Passes the sum of the pages' tallies to the consumer, if all pages qualify.
    *
-   * @param isWhole goes by the times and frames of a page
-   * @return the pages without a tally; empty if nothing was done
+   * @param isWhole tests a page by its time and log offset bounds
+   * @return the pages without a tally; empty if not all pages qualify
    */
   public Optional<List<PageAddress>> tally(Predicate<PageSummary> isWhole, Consumer<Tally> sum) {
     if (head.whole().filter(isWhole).isEmpty()) {

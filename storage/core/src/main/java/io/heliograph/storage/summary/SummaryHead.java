@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is kept in memory of a summary, and the layout of its file. Little-endian. Immutable.
+ * The in-memory part of a summary, and the layout of its file. Little-endian. Immutable.
  *
  * <pre>
  *   header     magic, u32 version, u32 crc32c of these
@@ -25,11 +25,10 @@ import java.util.Optional;
  *
  * @param places of the sections, in their order
  * @param indexBytes where the files of the index end in the data, and the page file begins
- * @param termBits of a term's hash that choose its bucket
- * @param identifierBits the same of identifiers
+ * @param termBits the number of bits of a term's hash that select its bucket
+ * @param identifierBits the same for identifiers
  * @param identifierField see {@link Identifiers#field}
- * @param whole the bounds of all pages, with a number of rows that says nothing; empty if there is
- *     none
+ * @param whole the bounds of all pages, with a meaningless row count; empty if there are no pages
  */
 record SummaryHead(
     List<Place> places,
@@ -39,7 +38,7 @@ record SummaryHead(
     String identifierField,
     Optional<PageSummary> whole) {
 
-  /** The parts of the file, in its order. */
+  /** The sections, in file order. */
   enum Section {
     MANIFEST,
     PAGES,
@@ -81,7 +80,7 @@ record SummaryHead(
     return out.toByteArray();
   }
 
-  /** The head with the tail. */
+  /** Encodes the head and the tail. */
   byte[] encode() {
     ByteOutput out = new ByteOutput(256);
     for (Place place : places) {
@@ -101,7 +100,7 @@ record SummaryHead(
   }
 
   /**
-   * @throws CorruptFileException if it is damaged
+   * @throws CorruptFileException if the file is corrupt
    * @throws UnknownVersionException if another version of the program wrote it
    */
   static SummaryHead read(ReadableFile file) {
@@ -153,7 +152,7 @@ record SummaryHead(
         in.u8() == 0 ? Optional.empty() : Optional.of(PageTable.decodeSummary(in)));
   }
 
-  /** The bytes at a place, compared with its checksum. */
+  /** Reads the bytes at a location and verifies their checksum. */
   static byte[] checked(ReadableFile file, Place place) {
     byte[] bytes = bytes(file, place.offset(), place.length());
     check(file, place, Checksum.of(bytes, 0, bytes.length));

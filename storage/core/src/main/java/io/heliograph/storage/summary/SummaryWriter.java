@@ -32,17 +32,17 @@ import java.util.zip.CheckedOutputStream;
 /** Writes the summary of a sealed partition, section by section. Confined to one thread. */
 public final class SummaryWriter {
 
-  /** Rows whose identifiers are sorted at once; more take several passes over the pages. */
+  /** The number of rows whose identifiers are sorted at once. More rows take several passes. */
   private static final int PASS_ROWS = 4 << 20;
 
   /**
-   * A sealed partition that is sound.
+   * A verified sealed partition.
    *
    * @param manifest the bytes of its manifest
-   * @param indexFiles the files of its index, one after the other
+   * @param indexFiles the concatenated files of its index
    * @param pages opens a page
    */
-  @SuppressWarnings("ArrayRecordComponent") // handed over once, and never compared
+  @SuppressWarnings("ArrayRecordComponent") // passed once, and never compared
   public record Source(
       byte[] manifest,
       PageIndexReader index,
@@ -64,7 +64,7 @@ public final class SummaryWriter {
     this.out = new CheckedOutputStream(counted, new CRC32C());
   }
 
-  /** Writes the file, which is not forced. */
+  /** Writes the file, without an fsync. */
   public static void write(Source source, Path file) throws IOException {
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), 1 << 16)) {
       new SummaryWriter(source, out).write();

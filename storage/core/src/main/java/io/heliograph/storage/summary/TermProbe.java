@@ -5,7 +5,9 @@ import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.TermHash;
 import java.util.IdentityHashMap;
 
-/** A question as it is put to many summaries: its terms are hashed once. Confined to one thread. */
+/**
+ * An index query prepared for many summaries, with its terms hashed once. Confined to one thread.
+ */
 public final class TermProbe {
 
   private final Candidates candidates;
@@ -20,7 +22,7 @@ public final class TermProbe {
     return candidates;
   }
 
-  /** Whether it takes postings to tell the pages. */
+  /** Whether the query has terms, so that finding its pages requires postings. */
   public boolean hasTerms() {
     return hasTerms(candidates);
   }

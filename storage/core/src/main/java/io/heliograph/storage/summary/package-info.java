@@ -1,6 +1,6 @@
 /**
- * The summary of a sealed partition: what stays on the local disk when the partition is evicted, so
- * that a search can pass it by, or count its rows, without a request.
+ * The summary of a sealed partition: the data that stays on local disk when the partition is
+ * evicted, so that a search can skip it, or count its rows, without an object store request.
  *
  * <p>Starting points: {@link io.heliograph.storage.summary.SummaryWriter} writes one, {@link
  * io.heliograph.storage.summary.PartitionSummary} reads it, from any thread. The format is

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
- * Counts by number: of a step or bucket of time, for instance. Only the range of numbers that occur
- * takes memory, as there may be very many of these. Confined to one thread.
+ * Counters indexed by a number, such as a time step. Only the range of numbers that occurs takes
+ * memory, because there may be very many instances. Confined to one thread.
  */
 public final class Counts {
 
@@ -16,8 +16,7 @@ public final class Counts {
   private int first;
 
   /**
-   * @param memory is told how many bytes more are needed, before they are taken; may throw to
-   *     refuse them
+   * @param memory called with the additional bytes before each allocation; may throw to reject it
    */
   public Counts(LongConsumer memory) {
     this.memory = memory;
@@ -73,7 +72,7 @@ public final class Counts {
     return first;
   }
 
-  /** The one behind the greatest number that may have a count. */
+  /** The exclusive upper bound of the numbers that may have a count. */
   public int to() {
     return first + counts.length;
   }

@@ -1,8 +1,8 @@
 package io.heliograph.storage.table;
 
 /**
- * Sorts indexes by what they stand for: a bottom-up merge sort, stable, that only copies where
- * neighbouring runs are in order already, as rows read from pages mostly are.
+ * Sorts indexes by the values that they refer to. It is a stable bottom-up merge sort that just
+ * copies adjacent runs that are already in order, which is common for rows read from pages.
  */
 public final class IndexSort {
 

@@ -5,7 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.util.Arrays;
 
 /**
- * From longs, such as span IDs, to numbers that are at least 0: open addressing with linear
+ * A map from longs, such as span IDs, to non-negative ints, using open addressing with linear
  * probing. Confined to one thread.
  */
 public final class LongMap {
@@ -47,9 +47,9 @@ public final class LongMap {
   }
 
   /**
-   * Gives {@code key} a number if it has none.
+   * Stores a value for {@code key} if it has none.
    *
-   * @return the number it had, or {@link #ABSENT}
+   * @return the existing value, or {@link #ABSENT}
    */
   public int putIfAbsent(long key, int value) {
     int slot = slot(key);

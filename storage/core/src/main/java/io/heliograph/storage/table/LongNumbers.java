@@ -3,8 +3,8 @@ package io.heliograph.storage.table;
 import java.util.Arrays;
 
 /**
- * Numbers distinct longs from 0, in the order in which they come. Remembers the last one, for equal
- * ones are often neighbours. Confined to one thread.
+ * Numbers distinct longs from 0 in insertion order. Caches the last key, because equal keys are
+ * often adjacent. Confined to one thread.
  */
 public final class LongNumbers {
 

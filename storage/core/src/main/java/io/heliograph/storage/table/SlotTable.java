@@ -4,14 +4,16 @@ import java.util.Arrays;
 
 /**
  * The slots of a hash table with open addressing, from the hash of a key to its number. The owner
- * keeps the keys, and compares them to find the right slot. Confined to the thread of its owner, or
- * guarded by the owner's lock.
+ * stores the keys, and compares them to find the right slot. Confined to the thread of its owner,
+ * or guarded by the owner's lock.
  */
 public final class SlotTable {
 
   private static final int INITIAL = 16;
 
-  /** The hash in the upper half, the number plus one in the lower; 0: free. */
+  /**
+   * Each slot has the hash in the upper half and the number plus one in the lower; 0 means free.
+   */
   private long[] slots = new long[INITIAL];
 
   private int size;
@@ -20,7 +22,7 @@ public final class SlotTable {
     return 8L * slots.length;
   }
 
-  /** Where a search for this hash begins; it ends at the first slot that is free. */
+  /** The first slot to probe for a hash. Probing ends at the first free slot. */
   public int first(int hash) {
     return hash & (slots.length - 1);
   }

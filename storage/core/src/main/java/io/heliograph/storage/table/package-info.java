@@ -1,9 +1,9 @@
 /**
- * Hash tables, counters and sorting without an object for each entry.
+ * Hash tables, counters and sorting without an object per entry.
  *
  * <p>Starting points: {@link io.heliograph.storage.table.LongMap} for keys that are longs, {@link
- * io.heliograph.storage.table.LongNumbers} where they are numbered in the order in which they come,
- * {@link io.heliograph.storage.table.SlotTable} for keys of any kind, which its owner keeps.
+ * io.heliograph.storage.table.LongNumbers} to number them in insertion order, {@link
+ * io.heliograph.storage.table.SlotTable} for keys of any kind, which the owner stores.
  */
 @NullMarked
 package io.heliograph.storage.table;

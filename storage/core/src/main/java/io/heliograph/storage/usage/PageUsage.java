@@ -4,15 +4,14 @@ import io.heliograph.storage.attribute.Level;
 import java.util.List;
 
 /**
- * The disk space of a tenant's rows in a range of time, by service and by attribute. Immutable.
+ * The disk usage of a tenant's rows in a time range, by service and by attribute. Immutable.
  *
- * @param services each with its rows, which are counted, and its part of the bytes, which goes by
- *     its part of the rows in the pages that were looked at; in no order
- * @param attributes of the pages that were looked at, projected to all; in no order
- * @param pages with rows in the range
- * @param sampledPages those of them that were looked at
- * @param isCut whether some have rows beyond the range, so that they count in part
- * @param warnings why it is incomplete; empty if it isn't
+ * @param services exact row counts, and bytes estimated from the sampled pages; unordered
+ * @param attributes sizes in the sampled pages, extrapolated to all; unordered
+ * @param pages the number of pages with rows in the range
+ * @param sampledPages the number of those pages that were sampled
+ * @param isCut whether some pages extend beyond the range and count only in part
+ * @param warnings the reasons why the result is incomplete; empty if it is complete
  */
 public record PageUsage(
     List<OfService> services,
@@ -22,7 +21,7 @@ public record PageUsage(
     boolean isCut,
     List<String> warnings) {
 
-  /** The service of rows that name none. */
+  /** The service name for rows that have none. */
   public static final String UNKNOWN_SERVICE = "unknown_service";
 
   public PageUsage {
@@ -31,14 +30,14 @@ public record PageUsage(
     warnings = List.copyOf(warnings);
   }
 
-  /** The rows of a service; {@code sizeBytes} is of the disk, with the index. */
+  /** The rows of a service; {@code sizeBytes} is the disk usage, including the index. */
   public record OfService(String name, long rows, long sizeBytes) {}
 
   /**
-   * The values of an attribute.
+   * The size of an attribute's values.
    *
-   * @param sizeBytes of their columns on the disk
-   * @param rawBytes of those before compression, and of columns in memory
+   * @param sizeBytes the size of their columns on disk
+   * @param rawBytes their uncompressed size, including columns in memory
    */
   public record OfAttribute(Level level, String key, long sizeBytes, long rawBytes) {}
 }

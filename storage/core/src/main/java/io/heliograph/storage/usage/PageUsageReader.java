@@ -20,18 +20,18 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Finds what rows take. They are counted from the tallies of the index; what their bytes are for is
- * read from the directories of a sample of the pages. Confined to the thread that searches.
+ * Estimates disk usage. Rows are counted from the index's tallies, and bytes are attributed from
+ * the directories of a sample of pages. Confined to the searching thread.
  */
 public final class PageUsageReader {
 
-  /** Keeps the answer within a second, and a share of a tenth within some per cent of itself. */
+  /** Keeps the query under a second, and a 10% share accurate to a few per cent of its value. */
   public static final int SAMPLED_PAGES = 400;
 
-  /** The most evicted pages in the sample, as each takes a request; the others are local. */
+  /** The maximum number of evicted pages in the sample, because each needs a request. */
   private static final int SAMPLED_EVICTED_PAGES = 16;
 
-  /** Memory of a service or an attribute beside its name. */
+  /** The memory overhead of a service or an attribute, excluding its name. */
   private static final long ENTRY_BYTES = 200;
 
   /** How a store tallies its rows by service. */
@@ -40,7 +40,7 @@ public final class PageUsageReader {
     /** The tally of a page's rows that are in a range. */
     Tally tally(PageReader page, TimeRange range, boolean isWhole);
 
-    /** The service that a key of a tally is of. */
+    /** The service name for a tally key. */
     String name(Bytes key);
   }
 
@@ -76,9 +76,9 @@ public final class PageUsageReader {
   }
 
   /**
-   * Reads until the budget ends.
+   * Computes the usage, stopping early if the budget is exhausted.
    *
-   * @param samples most pages to look at
+   * @param samples the maximum number of pages to sample
    */
   public static PageUsage read(
       SearchSnapshot snapshot, TimeRange range, Services naming, int samples, SearchBudget budget) {
@@ -202,7 +202,7 @@ public final class PageUsageReader {
         ofServices, ofAttributes, weighed.count(), sampledPages, weighed.isCut(), warnings);
   }
 
-  /** The rows of a service that is in none of the sampled pages are taken for average ones. */
+  /** A service that occurs in no sampled page is assumed to have rows of average size. */
   private double weight(Service service) {
     if (sampledBytes == 0) {
       return (double) service.rows;

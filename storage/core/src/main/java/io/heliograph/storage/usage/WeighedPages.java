@@ -11,8 +11,8 @@ import io.heliograph.storage.view.LiveSource;
 import java.util.List;
 
 /**
- * All pages with rows in a range; adds up what they take. A page has the same part of its
- * partition's index as of its page file. Confined to the thread that searches.
+ * Selects all pages with rows in a range, and sums their sizes. A partition's index size is divided
+ * among its pages in proportion to their lengths. Confined to the searching thread.
  */
 final class WeighedPages implements PageChoice {
 
@@ -63,7 +63,7 @@ final class WeighedPages implements PageChoice {
     return count;
   }
 
-  /** The disk space of so many of their rows. */
+  /** The estimated disk usage of this many of the rows. */
   double sizeBytes(long someRows) {
     return rows == 0 ? 0 : sizeBytes * someRows / rows;
   }

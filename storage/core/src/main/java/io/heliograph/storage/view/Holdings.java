@@ -5,13 +5,14 @@ import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.format.PartitionState;
 
 /**
- * How much there is of a tenant. Immutable.
+ * The amount of data stored for a tenant. Immutable.
  *
  * @param rows searchable rows, in partitions and in memory
  * @param partitions directories on the disk
- * @param sizeBytes of their page files and indexes as of the last commit, evicted ones included
- * @param oldestUnixNanos least event time; {@link Long#MAX_VALUE} without rows
- * @param newestUnixNanos greatest event time; {@link Long#MIN_VALUE} without rows
+ * @param sizeBytes the size of their page files and indexes as of the last commit, evicted ones
+ *     included
+ * @param oldestUnixNanos earliest event time; {@link Long#MAX_VALUE} without rows
+ * @param newestUnixNanos latest event time; {@link Long#MIN_VALUE} without rows
  */
 public record Holdings(
     long rows, int partitions, long sizeBytes, long oldestUnixNanos, long newestUnixNanos) {
@@ -24,7 +25,7 @@ public record Holdings(
         state.rows(), 1, partition.sizeBytes(), state.minTimeUnixNanos(), state.maxTimeUnixNanos());
   }
 
-  /** These and rows that are in no committed page. */
+  /** Returns a copy that includes rows outside the committed pages. */
   Holdings plus(PageSummary rowsElsewhere) {
     return plus(
         new Holdings(

@@ -4,26 +4,25 @@ import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.PageReader;
 
-/**
- * Rows that are in no page yet, as of some moment, and how to read them as one. Immutable; may be
- * asked by any thread.
- */
+/** A snapshot of rows that are not yet in a page, readable as a page. Immutable and thread-safe. */
 public interface LiveSource {
 
   PageSummary summary();
 
-  /** Whether a row can be a match; like an index, true if in doubt. */
+  /** Whether any row can match; true if in doubt. */
   default boolean canMatch(Candidates candidates) {
     return true;
   }
 
-  /** Keeps the rows readable until {@link #release()}; false if they are gone already. */
+  /**
+   * Keeps the rows readable until {@link #release()}; returns false if they were already discarded.
+   */
   default boolean tryRetain() {
     return true;
   }
 
   default void release() {}
 
-  /** The rows as a page, which may have to be made first. To be called while retained. */
+  /** The rows as a page, which may be built on demand. Call only while retained. */
   PageReader page();
 }

@@ -5,8 +5,9 @@ import io.heliograph.storage.partition.PartitionReader;
 import java.util.List;
 
 /**
- * The sealed partitions of a shard, which its views share until one of them comes or goes: there
- * may be thousands, and a view is made for each batch. Counted like a view. Immutable, thread-safe.
+ * The sealed partitions of a shard. Its views share one instance until the set changes, because
+ * there may be thousands of partitions and a view is created for each batch. Reference-counted.
+ * Immutable, thread-safe.
  */
 public final class SealedReaders {
 
@@ -14,7 +15,7 @@ public final class SealedReaders {
   private final Holdings holdings;
   private final Leases leases;
 
-  /** Takes a lease of each, which the caller must be holding. */
+  /** Retains each reader. The caller must hold a reference to each. */
   public SealedReaders(List<PartitionReader> partitions) {
     this.partitions = List.copyOf(partitions);
     this.holdings = partitions.stream().map(Holdings::of).reduce(Holdings.NONE, Holdings::plus);

@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * One shard's partitions and live rows at one moment. Counted: born with one lease, its
- * publisher's; holds a lease of each partition and live page until the last one is released.
- * Immutable, thread-safe.
+ * One shard's partitions and live rows at one moment. Reference-counted, starting with the
+ * publisher's reference. It retains each partition and live page until its own last reference is
+ * released. Immutable, thread-safe.
  */
 public final class ShardView {
 
-  /** Pages of a live partition that its committed index doesn't know yet. */
+  /** Pages of a live partition that its committed index does not contain yet. */
   public record UncommittedPages(PartitionReader partition, List<UncommittedPage> pages) {
     public UncommittedPages {
       pages = List.copyOf(pages);
@@ -31,9 +31,9 @@ public final class ShardView {
   private final Leases leases = new Leases(this::end);
 
   /**
-   * Takes a lease of everything given, which the caller must be holding.
+   * Retains all given readers and rows. The caller must hold a reference to each.
    *
-   * @param applied exclusive end of the tenant's frames whose rows are all here
+   * @param applied exclusive end of the tenant's frames whose rows are all in the view
    * @param partitions the unsealed partitions
    * @param live rows whose pages are not being cleared now
    */
@@ -76,7 +76,9 @@ public final class ShardView {
     return logPartition;
   }
 
-  /** Exclusive end of the tenant's frames whose rows are all here; rows of later ones may be. */
+  /**
+   * The exclusive end of the frames whose rows are all in the view. Later rows may be present too.
+   */
   public long applied() {
     return applied;
   }

@@ -1,8 +1,9 @@
 /**
- * A shard as searches see it at one moment: its partitions, and the rows that are in no page yet.
+ * A shard as searches see it at one moment: its partitions, and the rows that are not yet in a
+ * page.
  *
- * <p>Starting point: {@link io.heliograph.storage.view.ShardView}. The shard's thread makes a view;
- * any thread may read it.
+ * <p>Starting point: {@link io.heliograph.storage.view.ShardView}. The shard's thread creates a
+ * view; any thread may read it.
  */
 @NullMarked
 package io.heliograph.storage.view;

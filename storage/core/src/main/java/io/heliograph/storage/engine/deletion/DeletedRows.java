@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The outcome of a deletion.
  *
- * @param count rows that are gone
- * @param unread what is damaged, each with its file or directory: such rows may be there still
+ * @param count the number of deleted rows
+ * @param unread descriptions of corrupt files or directories, which may still contain matching rows
  */
 public record DeletedRows(long count, List<String> unread) {
   public DeletedRows {

@@ -22,34 +22,34 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows of a tenant on their way to be deleted: its matches in all frames before a given one.
- * Confined to the consumer thread, but for {@link #run}, which the maintenance executor calls, and
- * {@link #awaits}.
+ * One pending deletion: a tenant's matching rows in all frames before a given one. Confined to the
+ * consumer thread, except for {@link #run}, which the maintenance executor calls, and {@link
+ * #awaits}.
  *
- * <p>One partition after the other loses its rows. Until the last one has, a reader sees some of
- * them, and a crash leaves them. Frames go on being applied: later rows are in pages of their own,
- * because everything before was cut to pages and committed when the deletion began. An evicted
- * partition that can't be read is left for another pass.
+ * <p>Partitions are processed one at a time. Until the last one is done, readers see the remaining
+ * rows, and a crash leaves them in place. Ingestion continues: later rows go to separate pages,
+ * because all earlier rows were written to pages and committed when the deletion began. An evicted
+ * partition that cannot be read is retried in another pass.
  */
 public final class Deletion {
 
   /** The result of a step. */
   enum Step {
-    /** A part is being written, or a partition sealed. */
+    /** A partition is being rewritten or sealed. */
     UNDER_WAY,
-    /** An object could not be read: the others are still to come, and may take as long. */
+    /** An object could not be read. More partitions remain, and may be just as slow. */
     UNREAD,
-    /** Only those are left whose objects could not be read; the next step begins with them. */
+    /** Only partitions with unreadable objects remain. The next step retries them. */
     PASS_ENDED,
-    /** The disk refuses or a partition is damaged: nothing more is done before the next start. */
+    /** A disk operation failed or a partition is corrupt. No retry happens before a restart. */
     FAILED,
     DONE
   }
 
   /**
-   * Which rows.
+   * Selects the rows to delete.
    *
-   * @param end the first frame whose rows stay
+   * @param end the first frame whose rows are kept
    */
   public record Rows(String tenant, LogPosition end, PageEdit edit) {}
 
@@ -59,10 +59,10 @@ public final class Deletion {
   private final Runnable whenDone;
   private final CompletableFuture<Long> outcome = new CompletableFuture<>();
 
-  /** The shards that this pass has still to go through. */
+  /** The shards that remain in this pass. */
   private final Queue<Shard<?>> shards;
 
-  /** Directories of the partitions that have none of the rows any more. */
+  /** The directories of the partitions that no longer contain matching rows. */
   private final Set<Path> done = ConcurrentHashMap.newKeySet();
 
   /** The partitions that this pass could not read. */
@@ -70,7 +70,7 @@ public final class Deletion {
 
   private long deletedRows;
 
-  /** Held while a part is written, never while it is fetched. Guards what follows. */
+  /** Held while a part is written, never while it is fetched. Guards the fields below. */
   private final ReentrantLock writing = new ReentrantLock();
 
   private @Nullable DeletionPart part;
@@ -78,8 +78,8 @@ public final class Deletion {
   private boolean isWritten;
 
   /**
-   * @param shards of the tenant, in all lanes
-   * @param whenDone is run when all rows are gone, whatever {@link #outcome} has said before
+   * @param shards the tenant's shards in all lanes
+   * @param whenDone runs when all rows are deleted, even if {@link #outcome} has already failed
    */
   public Deletion(
       Rows rows, List<? extends Shard<?>> shards, InstantSource clock, Runnable whenDone) {
@@ -91,14 +91,14 @@ public final class Deletion {
   }
 
   /**
-   * Completes on the consumer thread with the number of rows when they are gone for every reader
-   * and after a crash, or with the first failure; cancelled if the store is closed before.
+   * Completes on the consumer thread with the row count once the deletion is visible and durable,
+   * or with the first failure. Cancelled if the store is closed first.
    */
   public CompletableFuture<Long> outcome() {
     return outcome;
   }
 
-  /** Whether a partition may have some of the rows. Any thread. */
+  /** Whether a partition may still contain matching rows. Any thread. */
   boolean awaits(SealedPartition partition) {
     PartitionManifest manifest = partition.manifest();
     return manifest.tenant().equals(rows.tenant())
@@ -107,13 +107,13 @@ public final class Deletion {
         && !done.contains(partition.reader().directory());
   }
 
-  /** Whether it is reading a partition, or writing it anew. */
+  /** Whether this deletion is reading or rewriting the partition. */
   boolean isBusyWith(SealedPartition partition) {
     // Only this thread changes the part.
     return part != null && part.partitions().contains(partition.reader().directory());
   }
 
-  /** Does the next step, if it is time for that. All lanes are idle. */
+  /** Runs the next step, if it is ready. All lanes must be idle. */
   Step step() {
     if (!writing.tryLock()) {
       return Step.UNDER_WAY;
@@ -143,7 +143,7 @@ public final class Deletion {
     return Step.DONE;
   }
 
-  /** Takes over what was written; empty if the next part can begin. */
+  /** Installs the written result. Returns empty if the next part can begin. */
   private Optional<Step> takeOver(Shard<?> shard) {
     DeletionPart now = part;
     if (now == null || (isWritten && failure != null)) {
@@ -171,7 +171,7 @@ public final class Deletion {
     return Step.UNREAD;
   }
 
-  /** Goes to the next partition of a shard, waits for it, or fails; empty if there is none. */
+  /** Starts on a shard's next partition, waits for it, or fails. Returns empty if none is left. */
   private Optional<Step> begin(Shard<?> shard) {
     Optional<RuntimeException> reason =
         Optional.ofNullable(failure).or(() -> shard.sealingFailure());
@@ -253,7 +253,7 @@ public final class Deletion {
     }
   }
 
-  /** Gives up, after the partition that is being written. */
+  /** Cancels the deletion, after waiting for any write in progress. */
   void close() {
     writing.lock();
     try {

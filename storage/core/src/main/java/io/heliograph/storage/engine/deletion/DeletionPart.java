@@ -18,52 +18,52 @@ import java.util.Optional;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** A deletion's work on one partition, in turns of two threads that never overlap. */
+/** A deletion's work on one partition. The maintenance and consumer threads alternate on it. */
 sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, EvictedDeletionPart {
 
-  /** An evicted partition that may have some of the rows. */
+  /** An unreadable evicted partition that may contain matching rows. */
   record Unread(Path partition, CorruptFileException reason) {}
 
-  /** How far the work on the partition is. */
+  /** The state of the work on the partition. */
   enum Progress {
-    /** It has none of the rows any more. */
+    /** The partition contains no more matching rows. */
     DONE,
     /** There is more to write. */
     UNDER_WAY,
-    /** It has ended meanwhile and is being sealed, with some of the rows. */
+    /** The partition has since been closed and is being sealed, with some matching rows. */
     ENDED
   }
 
   /**
-   * The directories of the partitions that it works on; once it is done, of the ones without the
+   * The directories of the partitions being processed or, once done, of those without matching
    * rows.
    */
   List<Path> partitions();
 
   /**
-   * Reads what has to come over the network. Maintenance thread, before {@link #write}; nobody
-   * waits for it, so {@link #close} may be called meanwhile.
+   * Downloads any remote data. Runs on the maintenance thread, before {@link #write}. No thread
+   * waits for it, so {@link #close} may be called concurrently.
    */
   default void fetch() {}
 
-  /** Gives up what was fetched. Maintenance thread, whether it was written or not. */
+  /** Releases the downloaded data, whether or not it was rewritten. Maintenance thread. */
   default void forgetFetched() {}
 
-  /** A partition whose object could not be read, if it came upon one. */
+  /** The partition whose object could not be read, if any. */
   default Optional<Unread> unread() {
     return Optional.empty();
   }
 
-  /** Writes what the partition keeps. Maintenance thread, may take long. */
+  /** Writes the rows that the partition keeps. Maintenance thread; may be slow. */
   void write();
 
-  /** Puts that in the place of what was there. Consumer thread. */
+  /** Replaces the old data with the written result. Consumer thread. */
   Progress takeOver(Shard<?> shard);
 
-  /** Rows that readers no longer find because of the last {@link #takeOver}. */
+  /** The number of rows that the last {@link #takeOver} removed. */
   long deletedRows();
 
-  /** Gives up what was not taken over. */
+  /** Releases resources, including any result that was not installed. */
   void close();
 
   /** The event times of the rows that an edit can remove. */
@@ -71,7 +71,7 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
     return TimeRange.closed(edit.minTimeUnixNanos(), edit.maxTimeUnixNanos());
   }
 
-  /** A sealed partition, which is written anew. */
+  /** A sealed partition, which is rewritten. */
   final class Sealed implements DeletionPart {
 
     private final SealedPartition partition;
@@ -102,7 +102,7 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
     @Override
     public Progress takeOver(Shard<?> shard) {
       if (deletedRows > 0 && !shard.replace(partition, times(edit))) {
-        // Retention has dropped it meanwhile.
+        // Retention has dropped the partition in the meantime.
         PartitionRewriter.discard(partition);
         deletedRows = 0;
       }
@@ -120,7 +120,7 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
     }
   }
 
-  /** The partition that rows are added to: pages of it are replaced, some at a time. */
+  /** The live partition, whose pages are replaced in batches. */
   final class Live implements DeletionPart {
 
     private final PartitionReader reader;
@@ -130,7 +130,7 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
     private long deletedRows;
 
     /**
-     * @param reader of a commit with all rows that are to be deleted
+     * @param reader a reader of a commit that contains all rows to delete
      */
     Live(PartitionReader reader, PageEdit edit, long belowOffset) {
       this.reader = reader;

@@ -9,27 +9,27 @@ import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A store's pending deletions. Confined to the consumer thread, but for {@link #await}.
+ * A store's pending deletions. Confined to the consumer thread, except for {@link #await}.
  *
- * <p>One works at a time: two would write the same partition anew. One that can't go on lets the
- * later ones pass, so a partition may lack the rows of a later deletion and still have the rows of
- * an earlier one. No other server need have such a partition, and its number of rows does not tell
- * what is in it: it is neither uploaded nor evicted as long as a deletion waits for it.
+ * <p>Only one deletion runs at a time, because two could rewrite the same partition. Later
+ * deletions may overtake a blocked one, so a partition can reflect a later deletion but not an
+ * earlier one. Other servers may never have that state, and the row count does not identify it. A
+ * partition is therefore neither uploaded nor evicted while a deletion is pending for it.
  */
 public final class Deletions {
 
-  /** After which objects that could not be read are asked for again. */
+  /** The delay before unreadable objects are retried. */
   static final Duration RETRY_PAUSE = Duration.ofSeconds(30);
 
   private record Paused(Deletion deletion, long sinceNanos) {}
 
-  /** All that are not done, including failed and abandoned ones. */
+  /** All incomplete deletions, including failed and abandoned ones. */
   private final List<Deletion> unfinished = new CopyOnWriteArrayList<>();
 
   private final Queue<Deletion> working = new ArrayDeque<>();
   private final Queue<Paused> paused = new ArrayDeque<>();
 
-  /** They count until they have begun again, which is before the next step. */
+  /** Abandoned deletions. They count as pending until resubmitted, before the next step. */
   private final List<Deletion> givenUp = new ArrayList<>();
 
   public void add(Deletion deletion) {
@@ -42,7 +42,7 @@ public final class Deletions {
     return !working.isEmpty();
   }
 
-  /** Whether there is a step to be made now. */
+  /** Whether a step is ready to run. */
   public boolean hasWork(long nowNanos) {
     while (!paused.isEmpty() && nowNanos - paused.element().sinceNanos() >= RETRY_PAUSE.toNanos()) {
       working.add(paused.remove().deletion());
@@ -50,13 +50,13 @@ public final class Deletions {
     return !working.isEmpty();
   }
 
-  /** Ends all pauses: a stub has got another object. */
+  /** Resumes all paused deletions, because a stub now refers to a different object. */
   public void retry() {
     paused.forEach(pause -> working.add(pause.deletion()));
     paused.clear();
   }
 
-  /** Makes a step of the first one. All lanes are idle. */
+  /** Runs one step of the first deletion. All lanes must be idle. */
   public void step(long nowNanos) {
     unfinished.removeAll(givenUp);
     givenUp.clear();
@@ -80,7 +80,7 @@ public final class Deletions {
     return working.stream().anyMatch(deletion -> deletion.isBusyWith(partition));
   }
 
-  /** Gives all up. */
+  /** Cancels all deletions. */
   public void close() {
     working.clear();
     paused.clear();

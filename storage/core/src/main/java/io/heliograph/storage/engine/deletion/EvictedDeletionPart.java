@@ -17,9 +17,9 @@ import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Goes through evicted partitions until one has rows to be deleted, or can't be read. Most are
- * passed by their summaries. One that has such rows is downloaded and written anew, and is a local
- * partition from then on.
+ * Scans evicted partitions until one has rows to delete or cannot be read. Most are ruled out by
+ * their summaries. A partition with matching rows is downloaded and rewritten, and becomes a local
+ * partition again.
  */
 final class EvictedDeletionPart implements DeletionPart {
 
@@ -101,7 +101,7 @@ final class EvictedDeletionPart implements DeletionPart {
     SealedPartition stub = hit;
     if (stub != null) {
       if (deletedRows > 0 && !shard.replace(stub, DeletionPart.times(edit))) {
-        // Retention has dropped it meanwhile.
+        // Retention has dropped the partition in the meantime.
         PartitionRewriter.discard(stub);
         deletedRows = 0;
       }

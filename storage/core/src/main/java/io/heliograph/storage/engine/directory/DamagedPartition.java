@@ -3,9 +3,9 @@ package io.heliograph.storage.engine.directory;
 import java.nio.file.Path;
 
 /**
- * A partition that was set aside.
+ * A quarantined partition.
  *
- * @param directory where it is now
- * @param reason what was found, or that it was found at an earlier start
+ * @param directory its current location
+ * @param reason the corruption found, or a note that it was found at an earlier startup
  */
 public record DamagedPartition(String tenant, Path directory, String reason) {}

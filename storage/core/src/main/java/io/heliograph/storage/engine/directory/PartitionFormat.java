@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The stubs of partitions in a page store that is not open. Stateless. */
+/** Writes and lists partition stubs in a page store that is not open. Stateless. */
 public final class PartitionFormat implements UnitFormat {
 
   public static final UnitFormat INSTANCE = new PartitionFormat();

@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The partitions in a store's directory at the start: {@code <tenant>/<partition>}, or {@code
+ * The partitions in a store's directory at startup: {@code <tenant>/<partition>}, or {@code
  * <tenant>/<lane>/<partition>}. Confined to the thread that opens the store.
  */
 public final class StoreDirectory {
@@ -49,7 +49,7 @@ public final class StoreDirectory {
       return sealed;
     }
 
-    /** Partitions whose sealing was cut short. */
+    /** Partitions whose sealing was interrupted. */
     public List<LivePartition> closed() {
       return closed;
     }
@@ -58,7 +58,7 @@ public final class StoreDirectory {
       return live;
     }
 
-    /** Exclusive end of the frames that the shard has had. */
+    /** The exclusive end offset of the frames that the shard has applied. */
     public long endOffset() {
       return endOffset;
     }
@@ -95,16 +95,16 @@ public final class StoreDirectory {
   }
 
   /**
-   * Opens everything in {@code directory}, which is made if it isn't there.
+   * Opens everything in {@code directory}, creating it if necessary.
    *
    * @throws io.heliograph.storage.file.UnknownVersionException if another version of the program
-   *     wrote a file; then nothing was changed
+   *     wrote a file; nothing is changed in that case
    */
   public static StoreDirectory open(Path directory, RemotePartitions remote) {
     StoreDirectory found = new StoreDirectory(remote);
     try {
       DurableFiles.createDirectories(directory);
-      // A manifest that is not known to be durable counts from here on.
+      // The manifest may not have been fsynced. Make it durable before relying on it.
       DurableFiles.forceDirectory(directory);
       boolean isManifestSound = found.openManifest(directory);
       List<Path> tenants =
@@ -142,8 +142,8 @@ public final class StoreDirectory {
   }
 
   /**
-   * The lanes of the shard that has come farthest. Shards with another number of lanes have ended
-   * before the first frame of these.
+   * The lane count of the shard with the highest offset. Shards with another lane count ended
+   * before the first frame that uses this count.
    */
   private LaneCount lanesOfShards() {
     int count =
@@ -160,7 +160,7 @@ public final class StoreDirectory {
     return new LaneCount(count, since);
   }
 
-  /** Reads floors and looks at the versions of partitions; changes nothing. */
+  /** Reads floors and checks the format versions of partitions. Changes nothing. */
   private void look(Path tenantDirectory) throws IOException {
     String tenant = TenantDirectory.tenant(tenantDirectory);
     for (Lane lane : Lane.in(tenantDirectory)) {
@@ -192,7 +192,7 @@ public final class StoreDirectory {
     }
   }
 
-  /* Without its floor a shard may take rows back that retention had dropped; it drops them again. */
+  /* Without its floor, a shard may replay rows that retention had dropped, and drop them again. */
   private void openFloor(ShardKey key, Path directory) throws IOException {
     try {
       shard(key).reach(ShardFloor.read(directory, key.logPartition()));
@@ -224,7 +224,7 @@ public final class StoreDirectory {
     return shards;
   }
 
-  /** How far the store had come in the log. */
+  /** The manifest, which holds the store's committed log position. */
   public StoreManifest manifest() {
     return manifest;
   }

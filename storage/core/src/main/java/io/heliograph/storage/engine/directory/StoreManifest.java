@@ -21,18 +21,18 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The file that says how far a store has come in the log, with what its consumer notes of that;
- * docs/format/partition.md has the bytes.
+ * The file that records a store's log position and its consumer's notes. See
+ * docs/format/partition.md for the format.
  *
- * @param ends the frames that the log may forget
- * @param lanes to which the frames from there on are dealt
- * @param notes the consumer's
+ * @param ends the frames that the log may delete
+ * @param lanes the lane count for the frames after that position
+ * @param notes the consumer's encoded notes
  */
-// The notes are handed on, never compared.
+// The notes are passed through, never compared.
 @SuppressWarnings("ArrayRecordComponent")
 public record StoreManifest(LogEnds ends, LaneCount lanes, byte[] notes) {
 
-  /** The manifest of a store that has committed nothing, or that is older than the file. */
+  /** The manifest of a store that has committed nothing, or that predates manifests. */
   static final StoreManifest NONE = new StoreManifest(LogEnds.NONE, LaneCount.ONE, new byte[0]);
 
   private static final String NAME = "manifest";
@@ -46,16 +46,16 @@ public record StoreManifest(LogEnds ends, LaneCount lanes, byte[] notes) {
   private static final int HEADER_LENGTH = 8;
   private static final int CHECKSUM_LENGTH = 4;
 
-  /** The file of the store in {@code directory}; it need not be there. */
+  /** The manifest path of the store in {@code directory}. The file may not exist. */
   public static Path file(Path directory) {
     return directory.resolve(NAME);
   }
 
-  /** Replaces the file of the store in {@code directory}. */
+  /** Replaces the manifest of the store in {@code directory}. */
   public void write(Path directory) {
     ByteOutput out = new ByteOutput(64 + notes.length);
     out.u32(MAGIC);
-    // Programs that know nothing of lanes can read it as long as there never were several.
+    // Versions without lane support can read the file if the store never had several lanes.
     boolean hasLanes = !lanes.equals(LaneCount.ONE);
     out.u32(hasLanes ? VERSION : VERSION_WITHOUT_LANES);
     out.varint(ends.positions().size());
@@ -78,9 +78,9 @@ public record StoreManifest(LogEnds ends, LaneCount lanes, byte[] notes) {
   }
 
   /**
-   * Reads what was written last.
+   * Reads the manifest.
    *
-   * @throws CorruptFileException if it is damaged
+   * @throws CorruptFileException if it is corrupt
    * @throws UnknownVersionException if another version of the program wrote it
    */
   static StoreManifest read(Path directory) throws IOException {
@@ -116,16 +116,13 @@ public record StoreManifest(LogEnds ends, LaneCount lanes, byte[] notes) {
     return (int) crc.getValue();
   }
 
-  /** Renames a damaged file, for an operator to see. */
+  /** Quarantines a corrupt manifest by renaming it, so that an operator can inspect it. */
   static void setAside(Path directory) throws IOException {
     Files.move(directory.resolve(NAME), directory.resolve(DAMAGED_NAME), REPLACE_EXISTING);
     DurableFiles.forceDirectory(directory);
   }
 
-  /**
-   * The warning that is given as long as there is a file that was set aside; empty if there is
-   * none.
-   */
+  /** Returns a warning while a quarantined manifest exists; otherwise an empty list. */
   public static List<String> damage(Path directory) {
     Path aside = directory.resolve(DAMAGED_NAME);
     return Files.exists(aside)

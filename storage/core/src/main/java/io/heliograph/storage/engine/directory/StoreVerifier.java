@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * Reads every byte of a page store that no process has open, and reports what is damaged or was set
- * aside as damaged before, one line each. Changes nothing.
+ * Reads every byte of a page store that no process has open, and reports each corrupt or
+ * quarantined file on one line. Changes nothing.
  */
 public final class StoreVerifier {
 
@@ -27,10 +27,10 @@ public final class StoreVerifier {
   /**
    * Verifies all partitions of all tenants.
    *
-   * @param directory of one signal; nothing is read if it isn't there
-   * @param damage is told what is damaged, with the path
-   * @return partitions that were read
-   * @throws IOException if a directory can't be listed
+   * @param directory the store directory of one signal; skipped if it does not exist
+   * @param damage receives a description of each corruption, including the path
+   * @return the number of partitions read
+   * @throws IOException if a directory cannot be listed
    */
   public static int verify(Path directory, Consumer<String> damage) throws IOException {
     StoreVerifier verifier = new StoreVerifier(damage);

@@ -1,6 +1,6 @@
 /**
- * A store's directory as a whole: its manifest, what a start finds in it, and the tools that read
- * it while no process has it open.
+ * A store's directory as a whole: its manifest, the partitions found at startup, and offline tools
+ * that read it.
  *
  * <p>Starting points: {@link io.heliograph.storage.engine.directory.StoreDirectory} and {@link
  * io.heliograph.storage.engine.directory.StoreVerifier}. Confined to one thread.

@@ -11,14 +11,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One of the lanes that frames are dealt to. docs/format/log-contract.md says what goes where.
+ * Identifies one lane (indexing worker). See docs/format/log-contract.md for how frames are routed.
  *
- * @param index from 0
- * @param count how many lanes there are
+ * @param index the zero-based index
+ * @param count the number of lanes
  */
 public record Lane(int index, int count) implements Comparable<Lane> {
 
-  /** Most lanes that a log may have. */
+  /** The maximum number of lanes. */
   public static final int COUNT_MAX = 64;
 
   /** The lane of a log that has only one. */
@@ -32,7 +32,7 @@ public record Lane(int index, int count) implements Comparable<Lane> {
     checkArgument(index >= 0 && index < count, "lane: %s (expected: 0 to %s)", index, count - 1);
   }
 
-  /** Which of {@code count} lanes a key of 128 bits belongs to. Never changes. */
+  /** The index, among {@code count} lanes, for a 128-bit key. This mapping must never change. */
   public static int indexOf(long high, long low, int count) {
     return (int) Math.unsignedMultiplyHigh(mix(mix(high) ^ low), count);
   }
@@ -48,12 +48,14 @@ public record Lane(int index, int count) implements Comparable<Lane> {
     return mixed ^ (mixed >>> 31);
   }
 
-  /** This lane's share of a single lane's limit: all together hold twice that at most. */
+  /**
+   * This lane's share of a limit set for a single lane. All shares total at most twice the limit.
+   */
   public long shareOf(long bytes) {
     return count <= 2 ? bytes : Math.max(1, bytes / count * 2);
   }
 
-  /** Where a tenant's partitions of this lane are. */
+  /** The directory of a tenant's partitions in this lane. */
   public Path directory(Path tenantDirectory) {
     return count == 1 ? tenantDirectory : tenantDirectory.resolve("lane-" + index + "-of-" + count);
   }

@@ -1,12 +1,12 @@
 package io.heliograph.storage.engine.lane;
 
 /**
- * How many lanes a store deals frames to.
+ * The number of lanes that a store dispatches frames to.
  *
- * @param sinceOffset the first frame for which that holds; all before it are committed
+ * @param sinceOffset the first frame that uses this count; all earlier frames are committed
  */
 public record LaneCount(int count, long sinceOffset) {
 
-  /** The count of a log that has never set another. */
+  /** The default, for a log that has never set a lane count. */
   public static final LaneCount ONE = new LaneCount(1, 0);
 }

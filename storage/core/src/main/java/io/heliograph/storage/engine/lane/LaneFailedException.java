@@ -1,9 +1,9 @@
 package io.heliograph.storage.engine.lane;
 
 /**
- * A lane has come upon a bug, at a frame that the consumer has long left behind. After a {@code
- * PageStore.rollBack} the store does its lanes' work on the consumer thread for a while, so that
- * the frame is known if it happens again.
+ * Thrown when a lane hits a bug in a frame that the consumer has already passed. After a {@code
+ * PageStore.rollBack}, the store temporarily runs the lanes' work on the consumer thread, so that
+ * it can identify the frame if the failure recurs.
  */
 public final class LaneFailedException extends RuntimeException {
 

@@ -4,18 +4,18 @@ import com.google.common.util.concurrent.MoreExecutors;
 import java.util.concurrent.Executor;
 
 /**
- * Where the lanes of a store work. Each executor that is given out runs its tasks in order, one
- * after the other; different ones may run at the same time.
+ * Provides the executors for a store's lanes. Each executor runs its tasks sequentially and in
+ * order; different executors may run concurrently.
  */
 public interface LaneThreads {
 
-  /** For a lane to add rows, and to cut and commit pages. */
+  /** Creates the executor on which a lane adds rows, and writes and commits pages. */
   Executor newIndexing();
 
-  /** For a lane to seal partitions, to write them anew and to delete them. */
+  /** Creates the executor on which a lane seals, rewrites and deletes partitions. */
   Executor newMaintenance();
 
-  /** Lanes that take turns on the consumer's thread, and have one executor for all maintenance. */
+  /** Runs all lanes on the consumer thread, with one shared maintenance executor. */
   static LaneThreads ofConsumer(Executor maintenance) {
     return new LaneThreads() {
       @Override
@@ -30,7 +30,7 @@ public interface LaneThreads {
     };
   }
 
-  /** Lanes that share the threads of two pools, however many there are of either. */
+  /** Runs any number of lanes on two shared thread pools. */
   static LaneThreads ofPools(Executor indexing, Executor maintenance) {
     return new LaneThreads() {
       @Override

@@ -13,27 +13,28 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps that a store's lanes still have to make. They are handed over in batches, since waking
- * a thread costs as much as a few rows; each lane makes its own in order, and lanes may be some
- * batches apart. Once a step has failed no other is made, and every call says so.
+ * The pending steps of a store's lanes. Steps are submitted in batches, because waking a thread
+ * costs as much as indexing a few rows. Each lane runs its steps in order, and lanes may be several
+ * batches apart. After a step fails, no further steps run and later calls throw.
  *
- * <p>Confined to the consumer thread. Whatever a lane did is visible there after {@link #await}.
+ * <p>Confined to the consumer thread. The effects of all lanes are visible to it after {@link
+ * #await}.
  */
 public final class LaneWork {
 
-  /** Most bytes of payloads in one batch, unless a single one has more. */
+  /** The maximum payload bytes in one batch, unless a single payload is larger. */
   private static final int BATCH_BYTES = 1 << 20;
 
-  /** Steps of a batch, of all lanes together, after which it is handed over. */
+  /** A batch is submitted once it has this many steps across all lanes. */
   private static final int BATCH_STEPS = 1_024;
 
   /**
-   * How far a lane may be behind. A lane of spans cuts pages in bursts, and the others must have
-   * enough to do meanwhile.
+   * The maximum lag of a lane. Span lanes write pages in bursts, and the other lanes need enough
+   * queued work during a burst.
    */
   private static final long BEHIND_BYTES_MAX = 48 << 20;
 
-  /** A batch that was handed over. */
+  /** A submitted batch. */
   private record Batch(CountDownLatch lanesLeft, @Nullable ByteBuffer payloads, long sizeBytes) {}
 
   private final LaneThreads threads;
@@ -51,13 +52,14 @@ public final class LaneWork {
     this.threads = threads;
   }
 
-  /** Whether steps are made at once, by the consumer thread, from now on. Nothing is under way. */
+  /** Sets whether steps run immediately on the consumer thread. No step may be in progress. */
   public void inline(boolean inline) {
     isInline = inline;
   }
 
   /**
-   * The bytes as they can be read by the steps that are added before the next {@link #endFrame}.
+   * Returns the bytes in a buffer that is valid for the steps added before the next {@link
+   * #endFrame}.
    */
   public ByteBuffer keep(byte[] source, int offset, int length) {
     if (isInline) {
@@ -76,7 +78,7 @@ public final class LaneWork {
     return ByteBuffer.wrap(buffer.put(source, offset, length).array(), start, length);
   }
 
-  /** Adds a step of a lane. */
+  /** Adds a step to a lane. */
   public void add(int lane, Runnable step) {
     if (isInline) {
       step.run();
@@ -90,14 +92,14 @@ public final class LaneWork {
     collectedSteps++;
   }
 
-  /** No more steps read what was kept. */
+  /** Ends the current frame. Steps added later must not read its buffers. */
   public void endFrame() {
     if (collectedSteps >= BATCH_STEPS) {
       handOver();
     }
   }
 
-  /** Has the lanes make the steps that were added. Waits if one of them is too far behind. */
+  /** Submits the added steps to the lanes. Blocks if a lane lags too far behind. */
   public void handOver() {
     while (!underWay.isEmpty() && (underWayBytes >= BEHIND_BYTES_MAX || isOldestDone())) {
       awaitOldest();
@@ -130,7 +132,7 @@ public final class LaneWork {
         steps.get(i).run();
       }
     } catch (Throwable e) {
-      // Thrown on the consumer thread, which knows what to do about each kind.
+      // Rethrown on the consumer thread, which handles each kind of failure.
       failure.compareAndSet(null, e);
     } finally {
       lanesLeft.countDown();
@@ -151,17 +153,17 @@ public final class LaneWork {
     }
   }
 
-  /** Whether all steps were made. */
+  /** Whether all steps have finished. */
   public boolean isIdle() {
     return collectedSteps == 0
         && underWay.stream().allMatch(batch -> batch.lanesLeft().getCount() == 0);
   }
 
   /**
-   * Waits until all steps were made.
+   * Waits until all steps have finished.
    *
-   * @throws StorageException as a step did
-   * @throws LaneFailedException if a step threw what is not the machine's fault
+   * @throws StorageException if a step threw it
+   * @throws LaneFailedException if a step failed because of a bug
    */
   public void await() {
     if (collectedSteps > 0) {
@@ -184,9 +186,9 @@ public final class LaneWork {
   }
 
   /**
-   * Forgets the steps that were not handed over, waits for the others, and begins anew.
+   * Discards unsubmitted steps, waits for the submitted ones, and clears any failure.
    *
-   * @return whether one had come upon a bug
+   * @return whether a step had failed because of a bug
    */
   public boolean reset() {
     collected.forEach(List::clear);

@@ -1,9 +1,9 @@
 /**
- * Lanes, by which a store indexes on several cores: their names, their threads and the work that
- * waits for them.
+ * Lanes are a store's parallel indexing workers. This package has their identifiers, threads and
+ * work queues.
  *
  * <p>Starting points: {@link io.heliograph.storage.engine.lane.Lane} and {@link
- * io.heliograph.storage.engine.lane.LaneWork}. The consumer thread hands work over; each lane does
+ * io.heliograph.storage.engine.lane.LaneWork}. The consumer thread submits work, and each lane runs
  * its own in order.
  */
 @NullMarked

@@ -6,7 +6,7 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The limit for which retention drops data. */
+/** The retention limit that caused data to be dropped. */
 enum DropReason {
   AGE("retention"),
   TENANT_SIZE("tenant-max-size"),

@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
 
-/** Drops the sealed partitions that retention does not keep. Confined to one thread. */
+/** Drops the sealed partitions that exceed the retention limits. Confined to one thread. */
 public final class ExpiredPartitions {
 
-  /** A sealed partition and where it belongs. */
+  /** A sealed partition and its shard. */
   private record Candidate(Shard<?> shard, SealedPartition partition) {
 
     private String tenant() {
@@ -50,12 +50,12 @@ public final class ExpiredPartitions {
   }
 
   /**
-   * Drops the partitions that are too old at a time, and the oldest ones as long as their tenant's,
-   * or all, are too large. A partition that is dropped for size takes along the other lanes'
-   * partitions of the same time, so that no time is left with a part of its rows. Open partitions
-   * count towards the sizes.
+   * Drops partitions that are too old at the given time, then the oldest ones while a tenant's size
+   * or the total size is over its limit. Dropping a partition for size also drops the other lanes'
+   * partitions for the same period, so that no period is left with only some of its rows. Open
+   * partitions count towards the sizes.
    *
-   * @return whether any was dropped
+   * @return whether any partition was dropped
    */
   public static boolean drop(
       Collection<? extends Shard<?>> shards, Retention retention, long nowUnixNanos) {
@@ -79,7 +79,7 @@ public final class ExpiredPartitions {
     return !expired.found.isEmpty();
   }
 
-  /** Asked after each batch, so it looks at no partition. */
+  /** Called after each batch, so it uses only per-shard totals. */
   private static boolean isAllKept(
       Collection<? extends Shard<?>> shards, Retention retention, long nowUnixNanos) {
     Map<String, Long> ofTenant = new HashMap<>();
@@ -107,7 +107,7 @@ public final class ExpiredPartitions {
               shard -> new PriorityQueue<>(Comparator.comparingLong(Candidate::middleReceived)))
           .add(candidate);
     }
-    // Each tenant's own limits come first: the partitions that they drop spare other tenants'.
+    // Apply per-tenant limits first: the space that they free spares other tenants' data.
     for (Candidate candidate : oldestFirst) {
       if (isTooOld(retention.ageOf(candidate.tenant()), candidate.lastReceived(), nowUnixNanos)) {
         drop(candidate, DropReason.AGE);
@@ -132,21 +132,21 @@ public final class ExpiredPartitions {
     }
   }
 
-  /** Whether they are different lanes of the same frames. */
+  /** Whether the shards are different lanes for the same frames. */
   private static boolean isBeside(Shard<?> shard, Shard<?> other) {
     return shard.tenant().equals(other.tenant())
         && shard.lane().count() == other.lane().count()
         && shard.lane().index() != other.lane().index();
   }
 
-  /** Drops the partitions whose frames are mostly no later than a time. */
+  /** Drops the partitions whose received time range has its midpoint at or before a time. */
   private void dropUpTo(Queue<Candidate> partitions, long unixNanos, DropReason reason) {
     while (!partitions.isEmpty() && partitions.element().middleReceived() <= unixNanos) {
       drop(partitions.remove(), reason);
     }
   }
 
-  /** False if it was dropped before. */
+  /** Returns false if the partition was already selected. */
   private boolean drop(Candidate candidate, DropReason reason) {
     boolean isNew = found.putIfAbsent(candidate, reason) == null;
     if (isNew) {

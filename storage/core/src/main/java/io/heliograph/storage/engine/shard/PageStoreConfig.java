@@ -6,16 +6,16 @@ import io.heliograph.storage.Retention;
 import java.time.Duration;
 
 /**
- * How a page store behaves.
+ * The settings of a page store.
  *
- * @param publishInterval after which applied frames become visible while others keep coming
- * @param liveBytes of rows in a shard after which they are cut to pages
- * @param checkpointInterval after which rows that are not committed are
- * @param checkpointBytes of pages that are not committed after which they are
- * @param partitionAge since its first frame was received, at which a partition ends
- * @param partitionBytes of its frames' payloads, at most, unless a single one has more
- * @param retention what of the sealed partitions is kept, by the times of frames
- * @param maxTenants tenants that may exist
+ * @param publishInterval how often applied frames become visible while frames keep arriving
+ * @param liveBytes the size of a shard's live rows at which they are written to pages
+ * @param checkpointInterval the time after which uncommitted rows are committed
+ * @param checkpointBytes the size of uncommitted data that triggers a commit
+ * @param partitionAge the time after its first frame was received at which a partition ends
+ * @param partitionBytes the maximum payload bytes in a partition, unless a single frame is larger
+ * @param retention the age and size limits, based on the received times of frames
+ * @param maxTenants the maximum number of tenants
  */
 public record PageStoreConfig(
     Duration publishInterval,
@@ -41,7 +41,7 @@ public record PageStoreConfig(
     checkArgument(maxTenants > 0, "tenants: %s (expected: > 0)", maxTenants);
   }
 
-  /** The same with other bounds on what is kept, and of how many tenants. */
+  /** Returns a copy with different retention and tenant limits. */
   public PageStoreConfig keeping(Retention limits, int tenants) {
     return new PageStoreConfig(
         publishInterval,

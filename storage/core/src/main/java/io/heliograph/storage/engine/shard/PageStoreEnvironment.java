@@ -13,14 +13,14 @@ import java.util.function.LongSupplier;
  * The dependencies that a page store gets from its owner.
  *
  * @param clock wall time, for ages and manifests
- * @param nanoTime monotonic time, for work that is due while frames come
- * @param memory from which live rows are reserved
- * @param threads where lanes work
- * @param pagesAtOnce most pages that a search evaluates at once; with 1 it reads them in the same
- *     order each time
+ * @param nanoTime monotonic time, for periodic work during ingestion
+ * @param memory the budget for live rows
+ * @param threads the executors for lanes
+ * @param pagesAtOnce the maximum number of pages that a search evaluates concurrently; 1 makes the
+ *     order deterministic
  * @param remote reads the data of evicted partitions
  * @param guard the trusted time and the free disk space
- * @param columnCache for the local pages that queries read
+ * @param columnCache the cache for the local pages that queries read
  */
 public record PageStoreEnvironment(
     InstantSource clock,
@@ -32,7 +32,7 @@ public record PageStoreEnvironment(
     RetentionGuard guard,
     ColumnCache columnCache) {
 
-  /** One that trusts the log's time, on a disk that never fills, without a cache. */
+  /** Creates an environment that trusts the log's time, assumes unlimited disk and has no cache. */
   public PageStoreEnvironment(
       InstantSource clock,
       LongSupplier nanoTime,
@@ -52,9 +52,9 @@ public record PageStoreEnvironment(
   }
 
   /**
-   * One without an object store, in which lanes take turns on the consumer thread.
+   * Creates an environment without an object store, in which lanes run on the consumer thread.
    *
-   * @param maintenance runs sealing and deletions, one task after the other
+   * @param maintenance runs sealing and deletions sequentially
    */
   public static PageStoreEnvironment onConsumerThread(
       InstantSource clock,
@@ -67,13 +67,13 @@ public record PageStoreEnvironment(
         clock, nanoTime, memory, threads, pagesAtOnce, RemoteObjects.NONE);
   }
 
-  /** The same with another way to evicted partitions. */
+  /** Returns a copy that reads evicted partitions from the given source. */
   public PageStoreEnvironment reading(RemoteObjects objects) {
     return new PageStoreEnvironment(
         clock, nanoTime, memory, threads, pagesAtOnce, objects, guard, columnCache);
   }
 
-  /** The same with a column cache. */
+  /** Returns a copy with the given column cache. */
   public PageStoreEnvironment caching(ColumnCache cache) {
     return new PageStoreEnvironment(
         clock, nanoTime, memory, threads, pagesAtOnce, remote, guard, cache);

@@ -6,16 +6,18 @@ import io.heliograph.storage.partition.format.PartitionFrames;
 import java.time.Duration;
 
 /**
- * Where the partition that takes a shard's rows begins, and before which frame it ends. That
- * follows from the log alone, so that stores on the same log have the same partitions: see
- * docs/format/log-contract.md. Confined to its lane.
+ * Determines where a shard's live partition begins and ends. The boundaries depend only on the log,
+ * so stores that consume the same log have the same partitions. See docs/format/log-contract.md.
+ * Confined to its lane.
  */
 final class PartitionBounds {
 
   private static final int PARTITIONS_IN_LIMIT = 4;
   private static final long PAYLOAD_BYTES_MIN = 1 << 20;
 
-  /** Longer than the clocks of servers differ, which would end a partition with each frame. */
+  /**
+   * Exceeds the clock skew between servers, which could otherwise end a partition at every frame.
+   */
   private static final long AGE_NANOS_MIN = Duration.ofMinutes(1).toNanos();
 
   private final long ageNanos;
@@ -37,7 +39,7 @@ final class PartitionBounds {
             config.partitionBytes(), Math.max(sizeBytes / PARTITIONS_IN_LIMIT, PAYLOAD_BYTES_MIN));
   }
 
-  /** Goes on with a partition that was found at the start. */
+  /** Resumes a partition that was found at startup. */
   void resume(long start, PartitionFrames found) {
     startOffset = start;
     frames = found;
@@ -52,26 +54,26 @@ final class PartitionBounds {
     return frames.isEmpty();
   }
 
-  /** The partition begins at this frame unless it has one with rows. */
+  /** Starts the partition at this frame, unless it already has rows. */
   void beginAt(long offset) {
     if (frames.isEmpty()) {
       startOffset = offset;
     }
   }
 
-  /** A frame has rows in the partition. */
+  /** Records a frame that has rows in the partition. */
   void add(long receivedUnixNanos, long payloadLength) {
     frames = frames.with(receivedUnixNanos, payloadLength);
   }
 
-  /** Whether the partition ends before a frame of the shard because of that one's payload. */
+  /** Whether a frame with this payload length would exceed the partition's size limit. */
   boolean isFullBefore(long payloadLength) {
     return !frames.isEmpty() && frames.payloadBytes() + payloadLength > payloadBytesMax;
   }
 
   /**
-   * Whether the partition ends before a frame that was received then: it has reached its age, or it
-   * was begun by a clock that was wrong by as much.
+   * Whether the partition must end before a frame received at the given time: it has reached its
+   * maximum age, or it was started by a clock that was ahead by at least that age.
    */
   boolean isOverAt(long receivedUnixNanos) {
     return !frames.isEmpty()

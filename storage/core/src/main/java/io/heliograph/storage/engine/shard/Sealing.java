@@ -14,14 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A closed partition on its way to be sealed by the maintenance executor. Until then it is read as
- * of its last commit. Thread-safe.
+ * The task that seals a closed partition on the maintenance executor. Until it finishes, readers
+ * use the partition's last commit. Thread-safe.
  */
 final class Sealing implements Runnable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Sealing.class);
 
-  /** Held while the partition is being sealed, which may take long. */
+  /** Held while the partition is being sealed, which may be slow. */
   private final ReentrantLock lock = new ReentrantLock();
 
   private final LivePartition partition;
@@ -46,9 +46,7 @@ final class Sealing implements Runnable {
     return reader;
   }
 
-  /**
-   * Seals. A failure is left to the next start, which finds the partition closed and tries again.
-   */
+  /** Seals the partition. After a failure, the next startup finds it closed and retries. */
   @Override
   public void run() {
     lock.lock();
@@ -67,8 +65,8 @@ final class Sealing implements Runnable {
   }
 
   /**
-   * The sealed partition when it is there; its owner's lease goes to the caller, once. Doesn't wait
-   * for a sealing under way.
+   * Returns the sealed partition if it is ready, once, and transfers ownership to the caller. Does
+   * not block.
    */
   Optional<SealedPartition> poll() {
     if (!lock.tryLock()) {
@@ -83,7 +81,7 @@ final class Sealing implements Runnable {
     }
   }
 
-  /** Why the sealing has failed; empty if it hasn't, or is under way. */
+  /** The reason why sealing failed; empty if it has not failed or is in progress. */
   Optional<RuntimeException> failure() {
     if (!lock.tryLock()) {
       return Optional.empty();
@@ -95,7 +93,7 @@ final class Sealing implements Runnable {
     }
   }
 
-  /** Waits for a sealing under way and prevents one that has not begun. */
+  /** Waits for sealing in progress, and cancels sealing that has not started. */
   void close() throws IOException {
     lock.lock();
     try {

@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rows and partitions of one tenant that come from one log partition and one lane. Confined to
- * that lane, or to the consumer thread while the lane is idle, but for {@link #view()} and {@link
- * #history()}.
+ * that lane, or to the consumer thread while the lane is idle, except for {@link #view()} and
+ * {@link #history()}.
  *
  * @param <R> the store's rows
  */
@@ -52,29 +52,27 @@ public final class Shard<R extends ShardRows> {
    *   committed page    found through the index of the live partition
    *   sealed partition
    *
-   * Each move ends with a new view being published before the old place is given up, so a snapshot
+   * Each move ends with a new view being published before the old place is released, so a snapshot
    * sees every row once. Frames below `applied` are somewhere in these places, frames below
-   * `committed` in the last two. The log must keep what comes from `firstUncommitted` on, which can
-   * be much later than `committed`: in between no frame concerned this shard.
+   * `committed` in the last two. The log must retain the frames from `firstUncommitted` on. That can
+   * be much later than `committed` if no frame in between had rows for this shard.
    */
 
   private static final long NONE = Long.MAX_VALUE;
 
-  /** The shard's lane, as the shard needs it. */
+  /** The interface through which a shard calls its lane. */
   public interface Owner {
 
-    /** Rows of the shard have become durable. */
+    /** Called when rows of the shard have become durable. */
     void committed();
 
-    /** Has the live rows of all shards cut, because memory for them ran out. */
+    /** Writes the live rows of all shards to pages, because their memory budget is exhausted. */
     void makeRoom();
 
-    /**
-     * A partition began or went on: it ends with the first frame received at this time or later.
-     */
+    /** Reports that the live partition ends at the first frame received at or after this time. */
     void partitionEndsAt(long unixNanos);
 
-    /** Runs tasks in order, one after the other. */
+    /** An executor that runs tasks sequentially and in order. */
     Executor maintenance();
   }
 
@@ -105,7 +103,7 @@ public final class Shard<R extends ShardRows> {
   private Instant dirtySince = Instant.EPOCH;
   private boolean isAbandoned;
 
-  /** As {@link #sealed} was after its last change. The shard has a lease of the readers. */
+  /** The readers of {@link #sealed} as of its last change. The shard holds a reference to them. */
   private SealedReaders sealedReaders = new SealedReaders(List.of());
 
   private volatile ShardHistory history = ShardHistory.EMPTY;
@@ -113,7 +111,7 @@ public final class Shard<R extends ShardRows> {
   private volatile boolean isClosed;
 
   /**
-   * @param applied exclusive end of the frames that the partitions have
+   * @param applied the exclusive end offset of the frames in the partitions
    */
   public Shard(StoreSetup setup, ShardKey key, R rows, long applied, Owner owner) {
     this.setup = setup;
@@ -148,27 +146,27 @@ public final class Shard<R extends ShardRows> {
     return lane;
   }
 
-  /** Runs what takes long, in order. */
+  /** The sequential executor for slow tasks. */
   public Executor maintenance() {
     return owner.maintenance();
   }
 
-  /** Whether the frame at {@code offset} is new to this shard; false in a replay of what it has. */
+  /** Whether the frame at {@code offset} is new to this shard; false if it is being replayed. */
   public boolean accepts(long offset) {
     return offset >= applied;
   }
 
-  /** Where the store puts rows. */
+  /** The live rows, to which the store adds. */
   public R rows() {
     return rows;
   }
 
-  /** Notes the event time of a row that was just added to {@link #rows}. */
+  /** Records the event time of a row that was just added to {@link #rows}. */
   public void noteTime(long unixNanos) {
     written.add(unixNanos);
   }
 
-  /** The times that were noted since the last call; empty if there are none. */
+  /** Returns and clears the times recorded since the last call; empty if there are none. */
   public Optional<WrittenTimes> takeWritten() {
     if (written.isEmpty()) {
       return Optional.empty();
@@ -179,8 +177,8 @@ public final class Shard<R extends ShardRows> {
   }
 
   /**
-   * Makes pages of all live rows. Allowed in the middle of a frame; the store calls it when its
-   * page is full, the engine at checkpoints.
+   * Writes all live rows to pages. Allowed in the middle of a frame. The store calls it when a page
+   * is full, and the engine calls it at checkpoints.
    */
   public void cut() {
     if (rows.isEmpty()) {
@@ -196,10 +194,9 @@ public final class Shard<R extends ShardRows> {
   }
 
   /**
-   * Has the store make pages of some of its live rows and forget those. Not in the middle of a
-   * frame.
+   * Lets the store write some of its live rows to pages. Not allowed in the middle of a frame.
    *
-   * @param part gives rows to the sink and forgets them; the sink is valid during the call
+   * @param part passes rows to the sink and removes them; the sink is valid only during the call
    */
   public void cutSome(Consumer<PageSink> part) {
     int pagesBefore = uncommitted.size();
@@ -222,7 +219,7 @@ public final class Shard<R extends ShardRows> {
     rowsInPages += summary.rowCount();
   }
 
-  /** Rows that the shard has taken, wherever they are now. */
+  /** The number of rows added to the shard, both live and in pages. */
   private long rowsTaken() {
     return rowsInPages + rows.rowCount();
   }
@@ -237,10 +234,7 @@ public final class Shard<R extends ShardRows> {
     return partition;
   }
 
-  /**
-   * The rows that follow belong to the frame at {@code offset}. Ends the partition before it if the
-   * payload no longer fits.
-   */
+  /** Starts the frame at {@code offset}. First ends the partition if the payload does not fit. */
   public void beginFrame(long offset, long payloadLength) {
     assert accepts(offset) : "frame applied twice: " + offset + " (expected: >= " + applied + ")";
     if (bounds.isFullBefore(payloadLength)) {
@@ -250,7 +244,7 @@ public final class Shard<R extends ShardRows> {
     rowsBeforeFrame = rowsTaken();
   }
 
-  /** All rows of the frame were added. Cuts and checkpoints if that is due by bytes. */
+  /** Ends the frame. Writes pages and checkpoints if the size thresholds are reached. */
   public void endFrame(long offset, long receivedUnixNanos, long payloadLength) {
     applied = offset + 1;
     if (rowsTaken() == rowsBeforeFrame) {
@@ -278,7 +272,7 @@ public final class Shard<R extends ShardRows> {
     }
   }
 
-  /** Reserves what the rows have grown by; false if there is no memory left for them. */
+  /** Reserves memory for the growth of the live rows; returns false if none is left. */
   private boolean reserve() {
     long grown = rows.sizeBytes() - reservedBytes;
     if (grown > 0 && !environment.memory().tryReserve(setup.memoryTag(), grown)) {
@@ -288,9 +282,7 @@ public final class Shard<R extends ShardRows> {
     return true;
   }
 
-  /**
-   * The earliest frame that the shard would need again after a crash; the greatest long if none.
-   */
+  /** The first frame to replay after a crash, or {@code Long.MAX_VALUE} if there is none. */
   public long firstUncommitted() {
     return firstUncommitted;
   }
@@ -301,7 +293,7 @@ public final class Shard<R extends ShardRows> {
     }
   }
 
-  /** Commits everything that was applied. Not in the middle of a frame. */
+  /** Commits everything that was applied. Not allowed in the middle of a frame. */
   public void checkpoint() {
     if (isDirty) {
       commit(false);
@@ -323,8 +315,8 @@ public final class Shard<R extends ShardRows> {
   }
 
   /**
-   * Ends the partition before the frame at {@code offset}, whosever that is, if it has reached its
-   * age with that.
+   * Ends the partition before the frame at {@code offset}, which may belong to any tenant, if the
+   * partition has reached its maximum age.
    */
   public void endPartitionIfOver(long offset, long receivedUnixNanos) {
     if (accepts(offset) && bounds.isOverAt(receivedUnixNanos)) {
@@ -332,19 +324,21 @@ public final class Shard<R extends ShardRows> {
     }
   }
 
-  /** Ends the partition before the frame at {@code offset}, if there is one. */
+  /** Ends the live partition, if any, before the frame at {@code offset}. */
   public void endPartitionIfAny(long offset) {
     if (accepts(offset) && !bounds.isEmpty()) {
       endPartition(offset);
     }
   }
 
-  /** The received time at which the partition ends; the greatest long if there is none. */
+  /**
+   * The received time at which the live partition ends, or {@code Long.MAX_VALUE} if there is none.
+   */
   public long partitionEndUnixNanos() {
     return bounds.endUnixNanos();
   }
 
-  /** Closes the partition, whose frames are those before {@code offset}, and has it sealed. */
+  /** Closes the partition before the frame at {@code offset} and schedules its sealing. */
   private void endPartition(long offset) {
     applied = offset;
     commit(true);
@@ -359,12 +353,12 @@ public final class Shard<R extends ShardRows> {
     return !sealing.isEmpty();
   }
 
-  /** Why a partition can't be sealed before the next start; empty if none has failed. */
+  /** The failure that keeps a partition unsealed until the next startup, if any. */
   public Optional<RuntimeException> sealingFailure() {
     return sealing.stream().flatMap(task -> task.failure().stream()).findFirst();
   }
 
-  /** Has a closed partition sealed. */
+  /** Schedules the sealing of a closed partition. */
   public void resumeSealing(LivePartition partition) {
     Sealing task = new Sealing(partition, setup.signal(), tenant, environment.clock());
     sealing.add(task);
@@ -372,7 +366,7 @@ public final class Shard<R extends ShardRows> {
     maintenance().execute(task);
   }
 
-  /** Takes over partitions whose sealing is done. */
+  /** Installs the partitions whose sealing has finished. */
   public void collectSealed() {
     List<Sealing> done = new ArrayList<>();
     for (Sealing task : sealing) {
@@ -390,7 +384,7 @@ public final class Shard<R extends ShardRows> {
     }
   }
 
-  /** Takes over partitions that were found at the start. */
+  /** Installs the partitions that were found at startup. */
   public void adopt(List<SealedPartition> found, @Nullable LivePartition foundLive) {
     sealed.addAll(found);
     sealedChanged();
@@ -408,10 +402,10 @@ public final class Shard<R extends ShardRows> {
   }
 
   /**
-   * Puts edited pages in the place of the live partition's own; false if it has ended meanwhile.
-   * Not in the middle of a frame.
+   * Replaces pages of the live partition with edited ones; returns false if that partition has
+   * ended in the meantime. Not allowed in the middle of a frame.
    *
-   * @param times of the rows that the edit removes
+   * @param times the event times of the rows that the edit removes
    */
   public boolean replacePages(PartitionId id, EditedPages edited, TimeRange times) {
     LivePartition partition = live;
@@ -425,7 +419,7 @@ public final class Shard<R extends ShardRows> {
     return true;
   }
 
-  /** Its sealed partitions. Any thread. */
+  /** The sealed partitions. Any thread. */
   public ShardHistory history() {
     return history;
   }
@@ -437,7 +431,7 @@ public final class Shard<R extends ShardRows> {
     old.release();
   }
 
-  /** Where its partitions are: sealed, being sealed, and live. */
+  /** The directories of all partitions: sealed, being sealed, and live. */
   public List<Path> partitionDirectories() {
     List<Path> directories = new ArrayList<>();
     sealed.forEach(partition -> directories.add(partition.reader().directory()));
@@ -448,12 +442,12 @@ public final class Shard<R extends ShardRows> {
     return directories;
   }
 
-  /** Its {@link ShardFloor}, which need not be there. */
+  /** The path of the {@link ShardFloor} file, which may not exist. */
   public Path floorFile() {
     return ShardFloor.file(directory, logPartition);
   }
 
-  /** Gives a sealed partition up; it is deleted when nobody reads it any more. */
+  /** Drops a sealed partition. Its files are deleted once the last reader has finished. */
   public void drop(SealedPartition partition) {
     raiseFloor(partition.manifest().state().endOffset());
     sealed.remove(partition);
@@ -463,7 +457,7 @@ public final class Shard<R extends ShardRows> {
     partition.drop(maintenance());
   }
 
-  /** Keeps a replay from bringing back the frames below an offset, if no partition does. */
+  /** Prevents a replay of the frames below an offset, unless a later partition already does. */
   private void raiseFloor(long end) {
     try {
       if (committed <= end) {
@@ -493,7 +487,7 @@ public final class Shard<R extends ShardRows> {
     return unsealed().stream().mapToLong(PartitionReader::sizeBytes).sum();
   }
 
-  /** When the last frame of one of the {@link #unsealed} partitions was received. */
+  /** The received time of the last frame in one of the {@link #unsealed} partitions. */
   long lastReceivedUnixNanos(PartitionReader partition) {
     return (isLive(partition) ? bounds.frames() : partition.state().frames()).maxUnixNanos();
   }
@@ -558,10 +552,10 @@ public final class Shard<R extends ShardRows> {
   }
 
   /**
-   * Puts the partition that was written to replace a sealed one in its place; false if the old one
-   * was dropped meanwhile.
+   * Replaces a sealed partition with its rewritten version; returns false if it was dropped in the
+   * meantime.
    *
-   * @param times of the rows that the new partition may lack
+   * @param times the event times of the rows that the new partition may lack
    */
   public boolean replace(SealedPartition partition, TimeRange times) {
     int place = sealed.indexOf(partition);
@@ -577,7 +571,7 @@ public final class Shard<R extends ShardRows> {
     return place >= 0;
   }
 
-  /** Shows what changed since the last time to new snapshots. */
+  /** Makes all changes visible to new snapshots. */
   public void publish() {
     publish(rows.isEmpty() ? List.of() : rows.snapshot());
   }
@@ -615,7 +609,7 @@ public final class Shard<R extends ShardRows> {
     setup.changes().removed(tenant, firstUnixNanos, lastUnixNanos);
   }
 
-  /** The present view, retained for the caller; null if the shard is closed. Any thread. */
+  /** The current view, retained for the caller; null if the shard is closed. Any thread. */
   public @Nullable ShardView view() {
     while (true) {
       ShardView now = view;
@@ -630,7 +624,7 @@ public final class Shard<R extends ShardRows> {
   }
 
   /**
-   * When the earliest frame was received of those with rows; the greatest long if there is none.
+   * The received time of the earliest frame with rows, or {@code Long.MAX_VALUE} if there is none.
    */
   public long earliestUnixNanos() {
     long earliest = bounds.frames().minUnixNanos();
@@ -650,8 +644,8 @@ public final class Shard<R extends ShardRows> {
   }
 
   /**
-   * Gives up uncommitted rows, and leaves the files to their next owner. Readers are shown the rest
-   * until {@link #endViews}.
+   * Discards uncommitted rows and closes the files, so that another shard can open them. Readers
+   * see the committed rows until {@link #endViews}.
    */
   public void abandon() throws IOException {
     if (!isAbandoned) {
@@ -662,7 +656,7 @@ public final class Shard<R extends ShardRows> {
     }
   }
 
-  /** Shows readers nothing any more. */
+  /** Stops serving views to readers. */
   public void endViews() {
     isClosed = true;
     view.release();
@@ -680,7 +674,7 @@ public final class Shard<R extends ShardRows> {
     }
     sealed.forEach(SealedPartition::close);
     sealed.clear();
-    // The history stays: a roll-back must not make it look as if the partitions were gone.
+    // Keep the history: during a rollback the partitions must not appear to be gone.
     sealedReaders.release();
     sealedReaders = new SealedReaders(List.of());
   }

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * The file that remembers up to where a shard had rows that retention dropped, so that a replay of
- * the log doesn't bring them back. Little-endian: u32 magic, u32 version, u64 exclusive end offset,
+ * The file that records the offset up to which retention dropped a shard's rows, so that a log
+ * replay does not restore them. Little-endian: u32 magic, u32 version, u64 exclusive end offset,
  * u32 crc32c.
  */
 public final class ShardFloor {
@@ -58,7 +58,7 @@ public final class ShardFloor {
     return in.getLong(8);
   }
 
-  /** The log partition of a floor's file name, or -1. */
+  /** Parses the log partition from a floor's file name; returns -1 for any other name. */
   public static int logPartition(String fileName) {
     return fileName.matches(PREFIX + "\\d{1,9}")
         ? Integer.parseInt(fileName.substring(PREFIX.length()))

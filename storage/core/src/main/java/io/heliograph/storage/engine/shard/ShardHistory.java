@@ -4,11 +4,12 @@ import io.heliograph.storage.partition.SealedPartition;
 import java.util.List;
 
 /**
- * The sealed partitions of a shard at one moment, with what retention asks after each batch.
- * Immutable.
+ * The sealed partitions of a shard at one moment, with the totals that retention checks after each
+ * batch. Immutable.
  *
- * @param sizeBytes of their data, wherever it is
- * @param oldestUnixNanos the least time from which one's age counts; the greatest long without one
+ * @param sizeBytes their data size, local or evicted
+ * @param oldestUnixNanos the earliest time from which a partition's age is measured, or {@code
+ *     Long.MAX_VALUE} if there are no partitions
  */
 public record ShardHistory(List<SealedPartition> partitions, long sizeBytes, long oldestUnixNanos) {
 

@@ -3,7 +3,7 @@ package io.heliograph.storage.engine.shard;
 import io.heliograph.storage.engine.lane.Lane;
 import java.util.Comparator;
 
-/** Which shard: of one tenant, one log partition and one lane. */
+/** Identifies a shard by tenant, log partition and lane. */
 public record ShardKey(String tenant, int logPartition, Lane lane) implements Comparable<ShardKey> {
 
   private static final Comparator<ShardKey> ORDER =
@@ -11,12 +11,12 @@ public record ShardKey(String tenant, int logPartition, Lane lane) implements Co
           .thenComparingInt(ShardKey::logPartition)
           .thenComparing(ShardKey::lane);
 
-  /** No shard of the tenant comes before it. */
+  /** The inclusive lower bound of a tenant's keys. */
   public static ShardKey first(String tenant) {
     return new ShardKey(tenant, 0, Lane.ONLY);
   }
 
-  /** All shards of the tenant come before it. */
+  /** The exclusive upper bound of a tenant's keys. */
   public static ShardKey afterLast(String tenant) {
     return new ShardKey(tenant, Integer.MAX_VALUE, Lane.ONLY);
   }

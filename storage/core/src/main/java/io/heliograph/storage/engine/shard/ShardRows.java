@@ -6,12 +6,12 @@ import io.heliograph.storage.view.LiveSource;
 import java.util.List;
 
 /**
- * The rows of one shard that are in no page yet: the store's part of a shard. Confined to the
+ * The rows of one shard that are not yet in a page. Each store implements it. Confined to the
  * shard's lane.
  */
 public interface ShardRows extends AutoCloseable {
 
-  /** Rows that were added and not yet given to a page. */
+  /** The number of rows not yet written to a page. */
   int rowCount();
 
   default boolean isEmpty() {
@@ -24,18 +24,18 @@ public interface ShardRows extends AutoCloseable {
   /** Immutable views of the rows, for searches. */
   List<? extends LiveSource> snapshot();
 
-  /** Gives all rows to {@code sink} as pages. The rows stay readable until {@link #clear()}. */
+  /** Writes all rows to {@code sink} as pages. The rows stay readable until {@link #clear()}. */
   void cut(PageSink sink);
 
-  /** Forgets the rows, which are in pages now. */
+  /** Removes the rows after they were written to pages. */
   void clear();
 
-  /** The identifiers of the pages that it makes. Any thread. */
+  /** The identifiers in the pages that this store writes. Any thread. */
   default Identifiers identifiers() {
     return Identifiers.NONE;
   }
 
-  /** Gives back buffers. */
+  /** Releases buffers. */
   @Override
   void close();
 }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 /**
  * The settings and dependencies that the shards of a store share. Immutable.
  *
- * @param directory of the store, such as {@code data/traces}
+ * @param directory the store's directory, such as {@code data/traces}
  * @param signal written to manifests, such as {@code traces}
  */
 public record StoreSetup(
@@ -18,7 +18,7 @@ public record StoreSetup(
     RemotePartitions remote,
     ChangeTracker changes) {
 
-  /** The purpose under which live rows are reserved. */
+  /** The memory budget tag for live rows. */
   String memoryTag() {
     return signal + ".live";
   }

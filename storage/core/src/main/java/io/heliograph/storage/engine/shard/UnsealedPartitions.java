@@ -17,12 +17,14 @@ import java.util.Map;
 
 /**
  * Applies retention to open partitions, and to those that could not be sealed. They normally end
- * long before they reach a limit; this is for a limit that was lowered and for a disk that is full.
- * Confined to the consumer thread, while the lanes are idle.
+ * long before they reach a limit; this class handles lowered limits and full disks. Confined to the
+ * consumer thread, while the lanes are idle.
  */
 public final class UnsealedPartitions {
 
-  /** The share of a limit that is kept. The rest is for new data, which would drop it at once. */
+  /**
+   * The fraction of a limit to keep. Without headroom, new data would cause another drop at once.
+   */
   private static final double KEPT_SHARE = 0.75;
 
   private record Open(Shard<?> shard, PartitionReader partition) {}
@@ -88,7 +90,9 @@ public final class UnsealedPartitions {
     return trim(shards, KEPT_SHARE * (double) keptBytes / (double) sizeBytes, reason);
   }
 
-  /** Keeps a share of the bytes of the open partitions: the newest pages among all of them. */
+  /**
+   * Keeps a fraction of the open partitions' bytes, choosing the newest pages across all of them.
+   */
   private static boolean trim(
       Collection<? extends Shard<?>> shards, double share, DropReason reason) {
     List<Page> oldest = new ArrayList<>();

@@ -1,6 +1,6 @@
 /**
- * A shard: the rows and partitions of one tenant that come from one log partition and one lane,
- * with the settings by which it cuts, commits, seals and drops them.
+ * A shard: the rows and partitions of one tenant that come from one log partition and one lane, and
+ * the settings for writing pages and for committing, sealing and dropping partitions.
  *
  * <p>Starting points: {@link io.heliograph.storage.engine.shard.Shard}, and {@link
  * io.heliograph.storage.engine.shard.ShardRows}, which a store implements. A shard is confined to

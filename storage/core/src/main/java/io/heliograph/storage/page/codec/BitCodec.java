@@ -5,7 +5,7 @@ import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.DamagedBytesException;
 import java.util.Arrays;
 
-/** A column of booleans: one section holding a code and, if they differ, the bits. */
+/** Encodes a column of booleans: one section holding a code and, if the values differ, the bits. */
 public final class BitCodec {
 
   private static final int ALL_FALSE = 0;
@@ -37,7 +37,7 @@ public final class BitCodec {
     }
   }
 
-  /** The values, 64 in a word. */
+  /** Decodes the values, packed 64 per word. */
   public static long[] decode(SectionReader in, int count) {
     long[] words = new long[(count + 63) >>> 6];
     ByteInput section = in.next();

@@ -1,9 +1,9 @@
 package io.heliograph.storage.page.codec;
 
 /**
- * The directory's facts about an encoded column.
+ * The directory metadata of an encoded column.
  *
- * @param code how its sections are to be read; its meaning depends on the column's kind
+ * @param code the encoding of its sections; the meaning depends on the column's kind
  */
 public record ColumnEncoding(int code, int distinctCount, long min, long max) {
 

@@ -6,8 +6,9 @@ import io.heliograph.storage.encoding.DamagedBytesException;
 import java.util.Arrays;
 
 /**
- * A column of doubles, kept bit by bit: as integers if all are whole numbers, through a dictionary
- * if they repeat, else as eight planes of bytes, which compress better than whole values.
+ * Encodes a column of doubles losslessly: as integers if all are whole numbers, through a
+ * dictionary if they repeat, and otherwise as eight byte planes, which compress better than whole
+ * values.
  */
 public final class DoubleCodec {
 
@@ -15,7 +16,7 @@ public final class DoubleCodec {
   private static final int WHOLE = 1;
   private static final int DICTIONARY = 2;
 
-  /** Values that a dictionary entry must stand for on average. */
+  /** The average number of values per entry that makes a dictionary worthwhile. */
   private static final int REPEATS_PAY = 4;
 
   private DoubleCodec() {}
@@ -80,7 +81,7 @@ public final class DoubleCodec {
     out.section(body);
   }
 
-  /** The bits of the values. */
+  /** Decodes the raw bits of the values. */
   public static long[] decode(int code, int distinctCount, SectionReader in, int count) {
     return switch (code) {
       case PLANES -> readPlanes(in.next(), count);

@@ -3,9 +3,9 @@ package io.heliograph.storage.page.codec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes behind the entries of a column. In a long column they are stored in parts, each of
- * which is decoded when an entry in it is read. Confined to the thread that reads the page, unless
- * all parts are there from the beginning.
+ * The bytes of a column's entries. In a large column they are stored in parts, each of which is
+ * decoded when an entry in it is read. Confined to the thread that reads the page, unless all parts
+ * are already decoded.
  */
 public final class EntryBytes {
 
@@ -20,14 +20,14 @@ public final class EntryBytes {
   private int unread;
 
   /**
-   * @param content all of it; may be longer
+   * @param content the complete bytes; the array may be longer than the entries
    */
   public EntryBytes(byte[] content) {
     this(content, 0, new SectionReader[0]);
   }
 
   /**
-   * @param parts each at its section, and all of them {@code partLength} long but the last one
+   * @param parts a reader positioned at each part; all but the last are {@code partLength} long
    */
   EntryBytes(int length, int partLength, SectionReader[] parts) {
     this(new byte[length], partLength, parts);
@@ -40,12 +40,12 @@ public final class EntryBytes {
     this.unread = parts.length;
   }
 
-  /** All bytes; to be read only. */
+  /** All bytes; read-only. */
   public byte[] all() {
     return with(0, content.length);
   }
 
-  /** The same array, of which {@code [from, to)} is sure to be there. */
+  /** The same array, in which at least {@code [from, to)} is decoded. */
   public byte[] with(int from, int to) {
     if (unread > 0 && from < to) {
       int last = (to - 1) / partLength;

@@ -24,9 +24,9 @@ final class IntegerCodec {
    *   RUNS      varint runs, sequence of run values, sequence of run lengths
    *
    * FRAME and DELTA first replace each value v by (v - least) / step, where step is the greatest
-   * common divisor of the differences: clocks that tick in microseconds give up three digits there.
+   * common divisor of the differences: clocks that tick in microseconds lose three digits this way.
    * Differences are taken modulo 2^64, so that every range of values works; when the range is above
-   * 2^63 step stays 1, because division would be by sign. Blocks are of 256 values, so that an
+   * 2^63 step stays 1, because division would be signed. Blocks are of 256 values, so that an
    * outlier makes only its own block wide. All widths are known before anything is written, hence
    * the choice is exact.
    */
@@ -35,10 +35,10 @@ final class IntegerCodec {
   private static final int DELTA = 2;
   private static final int RUNS = 3;
 
-  /** Numbers of a frame. */
+  /** The number of values per block. */
   static final int BLOCK = 256;
 
-  /** A run costs two numbers, so runs must be rarer than this to be tried. */
+  /** A run costs two numbers, so runs are used only if their average length exceeds this. */
   private static final int RUNS_PAY = 3;
 
   private long[] scaled = new long[BLOCK];
@@ -217,8 +217,8 @@ final class IntegerCodec {
   }
 
   /**
-   * Reads {@code count} integers, as many as were encoded. Encodings with random access are not
-   * decoded yet.
+   * Reads {@code count} integers, which must be the encoded count. Encodings with random access are
+   * not decoded yet.
    */
   static StoredIntegers read(ByteInput in, int count) {
     if (count == 0) {
@@ -237,7 +237,7 @@ final class IntegerCodec {
     };
   }
 
-  /** Decodes {@code count} integers, as many as were encoded. */
+  /** Decodes {@code count} integers, which must be the encoded count. */
   static long[] decode(ByteInput in, int count) {
     long[] values = new long[count];
     decode(in, values, count, true);

@@ -3,18 +3,18 @@ package io.heliograph.storage.page.codec;
 import io.heliograph.storage.encoding.DamagedBytesException;
 import java.util.Arrays;
 
-/** Integers of which many are the same as the one before. Immutable. */
+/** Run-length encoded integers. Immutable. */
 final class IntegerRuns implements StoredIntegers {
 
-  /** One for each run. */
+  /** The value of each run. */
   private final long[] values;
 
-  /** By run: the place behind its last integer. Ascending, the last one is the count. */
+  /** The exclusive end position of each run. Ascending; the last one is the count. */
   private final int[] ends;
 
   /**
-   * @param lengths of the runs, at least one
-   * @throws DamagedBytesException if they don't add up to {@code count}, or one is empty
+   * @param lengths the length of each run; there is at least one run
+   * @throws DamagedBytesException if the lengths do not sum to {@code count}, or a run is empty
    */
   IntegerRuns(long[] values, long[] lengths, int count) {
     this.values = values;

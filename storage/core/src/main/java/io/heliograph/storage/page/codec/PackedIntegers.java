@@ -3,7 +3,7 @@ package io.heliograph.storage.page.codec;
 import io.heliograph.storage.encoding.BitPacking;
 import io.heliograph.storage.encoding.ByteInput;
 
-/** Integers in frames, as {@link IntegerCodec} writes them. Immutable. */
+/** Frame-of-reference encoded integers, as written by {@link IntegerCodec}. Immutable. */
 final class PackedIntegers implements StoredIntegers {
 
   private final byte[] source;
@@ -11,7 +11,7 @@ final class PackedIntegers implements StoredIntegers {
   private final long least;
   private final long step;
 
-  /** By block: where its numbers begin, what is added to them, and their bits. */
+  /** For each block: its start offset, its base value and its bit width. */
   private final int[] starts;
 
   private final long[] bases;
@@ -27,7 +27,7 @@ final class PackedIntegers implements StoredIntegers {
     this.widths = new byte[starts.length];
   }
 
-  /** Reads the headers of all frames; their numbers stay where they are. */
+  /** Reads the headers of all blocks, and leaves their numbers packed. */
   static PackedIntegers read(ByteInput in, int count) {
     int blocks = Math.ceilDiv(count, IntegerCodec.BLOCK);
     PackedIntegers packed =

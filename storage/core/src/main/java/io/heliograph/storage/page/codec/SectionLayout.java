@@ -1,7 +1,8 @@
 package io.heliograph.storage.page.codec;
 
 /**
- * The first byte of a section, which says how it is stored; docs/format/page-file.md has the rest.
+ * Codes for the first byte of a section, which identifies its encoding. See
+ * docs/format/page-file.md.
  */
 public final class SectionLayout {
 

@@ -5,7 +5,9 @@ import io.heliograph.storage.encoding.DamagedBytesException;
 import io.heliograph.storage.encoding.Decompression;
 import java.util.Arrays;
 
-/** Reads the sections of a column in the order in which they were written. One thread. */
+/**
+ * Reads the sections of a column in the order in which they were written. Confined to one thread.
+ */
 public final class SectionReader {
 
   private final ByteInput in;
@@ -25,7 +27,7 @@ public final class SectionReader {
     return IntegerCodec.decode(next(), count);
   }
 
-  /** The same, decoded as far as their encoding requires. */
+  /** The next section's integers, decoded only as far as their encoding requires. */
   public StoredIntegers nextStoredIntegers(int count) {
     return IntegerCodec.read(next(), count);
   }

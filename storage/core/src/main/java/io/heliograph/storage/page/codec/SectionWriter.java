@@ -7,12 +7,12 @@ import io.heliograph.storage.encoding.Growth;
 import java.util.Arrays;
 
 /**
- * Writes the sections of columns, each compressed if that pays. Confined to the thread of its page
- * builder.
+ * Writes the sections of columns, compressing each if that saves enough space. Confined to the
+ * thread of its page builder.
  */
 public final class SectionWriter implements AutoCloseable {
 
-  /** Shorter sections never pay. */
+  /** Shorter sections are not worth compressing. */
   private static final int MIN_COMPRESSED = 48;
 
   private final ByteOutput payload = new ByteOutput(1024);
@@ -40,7 +40,7 @@ public final class SectionWriter implements AutoCloseable {
     return body;
   }
 
-  /** Room for numbers that are about to be encoded. */
+  /** A scratch array for numbers that are about to be encoded. */
   public long[] scratch(int count) {
     if (scratch.length < count) {
       scratch = new long[Growth.size(scratch.length, count)];
@@ -58,7 +58,7 @@ public final class SectionWriter implements AutoCloseable {
     section(content.array(), 0, content.length());
   }
 
-  /** A section of which readers may want little. */
+  /** Writes a section in independently compressed parts, for readers that need little of it. */
   public void sectionInParts(byte[] source, int offset, int length) {
     if (length <= SectionLayout.PART_LENGTH) {
       section(source, offset, length);
@@ -81,7 +81,9 @@ public final class SectionWriter implements AutoCloseable {
     payload.bytes(source, offset, length);
   }
 
-  /* The compressed bytes are written behind the longest possible header, then moved up to it. */
+  /*
+   * Compresses to just after the longest possible header, then moves the bytes to close the gap.
+   */
   private boolean compressed(byte[] source, int offset, int length) {
     int limit = length - length / 10;
     int gap = 1 + 2 * 5;
@@ -100,7 +102,7 @@ public final class SectionWriter implements AutoCloseable {
     return true;
   }
 
-  /** The directory compressed, or nothing if that doesn't pay. */
+  /** The compressed directory, or an empty array if compression saves too little. */
   public byte[] compressDirectory(ByteOutput directory) {
     byte[] target = new byte[(int) Zstd.compressBound(directory.length())];
     int stored =

@@ -1,37 +1,37 @@
 package io.heliograph.storage.page.codec;
 
-/** Integers as they were written: some can be read without decoding the others. Immutable. */
+/** Integers in their stored encoding, with random access to single values. Immutable. */
 public sealed interface StoredIntegers
     permits PackedIntegers, IntegerRuns, StoredIntegers.Unpacked {
 
   int count();
 
-  /** The memory that they take. */
+  /** The memory usage in bytes. */
   long sizeBytes();
 
-  /** One of them; several times the cost of looking into what {@link #unpack()} returns. */
+  /** Returns one value. Several times slower than indexing the result of {@link #unpack()}. */
   long at(int index);
 
-  /** All of them. */
+  /** Returns all values. */
   default long[] unpack() {
     long[] target = new long[count()];
     unpack(target, 0);
     return target;
   }
 
-  /** Writes all of them into an array, from {@code at} on. */
+  /** Writes all values into an array, starting at {@code at}. */
   void unpack(long[] target, int at);
 
-  /** Shows all of them in order, without an array for all. */
+  /** Visits all values in order, without materializing them. */
   void scan(Visitor visitor);
 
-  /** Takes integers in the form that is cheapest for their encoding. */
+  /** Receives integers in the form that is cheapest for their encoding. */
   interface Visitor {
 
-    /** The places {@code [from, to)} have one value. */
+    /** The positions {@code [from, to)} all have the same value. */
     void run(long value, int from, int to);
 
-    /** The first {@code count} values are those from place {@code first} on, a multiple of 64. */
+    /** Receives {@code count} values starting at position {@code first}, a multiple of 64. */
     void block(long[] values, int count, int first);
   }
 

@@ -25,13 +25,13 @@ import java.util.zip.CRC32C;
  * Writes and reads {@code manifest.json}; docs/format/partition.md lists its members.
  *
  * <p>The last member, {@code crc32c}, is the CRC-32C of all bytes of the file before the comma that
- * precedes it. The file must be to the byte what the writer makes of those bytes.
+ * precedes it. The rest of the file must match the writer's output byte for byte.
  */
 public final class ManifestJson {
 
   private static final int VERSION = 1;
 
-  /** The version of a stub's manifest, which programs that know no object store refuse. */
+  /** The version of a stub's manifest. Releases without object store support reject it. */
   private static final int STUB_VERSION = 2;
 
   private static final String CLOSING = "\n}";
@@ -74,7 +74,7 @@ public final class ManifestJson {
     return sealed(Arrays.copyOf(object, object.length - CLOSING.length()));
   }
 
-  /** The members with the checksum behind them. */
+  /** Appends the checksum to the members. */
   private static byte[] sealed(byte[] members) {
     CRC32C crc = new CRC32C();
     crc.update(members);
@@ -105,7 +105,7 @@ public final class ManifestJson {
   /**
    * Reads a manifest.
    *
-   * @throws IllegalArgumentException if it is no manifest
+   * @throws IllegalArgumentException if the content is not a valid manifest
    * @throws UnknownVersionException if another version of the program wrote it
    */
   public static PartitionManifest read(Path file, byte[] content) {
@@ -131,7 +131,7 @@ public final class ManifestJson {
     return manifest(members, files, isStub);
   }
 
-  /** The first member: what follows may be of another shape in another version. */
+  /** Reads the version first, because the remaining members may differ between versions. */
   private static long readVersion(Path file, JsonParser json) throws IOException {
     require(json.nextToken(), JsonToken.FIELD_NAME);
     require(json.nextToken(), JsonToken.VALUE_NUMBER_INT);

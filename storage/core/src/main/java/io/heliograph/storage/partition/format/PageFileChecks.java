@@ -9,15 +9,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** Checks of page files. */
+/** Verifies page files. */
 public final class PageFileChecks {
 
   private PageFileChecks() {}
 
   /**
-   * Checks the header and that nothing is missing.
+   * Checks the header and the file length.
    *
-   * @throws CorruptFileException if that isn't the partition's file or it is too short
+   * @throws CorruptFileException if the file belongs to another partition or is too short
    */
   public static void check(Path file, PartitionId id, long length) throws IOException {
     try (ReadableFile pages = ReadableFile.openGrowing(file)) {
@@ -42,7 +42,7 @@ public final class PageFileChecks {
    * Reads every byte of a page file: header, frames, pages with all columns, footer.
    *
    * @param isSealed whether there must be a footer
-   * @throws CorruptFileException at the first damage
+   * @throws CorruptFileException at the first corruption
    */
   public static void verify(
       ReadableFile pages, PartitionId id, PartitionState state, boolean isSealed) {

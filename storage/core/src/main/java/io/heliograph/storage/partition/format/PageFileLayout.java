@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of a page file around its pages; docs/format/page-file.md has the picture.
+ * The framing of a page file; see docs/format/page-file.md for a diagram.
  * Little-endian.
  *
  * <pre>
@@ -28,7 +28,7 @@ public final class PageFileLayout {
 
   static final int VERSION = 2;
 
-  /** The oldest version of files that is read. */
+  /** The oldest readable file version. */
   private static final int OLDEST_VERSION = 1;
 
   public static final int FILE_HEADER_LENGTH = 32;
@@ -53,7 +53,7 @@ public final class PageFileLayout {
   /**
    * Checks the header of a partition's file.
    *
-   * @throws IllegalArgumentException if it is damaged or another partition's
+   * @throws IllegalArgumentException if it is corrupt or belongs to another partition
    * @throws UnknownVersionException if another version of the program wrote it
    */
   static void checkFileHeader(Path file, ByteBuffer header, PartitionId id) {
@@ -68,7 +68,7 @@ public final class PageFileLayout {
     return seal(out.putInt(FRAME_MAGIC).putInt(pageLength).putInt(pageNumber));
   }
 
-  /** The length of the page behind a frame header, which must be the one of {@code pageNumber}. */
+  /** Checks that a frame header belongs to {@code pageNumber}, and returns the page length. */
   static int checkFrameHeader(ByteBuffer header, int pageNumber) {
     ByteBuffer in = checkSealed(header, FRAME_HEADER_LENGTH, FRAME_MAGIC, "frame header");
     int found = in.getInt(8);

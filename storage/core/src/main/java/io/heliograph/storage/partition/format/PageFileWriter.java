@@ -19,7 +19,7 @@ public final class PageFileWriter implements Closeable {
     this.length = length;
   }
 
-  /** Makes the file of a new partition, durable but for its name. */
+  /** Creates and fsyncs the file of a new partition. The caller must fsync the directory. */
   public static PageFileWriter create(Path file, PartitionId id) throws IOException {
     FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -34,7 +34,7 @@ public final class PageFileWriter implements Closeable {
     }
   }
 
-  /** Opens a file for appending behind {@code length}; what is there now goes. */
+  /** Opens a file for appending at {@code length}, truncating anything after it. */
   public static PageFileWriter openAt(Path file, long length) throws IOException {
     FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
     try {

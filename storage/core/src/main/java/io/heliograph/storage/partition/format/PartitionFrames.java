@@ -1,12 +1,13 @@
 package io.heliograph.storage.partition.format;
 
 /**
- * The times and size of the frames with rows in a partition; its end follows from them. Immutable.
+ * The received times and total size of the frames with rows in a partition, which determine when it
+ * ends. Immutable.
  *
- * @param startUnixNanos when the first of them was received
- * @param minUnixNanos when the earliest was received, {@link Long#MAX_VALUE} without a frame
- * @param maxUnixNanos when the latest was received, {@link Long#MIN_VALUE} without a frame
- * @param payloadBytes of all of them; 0 in a sealed partition, which takes no more
+ * @param startUnixNanos the received time of the first frame in log order
+ * @param minUnixNanos the earliest received time, or {@link Long#MAX_VALUE} without frames
+ * @param maxUnixNanos the latest received time, or {@link Long#MIN_VALUE} without frames
+ * @param payloadBytes the total payload size; 0 for a sealed partition, which no longer needs it
  */
 public record PartitionFrames(
     long startUnixNanos, long minUnixNanos, long maxUnixNanos, long payloadBytes) {
@@ -19,7 +20,7 @@ public record PartitionFrames(
     return minUnixNanos > maxUnixNanos;
   }
 
-  /** These and the next one. */
+  /** Returns a copy that includes one more frame. */
   public PartitionFrames with(long receivedUnixNanos, long payloadLength) {
     return new PartitionFrames(
         isEmpty() ? receivedUnixNanos : startUnixNanos,

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A partition's identity within its signal and tenant: the log partition that it was made from, and
- * the offset at which it begins there.
+ * A partition's identity within its signal and tenant: the log partition that it was built from,
+ * and its start offset.
  */
 public record PartitionId(int logPartition, long startOffset) implements Comparable<PartitionId> {
 
@@ -24,7 +24,7 @@ public record PartitionId(int logPartition, long startOffset) implements Compara
     return String.format("%d-%020d", logPartition, startOffset);
   }
 
-  /** The partition of a directory name; empty if that is none. */
+  /** Parses a directory name; empty if it is not a partition's name. */
   public static Optional<PartitionId> ofDirectoryName(String name) {
     Matcher matcher = DIRECTORY.matcher(name);
     return matcher.matches()

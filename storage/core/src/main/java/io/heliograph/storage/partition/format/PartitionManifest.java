@@ -6,15 +6,15 @@ import java.util.Optional;
 
 /**
  * The description of a sealed partition: the content of {@code manifest.json}. It is written last,
- * so its presence says that the partition is complete. Immutable.
+ * so its presence means that the partition is complete. Immutable.
  *
  * @param signal such as {@code traces}
- * @param tenant whose rows these are
+ * @param tenant the owner of the rows
  * @param id log partition and start offset
  * @param state end offset, counts and times
  * @param sealedUnixNanos when it was sealed
- * @param files every other file of the partition; of a stub, its summary
- * @param remote where the data is, if this is the manifest of a stub
+ * @param files every other file of the partition; for a stub, its summary
+ * @param remote the object with the data, if this is the manifest of a stub
  */
 public record PartitionManifest(
     String signal,
@@ -38,7 +38,7 @@ public record PartitionManifest(
     files = List.copyOf(files);
   }
 
-  /** Bytes of the page file and the index, wherever they are. */
+  /** The size of the page file and the index, local or evicted. */
   public long sizeBytes() {
     return remote
         .map(RemoteObject::sizeBytes)

@@ -12,12 +12,12 @@ import java.util.Map;
  * @param endOffset exclusive end of the frames whose rows are in the partition
  * @param pageFileLength length of the page file, without a footer
  * @param pages pages in the page file
- * @param removedPages those of them that are no longer in the partition
+ * @param removedPages the pages in the file that are no longer in the partition
  * @param rows rows in the partition
- * @param minTimeUnixNanos least event time, {@link Long#MAX_VALUE} without rows
- * @param maxTimeUnixNanos greatest event time, {@link Long#MIN_VALUE} without rows
- * @param frames whose rows these are
- * @param isClosed whether no row will be added any more
+ * @param minTimeUnixNanos earliest event time, {@link Long#MAX_VALUE} without rows
+ * @param maxTimeUnixNanos latest event time, {@link Long#MIN_VALUE} without rows
+ * @param frames the frames that have rows in the partition
+ * @param isClosed whether the partition accepts no more rows
  */
 public record PartitionState(
     long endOffset,
@@ -33,7 +33,7 @@ public record PartitionState(
   /** Version of the partition as a whole: directory, page file, index and this state. */
   static final int FORMAT_VERSION = 4;
 
-  /** The oldest version that is read. */
+  /** The oldest readable version. */
   private static final int OLDEST_VERSION = 3;
 
   /** The compression ratio assumed for version 3, which did not count the payloads' bytes. */
@@ -67,7 +67,7 @@ public record PartitionState(
         false);
   }
 
-  /** This state and another page, behind which the page file has a length. */
+  /** Returns the state after appending a page, given the new length of the page file. */
   public PartitionState with(PageSummary page, long newLength) {
     return new PartitionState(
         endOffset,
@@ -81,7 +81,7 @@ public record PartitionState(
         isClosed);
   }
 
-  /** This state with another end and the frames before it, closed or not. */
+  /** Returns a copy with a new end offset, frames and closed flag. */
   public PartitionState upTo(long offset, PartitionFrames newFrames, boolean closed) {
     return new PartitionState(
         offset,
@@ -95,7 +95,7 @@ public record PartitionState(
         closed);
   }
 
-  /** This state without a page, which stays in the page file; its times may have been the ends. */
+  /** Returns the state after removing a page. Its bytes stay, and the time bounds do not shrink. */
   public PartitionState without(PageSummary page) {
     return new PartitionState(
         endOffset,
@@ -130,9 +130,9 @@ public record PartitionState(
   }
 
   /**
-   * Reads what {@link #toUserData} wrote.
+   * Parses the result of {@link #toUserData}.
    *
-   * @param index whose last commit it is from
+   * @param index the index directory, for error messages
    * @throws IllegalArgumentException if something is missing
    * @throws UnknownVersionException if another version of the program wrote it
    */

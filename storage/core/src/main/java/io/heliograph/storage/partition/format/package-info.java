@@ -1,12 +1,12 @@
 /**
- * The formats of a partition beside its index: the page file, the state in each commit, and the
+ * The formats of a partition other than its index: the page file, the state in each commit, and the
  * manifest.
  *
  * <p>Starting points: {@link io.heliograph.storage.partition.format.PartitionManifest}, {@link
  * io.heliograph.storage.partition.format.PartitionState} and {@link
  * io.heliograph.storage.partition.format.PageFileLayout}. docs/format/partition.md and
- * docs/format/page-file.md describe the bytes. Immutable or stateless, but for the writer, which is
- * confined to the thread of its shard.
+ * docs/format/page-file.md describe the bytes. Immutable or stateless, except for the writer, which
+ * is confined to the thread of its shard.
  */
 @NullMarked
 package io.heliograph.storage.partition.format;

@@ -14,20 +14,22 @@ import java.util.Optional;
 import java.util.Queue;
 
 /**
- * Pages of a live partition without the rows that are being deleted: written beside it by one
- * thread, and taken over by the partition's own with {@link #replaceIn}.
+ * Edited copies of a live partition's pages, without the deleted rows. One thread writes them next
+ * to the partition, and the partition's thread installs them with {@link #replaceIn}.
  */
 public final class EditedPages implements Closeable {
 
-  /** Ending of the directory, which a start deletes if a crash left it. */
+  /** The suffix of the directory. Startup deletes it if a crash left it behind. */
   private static final String SUFFIX = ".edited" + PartitionFiles.DROPPED_SUFFIX;
 
-  /** Bytes of pages after which the partition's thread is to take them over: that holds it up. */
+  /**
+   * The batch size in page bytes. It is limited because installing blocks the partition's thread.
+   */
   private static final long BYTES_MAX = 32L << 20;
 
   private final LivePartition pages;
 
-  /** The pages as they were, including any that keep no row. */
+  /** The original pages, including those with no remaining rows. */
   private final List<PageAddress> old;
 
   private final long deletedRows;
@@ -38,17 +40,17 @@ public final class EditedPages implements Closeable {
     this.deletedRows = edits.deletedRows();
   }
 
-  /** The pages that can have such rows, of frames below an offset. */
+  /** The pages of frames below an offset that may contain rows to delete. */
   public static List<PageAddress> candidates(
       PartitionReader reader, PageEdit edit, long belowOffset) {
     return PageEdits.candidates(reader, edit, belowOffset);
   }
 
   /**
-   * Edits pages, as many as should be taken over at once; empty if no remaining page loses a row.
+   * Edits one batch of pages; returns empty if no remaining page has rows to delete.
    *
-   * @param reader of a commit that has the pages, retained by the caller
-   * @param left candidates; each is removed once it was looked at
+   * @param reader a reader of a commit that contains the pages, retained by the caller
+   * @param left the candidate pages; each is removed once it has been examined
    */
   public static Optional<EditedPages> write(
       PartitionReader reader, Queue<PageAddress> left, PageEdit edit) {
@@ -81,7 +83,7 @@ public final class EditedPages implements Closeable {
     }
   }
 
-  /** Puts the edited pages in the place of the old ones, as {@link LivePartition#replace} says. */
+  /** Replaces the old pages with the edited ones; see {@link LivePartition#replace}. */
   public void replaceIn(LivePartition partition) {
     partition.replace(old, pages.reader());
   }
@@ -90,7 +92,7 @@ public final class EditedPages implements Closeable {
     return deletedRows;
   }
 
-  /** Deletes what was written. */
+  /** Deletes the temporary files. */
   @Override
   public void close() {
     try {

@@ -18,8 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A copy of an evicted partition beside its stub, from which it is written anew. It is not durable:
- * a start deletes it. Confined to one thread.
+ * A local copy of an evicted partition, next to its stub, used as the source of a rewrite. It is
+ * not durable, and startup deletes it. Confined to one thread.
  */
 public final class FetchedPartition implements AutoCloseable {
 
@@ -32,11 +32,11 @@ public final class FetchedPartition implements AutoCloseable {
   }
 
   /**
-   * Downloads all files, and compares them with their checksums.
+   * Downloads all files and verifies their checksums.
    *
-   * @param evicted whose reader the caller has retained
-   * @param progress is run now and then, and may throw to end the download
-   * @throws CorruptFileException if the object is damaged or can't be read
+   * @param evicted the partition, whose reader the caller has retained
+   * @param progress runs periodically, and may throw to cancel the download
+   * @throws CorruptFileException if the object is corrupt or cannot be read
    */
   public static FetchedPartition of(SealedPartition evicted, Runnable progress) {
     Path place = evicted.reader().directory();
@@ -74,7 +74,7 @@ public final class FetchedPartition implements AutoCloseable {
     Files.write(directory.resolve(PartitionManifest.FILE_NAME), ManifestJson.write(manifest));
   }
 
-  /** The names come from the object store: none may lead out of the directory. */
+  /** Names come from the object store, so they are checked against path traversal. */
   private static Path fileOf(Path directory, String name) {
     if (!name.matches("pages|index/\\w[\\w.]*")) {
       throw new CorruptFileException(directory, 0, "file: " + name + " (expected: a partition's)");
@@ -82,7 +82,7 @@ public final class FetchedPartition implements AutoCloseable {
     return directory.resolve(name);
   }
 
-  /** As {@link PartitionRewriter#rewrite}; the new partition is to replace the stub. */
+  /** Like {@link PartitionRewriter#rewrite}, but the new partition replaces the stub. */
   public long rewrite(PageEdit edit, long belowOffset, long nowUnixNanos) {
     SealedPartition copy;
     try {

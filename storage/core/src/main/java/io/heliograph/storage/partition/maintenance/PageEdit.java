@@ -7,19 +7,20 @@ import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.partition.PageSink;
 
 /**
- * Which rows are to be deleted, and how a store makes pages of the others. One thread at a time.
+ * Selects the rows to delete, and rebuilds pages from the remaining rows. Confined to one thread at
+ * a time.
  */
 public interface PageEdit {
 
-  /** Pages that can have such rows. */
+  /** The pages that may contain rows to delete. */
   Candidates candidates();
 
-  /** No such row has an event time before this one. */
+  /** The earliest event time of a row to delete. */
   default long minTimeUnixNanos() {
     return Long.MIN_VALUE;
   }
 
-  /** Nor one after this one. */
+  /** The latest event time of a row to delete. */
   default long maxTimeUnixNanos() {
     return Long.MAX_VALUE;
   }
@@ -27,10 +28,10 @@ public interface PageEdit {
   /**
    * The rows to be deleted.
    *
-   * @param budget without limits
+   * @param budget an unlimited budget
    */
   RowSet deleted(PageReader page, SearchBudget budget);
 
-  /** Makes pages of the rows that are kept; gives none if there is no such row. */
+  /** Writes the kept rows as pages. Writes nothing if no rows are kept. */
   void rewrite(PageReader page, RowSet kept, PageSink sink);
 }

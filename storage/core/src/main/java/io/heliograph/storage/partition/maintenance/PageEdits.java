@@ -28,7 +28,7 @@ final class PageEdits {
     this.edit = edit;
   }
 
-  /** The pages that can have such rows, of frames below an offset. */
+  /** The pages of frames below an offset that may contain rows to delete. */
   static List<PageAddress> candidates(PartitionReader reader, PageEdit edit, long belowOffset) {
     return reader
         .candidates(edit.candidates(), edit.minTimeUnixNanos(), edit.maxTimeUnixNanos())
@@ -37,7 +37,7 @@ final class PageEdits {
         .toList();
   }
 
-  /** Looks for such rows in a page. */
+  /** Finds the rows to delete in a page. */
   void look(PageAddress page) {
     RowSet rows;
     try (SearchBudget budget =
@@ -64,7 +64,7 @@ final class PageEdits {
     return deletedRows;
   }
 
-  /** Adds what the pages keep to another partition. */
+  /** Writes the kept rows to another partition. */
   void write(LivePartition target) {
     kept.forEach((page, rows) -> {
       if (!rows.isEmpty()) {

@@ -16,22 +16,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes partitions anew without some of their rows. Pages that keep all rows are copied as they
- * are, with their terms and tallies. The new partition is complete, sealed and durable beside the
- * old one, until it is given its place.
+ * Rewrites partitions without their deleted rows. Unaffected pages are copied unchanged, with their
+ * terms and tallies. The new partition is written next to the old one, and is sealed and durable
+ * before it replaces it.
  */
 public final class PartitionRewriter {
 
   private PartitionRewriter() {}
 
   /**
-   * Writes a partition without the rows that {@code edit} names, unless it has none of them; {@link
-   * SealedPartition#replaceByRewritten} gives it its place.
+   * Writes a copy of a partition without the rows that {@code edit} selects, if there are any.
+   * {@link SealedPartition#replaceByRewritten} installs the copy.
    *
-   * @param old stays open meanwhile
-   * @param belowOffset rows of later frames stay; no page has both
-   * @return rows that the new one lacks; 0 if there is no new one
-   * @throws io.heliograph.storage.file.CorruptFileException if the old one is damaged
+   * @param old the partition, which must stay open during the call
+   * @param belowOffset rows of frames from this offset on are kept; no page spans the offset
+   * @return the number of deleted rows; 0 if no copy was written
+   * @throws io.heliograph.storage.file.CorruptFileException if the old partition is corrupt
    */
   public static long rewrite(
       SealedPartition old, PageEdit edit, long belowOffset, long nowUnixNanos) {
@@ -39,7 +39,7 @@ public final class PartitionRewriter {
   }
 
   /**
-   * @param place of the partition that the new one is to replace
+   * @param place the directory of the partition to replace
    */
   static long rewrite(
       SealedPartition old, Path place, PageEdit edit, long belowOffset, long nowUnixNanos) {
@@ -53,9 +53,9 @@ public final class PartitionRewriter {
   }
 
   /**
-   * Whether {@link #rewrite} would write a partition; reads pages until one has such a row.
+   * Whether {@link #rewrite} would write a partition; reads pages until one has a row to delete.
    *
-   * @param progress is run before each page, and may throw to end the search
+   * @param progress runs before each page, and may throw to cancel the search
    */
   public static boolean hasRows(
       PartitionReader partition, PageEdit edit, long belowOffset, Runnable progress) {
@@ -101,7 +101,7 @@ public final class PartitionRewriter {
     }
   }
 
-  /** Deletes a partition that was written anew and isn't wanted any more. */
+  /** Deletes a rewritten partition that is no longer needed. */
   public static void discard(SealedPartition old) {
     Path rewritten = PartitionFiles.rewritten(old.reader().directory());
     try {

@@ -14,17 +14,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Seals partitions: merges the index, ends the page file and writes the manifest, in this order.
- * One that pages were removed from is written anew without them.
+ * Seals partitions: merges the index, finishes the page file and writes the manifest, in this
+ * order. A partition with removed pages is rewritten without them.
  */
 public final class PartitionSealer {
 
   private PartitionSealer() {}
 
   /**
-   * Seals a closed partition, which is closed as a writer by that, and opens it sealed. Cut short,
-   * it is done again from the begin. May run on another thread than the partition's, which must not
-   * touch it any more.
+   * Seals a closed partition, closes its writer and opens it as a sealed partition. Interrupted
+   * sealing restarts from the beginning. May run on another thread, in which case the partition's
+   * own thread must no longer access it.
    */
   public static SealedPartition seal(
       LivePartition partition, String signal, String tenant, long nowUnixNanos) {
