@@ -94,7 +94,7 @@ final class Backtracker {
         : Stream.of(part);
   }
 
-  /** The fixed characters that the parts begin with at an index. */
+  /** Returns the literal characters that start at an index of the parts. */
   private static byte[] literalAt(List<Part> parts, int from) {
     StringBuilder literal = new StringBuilder();
     for (Part part : parts.subList(from, parts.size())) {

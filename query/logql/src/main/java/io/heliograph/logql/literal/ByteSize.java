@@ -4,14 +4,16 @@ import io.heliograph.syntax.Decimal;
 import java.util.Locale;
 import java.util.OptionalDouble;
 
-/** Numbers of bytes with a unit, such as {@code 5 MiB}, {@code 3k} or {@code 1,000B}. */
+/** Parses byte sizes, such as {@code 5 MiB}, {@code 3k} or {@code 1,000B}. */
 public final class ByteSize {
 
   private static final String PREFIXES = "kmgtpe";
 
   private ByteSize() {}
 
-  /** The whole bytes that a text says; units are in any case, and none means bytes. */
+  /**
+   * Parses a size, rounded down to whole bytes. Units are case-insensitive and default to bytes.
+   */
   public static OptionalDouble parse(String text) {
     String digits = text.indexOf(',') < 0 ? text : text.replace(",", "");
     int end = Decimal.end(digits, 0);
@@ -21,7 +23,7 @@ public final class ByteSize {
         : OptionalDouble.of(Math.floor(Double.parseDouble(digits.substring(0, end)) * factor));
   }
 
-  /** 0 if there is no such unit. */
+  /** Returns the bytes per unit, or 0 for an unknown unit. */
   private static double factor(String unit) {
     if (unit.isEmpty() || unit.equals("b")) {
       return 1;

@@ -6,12 +6,12 @@ import com.google.common.net.InetAddresses;
 import java.util.Arrays;
 
 /**
- * Addresses as {@code ip()} takes them: one, two with a hyphen between, or a network in CIDR form.
- * It finds them within other text. Immutable.
+ * The argument of {@code ip()}: a single address, a hyphenated range or a CIDR network. Matches
+ * addresses anywhere in a string. Immutable.
  */
 public final class IpRange implements TextPredicate {
 
-  /** Longest form of an address. */
+  /** Maximum length of an address string. */
   private static final int LENGTH_MAX = 45;
 
   private static final int VERSION_4_BYTES = 4;
@@ -25,9 +25,9 @@ public final class IpRange implements TextPredicate {
   }
 
   /**
-   * Reads one of the three forms.
+   * Parses an address, range or network.
    *
-   * @throws IllegalArgumentException if the text is none of them
+   * @throws IllegalArgumentException if the string is malformed
    */
   public static IpRange parse(String text) {
     int slash = text.indexOf('/');
@@ -69,7 +69,7 @@ public final class IpRange implements TextPredicate {
     return new IpRange(first, last);
   }
 
-  /** Whether an address of the range stands somewhere in {@code text[from, to)}. */
+  /** Whether {@code text[from, to)} contains an address in the range. */
   @Override
   public boolean matches(byte[] text, int from, int to) {
     int at = from;
@@ -95,7 +95,7 @@ public final class IpRange implements TextPredicate {
         : isDecimal || letter == ':' || ((letter | 0x20) >= 'a' && (letter | 0x20) <= 'f');
   }
 
-  /** Whether what is left of a word without punctuation around it is an address of the range. */
+  /** Whether a word, stripped of surrounding punctuation, is an address in the range. */
   private boolean hasAddress(byte[] text, int from, int to) {
     int start = from;
     int end = to;

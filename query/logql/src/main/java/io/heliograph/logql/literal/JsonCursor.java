@@ -3,12 +3,12 @@ package io.heliograph.logql.literal;
 import io.heliograph.storage.filter.EscapedText;
 
 /**
- * Reads a JSON document from its begin to its end without making objects of it. A document that is
- * damaged ends where the damage is: then there are no more keys, elements or values. Confined to
- * one thread.
+ * A streaming JSON reader that does not allocate. A malformed document ends at the first error: no
+ * further keys, elements or values are returned. Confined to one thread.
  *
- * <p>The cursor stands before a value, which is taken by one of {@link #scalar}, {@link #skip}, or
- * {@link #enter} with a loop over {@link #nextKey} or {@link #nextElement} until that is false.
+ * <p>The cursor is positioned before a value. Consume the value with {@link #scalar} or {@link
+ * #skip}, or call {@link #enter} and then {@link #nextKey} or {@link #nextElement} until it returns
+ * false.
  */
 public final class JsonCursor {
 
@@ -21,11 +21,11 @@ public final class JsonCursor {
     /** True or false. */
     BOOLEAN,
     NULL,
-    /** Nothing that JSON knows. */
+    /** Malformed JSON. */
     DAMAGED
   }
 
-  /** Values within each other beyond which a document counts as damaged. */
+  /** Maximum nesting depth. A deeper document counts as malformed. */
   private static final int DEPTH_MAX = 100;
 
   private byte[] text = new byte[0];
@@ -34,13 +34,13 @@ public final class JsonCursor {
   private int depth;
   private boolean isDamaged;
 
-  /** Whether nothing of the innermost object or array was read yet. */
+  /** Whether the cursor is before the first member of the innermost object or array. */
   private boolean isFirst;
 
   private int start;
   private int stop;
 
-  /** Goes to the begin of {@code source[from, to)}. */
+  /** Starts reading {@code source[from, to)}. */
   public void begin(byte[] source, int from, int to) {
     text = source;
     at = from;
@@ -50,18 +50,18 @@ public final class JsonCursor {
     isFirst = false;
   }
 
-  /** Whether the document was read to its end and is right; trailing text is an error. */
+  /** Whether the document was read to its end and is well formed. Trailing text is an error. */
   public boolean isComplete() {
     toNext();
     return !isDamaged && at == end;
   }
 
-  /** Where the last key or scalar begins, behind its quotation mark if it has one. */
+  /** The start of the last key or scalar, after its opening quote if it has one. */
   public int start() {
     return start;
   }
 
-  /** Where the last key or scalar ends. */
+  /** The end of the last key or scalar, exclusive. */
   public int stop() {
     return stop;
   }
@@ -71,12 +71,12 @@ public final class JsonCursor {
     return EscapedText.decode(text, start, stop);
   }
 
-  /** The byte that comes next. */
+  /** The index of the next byte. */
   public int position() {
     return at;
   }
 
-  /** The type of the value that begins here. */
+  /** The type of the next value. */
   public Kind kind() {
     int next = toNext();
     return switch (next) {
@@ -93,7 +93,7 @@ public final class JsonCursor {
     return letter >= '0' && letter <= '9';
   }
 
-  /** Goes over white space; returns what is behind it, -1 at the end. */
+  /** Skips whitespace and returns the next byte, or -1 at the end. */
   private int toNext() {
     while (at < end && text[at] <= ' ' && text[at] >= 0) {
       at++;
@@ -106,7 +106,7 @@ public final class JsonCursor {
     at = end;
   }
 
-  /** Goes into the object or array that begins here. */
+  /** Enters the object or array at the cursor. */
   public void enter() {
     at++;
     isFirst = true;
@@ -115,7 +115,9 @@ public final class JsonCursor {
     }
   }
 
-  /** Goes to the value of the next key; false at the end of the object, which is left then. */
+  /**
+   * Advances to the value of the next key. At the end of the object, leaves it and returns false.
+   */
   public boolean nextKey() {
     if (!next('}')) {
       return false;
@@ -132,7 +134,7 @@ public final class JsonCursor {
     return true;
   }
 
-  /** Goes to the next element; false at the end of the array, which is left then. */
+  /** Advances to the next element. At the end of the array, leaves it and returns false. */
   public boolean nextElement() {
     return next(']');
   }
@@ -154,7 +156,7 @@ public final class JsonCursor {
     return !isDamaged;
   }
 
-  /** Takes a string, number or word; false if it is damaged. */
+  /** Consumes a string, number, boolean or null. Returns false if it is malformed. */
   public boolean scalar() {
     boolean isRight =
         switch (kind()) {
@@ -214,7 +216,7 @@ public final class JsonCursor {
     return at > first;
   }
 
-  /** Takes any value. */
+  /** Consumes a value of any type. */
   public void skip() {
     switch (kind()) {
       case OBJECT -> {

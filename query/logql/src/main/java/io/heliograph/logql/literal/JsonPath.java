@@ -5,21 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The way to a value in a JSON document, such as {@code request.headers["User-Agent"][0]}.
+ * The path to a value in a JSON document, such as {@code request.headers["User-Agent"][0]}.
  * Immutable.
  */
 public record JsonPath(List<Step> steps) {
 
-  /** From a value to one within it. */
+  /** One element of a path. */
   public sealed interface Step {}
 
-  /** Into an object. */
+  /** Selects a member of an object. */
   public record Key(Bytes name) implements Step {}
 
-  /** Into an array, from 0. */
+  /** Selects an array element by zero-based index. */
   public record Index(int number) implements Step {}
 
-  /** Longest index that surely fits. */
+  /** Maximum digits of an index, so that it fits in an int. */
   private static final int DIGITS_MAX = 9;
 
   public JsonPath {
@@ -27,7 +27,7 @@ public record JsonPath(List<Step> steps) {
   }
 
   /**
-   * Reads a path.
+   * Parses a path.
    *
    * @throws IllegalArgumentException if it is malformed
    */
@@ -73,7 +73,7 @@ public record JsonPath(List<Step> steps) {
     return at;
   }
 
-  /** The bracket that closes; one in quotation marks doesn't. */
+  /** Finds the closing bracket, ignoring brackets inside quotes. */
   private static int closing(String text, int from) {
     boolean isQuoted = from < text.length() && text.charAt(from) == '"';
     int quote = isQuoted ? text.indexOf('"', from + 1) : from;

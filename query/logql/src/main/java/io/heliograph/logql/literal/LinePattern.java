@@ -9,25 +9,25 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a line is made up, as in {@code <ip> - <_> "<method> <path>"}: text that it has, and captures
+ * A line pattern such as {@code <ip> - <_> "<method> <path>"}: literal text with captures in
  * between. Immutable.
  */
 public final class LinePattern implements TextPredicate {
 
   private static final Pattern CAPTURE = Pattern.compile("<([a-zA-Z_][a-zA-Z0-9_]*)>");
 
-  /** The name of a capture that is of no interest. */
+  /** The name of a capture whose value is discarded. */
   private static final String UNNAMED = "_";
 
-  /** The text that the line begins with; may be empty. */
+  /** The literal text before the first capture; may be empty. */
   private final Bytes prefix;
 
   private final List<Capture> captures;
 
   /**
-   * A part of the line that differs.
+   * A variable part of the line.
    *
-   * @param until the text behind it; null if it goes on to the end of the line
+   * @param until the literal text after it; null if it extends to the end of the line
    */
   private record Capture(String name, @Nullable ByteSearch until) {
     boolean isNamed() {
@@ -35,7 +35,7 @@ public final class LinePattern implements TextPredicate {
     }
   }
 
-  /** Takes the part of a line, from {@code from} up to {@code to}, that a capture stands for. */
+  /** Receives a capture's value as the range of the line from {@code from} up to {@code to}. */
   public interface Sink {
     void accept(String name, int from, int to);
   }
@@ -46,9 +46,9 @@ public final class LinePattern implements TextPredicate {
   }
 
   /**
-   * Reads a pattern that labels are taken from.
+   * Parses a pattern that extracts labels.
    *
-   * @throws IllegalArgumentException if it has no named capture, or two without text between
+   * @throws IllegalArgumentException if it has no named capture, or two adjacent captures
    */
   public static LinePattern withLabels(String text) {
     LinePattern pattern = parse(text);
@@ -60,9 +60,9 @@ public final class LinePattern implements TextPredicate {
   }
 
   /**
-   * Reads a pattern that only tells lines apart.
+   * Parses a pattern for a line filter.
    *
-   * @throws IllegalArgumentException if it has named captures, or two without text between
+   * @throws IllegalArgumentException if it has a named capture, or two adjacent captures
    */
   public static LinePattern withoutLabels(String text) {
     LinePattern pattern = parse(text);
@@ -99,9 +99,7 @@ public final class LinePattern implements TextPredicate {
     return to - from >= prefix.length() && prefix.contentEquals(text, from, prefix.length());
   }
 
-  /**
-   * Whether a line is made up so from its begin to its end. Any text may be in a capture's place.
-   */
+  /** Whether the whole line matches the pattern. A capture matches any text. */
   @Override
   public boolean matches(byte[] text, int from, int to) {
     if (!isAtStart(text, from, to)) {
@@ -124,8 +122,8 @@ public final class LinePattern implements TextPredicate {
   }
 
   /**
-   * Gives what the named captures stand for. One whose following text is missing goes on to the end
-   * of the line, and is the last one.
+   * Passes the named captures to the sink. If the literal after a capture is missing, that capture
+   * extends to the end of the line and is the last one.
    */
   public void capture(byte[] text, int from, int to, Sink sink) {
     int at = isAtStart(text, from, to) ? from + prefix.length() : -1;

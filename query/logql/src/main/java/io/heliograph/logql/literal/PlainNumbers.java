@@ -6,7 +6,9 @@ package io.heliograph.logql.literal;
  */
 public final class PlainNumbers {
 
-  /** So many digits and their power of ten are exact doubles, so one division rounds correctly. */
+  /**
+   * This many digits and their power of ten are exact doubles, so one division rounds correctly.
+   */
   private static final int DIGITS_MAX = 15;
 
   private static final double[] POWERS = {

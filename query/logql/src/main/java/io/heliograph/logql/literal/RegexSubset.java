@@ -62,7 +62,7 @@ final class RegexSubset {
   private static final Pattern REPETITION =
       Pattern.compile("(?:([*+?])|\\{(0|[1-9]\\d*)(,(0|[1-9]\\d*)?)?})(\\?)?");
 
-  /** Ends parsing at syntax outside the subset. */
+  /** Thrown for syntax outside the subset. */
   private static final class UnsupportedSyntaxException extends Exception {
     private static final long serialVersionUID = 1;
   }
@@ -81,7 +81,7 @@ final class RegexSubset {
   /**
    * Parses an expression; empty if it is outside the subset.
    *
-   * @param names of its groups; the group at index {@code i} saves to the slots 2i and 2i + 1
+   * @param names the group names; the group at index {@code i} saves to the slots 2i and 2i + 1
    */
   static Optional<Part> parse(String expression, List<String> names) {
     if (expression.length() > LENGTH_MAX || expression.chars().anyMatch(c -> c >= ASCII)) {

@@ -1,9 +1,9 @@
 package io.heliograph.logql.literal;
 
-/** A condition on UTF-8 text. Confined to one thread, because it may learn from what it reads. */
+/** A predicate on UTF-8 text. Confined to one thread, because it may cache state between calls. */
 @FunctionalInterface
 public interface TextPredicate {
 
-  /** Whether {@code text[from, to)} meets it. */
+  /** Tests {@code text[from, to)}. */
   boolean matches(byte[] text, int from, int to);
 }

@@ -13,12 +13,12 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A regular expression in RE2's syntax that tells texts apart, in time proportional to their
- * length. One that is too large for an automaton is simulated. Immutable.
+ * A regular expression in RE2 syntax that matches in linear time. An expression that is too large
+ * for an automaton is run by RE2/J. Immutable.
  */
 public final class TextRegex {
 
-  /** Memory of RE2/J's program for each part of an expression. */
+  /** Memory of RE2/J's program per part of an expression. */
   private static final int PART_BYTES = 48;
 
   private final Pattern pattern;
@@ -32,7 +32,7 @@ public final class TextRegex {
   }
 
   /**
-   * An expression that a text matches from its begin to its end. A dot is any character.
+   * Compiles an expression that must match the whole text. A dot matches any character.
    *
    * @throws IllegalArgumentException if it is malformed or too large
    */
@@ -42,7 +42,7 @@ public final class TextRegex {
   }
 
   /**
-   * An expression that matches somewhere in a text. A dot is any character.
+   * Compiles an expression that may match anywhere in the text. A dot matches any character.
    *
    * @throws IllegalArgumentException if it is malformed or too large
    */
@@ -52,7 +52,7 @@ public final class TextRegex {
   }
 
   /**
-   * An expression whose groups are asked for.
+   * Compiles an expression with RE2/J, for access to its groups.
    *
    * @throws IllegalArgumentException if it is malformed or too large
    */
@@ -65,31 +65,31 @@ public final class TextRegex {
   }
 
   /**
-   * The same for a search that keeps it.
+   * Compiles an expression that a search retains.
    *
-   * @param budget pays for it
+   * @param budget is charged for the compiled expression
    */
   public static Pattern pattern(String expression, SearchBudget budget) {
     reserve(expression, budget);
     return pattern(expression, 0);
   }
 
-  /** A query may have thousands of expressions. */
+  /** Reserves an expression's memory, because a query may have thousands of expressions. */
   private static void reserve(String expression, SearchBudget budget) {
     budget.reserve((long) PART_BYTES * RegexSize.parts(expression));
   }
 
-  /** The texts that every matching text contains. */
+  /** The substrings that every match contains. */
   public Requirement requirement() {
     return automaton.map(Regex::requirement).orElse(Requirement.NOTHING);
   }
 
-  /** Whether the storage engine can compile an expression, which is well formed. */
+  /** Whether the storage engine can compile a well-formed expression. */
   public static boolean hasAutomaton(String expression) {
     return automaton(expression).isPresent();
   }
 
-  /** Empty if the expression, which is well formed, is too large. */
+  /** Compiles a well-formed expression. Returns empty if it is too large. */
   private static Optional<Regex> automaton(String expression) {
     try {
       return Optional.of(Regex.compileWithAnyDot(expression));
@@ -99,9 +99,9 @@ public final class TextRegex {
   }
 
   /**
-   * A test of its own for one thread.
+   * Creates a predicate for use by one thread.
    *
-   * @param budget pays for the compiled expression and the automaton
+   * @param budget is charged for the compiled expression and the automaton
    */
   public TextPredicate test(SearchBudget budget) {
     reserve(pattern.pattern(), budget);
@@ -119,7 +119,7 @@ public final class TextRegex {
         .orElse(test);
   }
 
-  /** Texts without what every match contains need not be matched. */
+  /** Adds a prefilter that rejects input without the substring that every match contains. */
   private static TextPredicate behind(
       ByteSearch required, boolean isContainment, TextPredicate test) {
     return (text, from, to) ->

@@ -1,8 +1,8 @@
 /**
- * The small languages that LogQL's literals are written in: numbers with units, addresses, paths,
- * patterns, regular expressions. The values of labels are read by the same rules.
+ * Parsers for LogQL literals: numbers with units, IP addresses, JSON paths, patterns and regular
+ * expressions. Label values are parsed by the same rules.
  *
- * <p>Starting points: {@link io.heliograph.logql.literal.ByteSize}, {@link
+ * <p>Entry points: {@link io.heliograph.logql.literal.ByteSize}, {@link
  * io.heliograph.logql.literal.TextRegex}. Parsed literals are immutable; {@link
  * io.heliograph.logql.literal.TextPredicate}s and {@link io.heliograph.logql.literal.JsonCursor}s
  * are confined to one thread.

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * All samples of a counter. Resets can be found only between neighbouring samples, and the lines of
- * pages interleave, so a partial result cannot be smaller.
+ * All samples of a counter. A partial result must keep them all, because resets are detected
+ * between adjacent samples and the lines of different pages interleave.
  */
 final class CounterSamples implements PartialAggregate {
 

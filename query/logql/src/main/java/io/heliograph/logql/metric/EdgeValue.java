@@ -43,7 +43,7 @@ final class EdgeValue implements PartialAggregate {
     }
   }
 
-  /** Whether a line that compares so with the current one is further from the edge. */
+  /** Whether a line with this comparison result is further from the edge than the current one. */
   private boolean isInside(int comparison) {
     return isFirst ? comparison > 0 : comparison < 0;
   }

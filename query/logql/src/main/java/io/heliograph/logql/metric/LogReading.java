@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Range aggregations over the same selector, for which its lines are read once. Confined to one
+ * Range aggregations with the same selector, which share one scan of its lines. Confined to one
  * thread.
  */
 final class LogReading {
 
-  /** Lines between two looks at the clock. */
+  /** Number of lines between checks of the time limit. */
   private static final int CLOCK_INTERVAL = 1 << 10;
 
   private final List<RangeAggregation> aggregations = new ArrayList<>();
@@ -37,27 +37,27 @@ final class LogReading {
   private boolean isRead;
 
   /**
-   * @param start first time that is read, in unix nanoseconds
+   * @param start start of the scanned range, in Unix nanoseconds
    */
   LogReading(long start) {
     this.start = start;
     this.end = start;
   }
 
-  /** Whether there is no gap between what is read and a range that begins at {@code from}. */
+  /** Whether a range that starts at {@code from} overlaps or adjoins the scanned range. */
   boolean reaches(long from) {
     return from <= end;
   }
 
   /**
-   * @param to the time up to which it needs lines
+   * @param to the end of the time range that the aggregation needs
    */
   void add(RangeAggregation aggregation, long to) {
     aggregations.add(aggregation);
     end = Math.max(end, to);
   }
 
-  /** The series of an aggregation. Lines are read when the first one is asked for. */
+  /** Returns the series of an aggregation. The first call scans the lines. */
   RangeResult result(
       RangeAggregation aggregation, MetricSearch search, LogSource source, Execution execution) {
     if (!isRead) {
@@ -138,7 +138,7 @@ final class LogReading {
     }
   }
 
-  /** Asks for lines that pass the filters which all queries have. */
+  /** Builds a request with the filters that all the queries share. */
   private LogSource.Request request(List<LogQuery> queries) {
     LogSource.Request first = Pipeline.request(queries.getFirst(), start, end, false);
     Map<String, Stage> common = byText(first.filters());

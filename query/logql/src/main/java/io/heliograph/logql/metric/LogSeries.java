@@ -19,7 +19,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The range aggregations of a query as series with their texts as names. Confined to one thread.
+ * Provides a query's range aggregations as series, each named by its query text. Confined to one
+ * thread.
  */
 final class LogSeries implements SeriesSource {
 
@@ -47,7 +48,7 @@ final class LogSeries implements SeriesSource {
     return warnings;
   }
 
-  /** Aggregations of one selector are read together, unless an offset puts them far apart. */
+  /** Aggregations with the same selector share a scan, unless offsets separate their ranges. */
   private void plan() {
     Map<List<LabelMatcher>, LogReading> last = new HashMap<>();
     List<RangeAggregation> byStart = new ArrayList<>(aggregations.values());
@@ -64,7 +65,7 @@ final class LogSeries implements SeriesSource {
     }
   }
 
-  /** Shows the series of one aggregation, at the steps of the query whatever the times are. */
+  /** Emits the series of one aggregation at the query's steps, ignoring the time arguments. */
   @Override
   public void select(
       List<LabelMatcher> matchers,

@@ -15,20 +15,20 @@ import io.heliograph.storage.budget.SearchBudget;
 import java.util.function.Consumer;
 
 /**
- * A query for numbers.
+ * A LogQL metric query.
  *
- * @param text of the query, in which positions are
- * @param expression what was read from it
- * @param steps one for an instant query
- * @param seriesMax most series that one range aggregation may have, unless the query reduces them
+ * @param text the query string, to which error positions refer
+ * @param expression the parsed query
+ * @param steps the evaluation steps; a single step for an instant query
+ * @param seriesMax maximum number of series per range aggregation, unless the query reduces them
  */
 public record MetricSearch(String text, MetricExpr expression, Steps steps, int seriesMax) {
 
-  /** Series have samples at the steps alone, so that no earlier one may be looked back for. */
+  /** Disables lookback, because the series have samples exactly at the steps. */
   private static final Query.Settings SETTINGS =
       new Query.Settings(1, Query.Settings.DEFAULT.subqueryStepMillis());
 
-  /** The limit is so many times higher for series that the query reduces to a few. */
+  /** Multiplies the series limit if the query reduces the series to a few. */
   private static final int REDUCED_SERIES_FACTOR = 100;
 
   public MetricSearch {
@@ -36,11 +36,12 @@ public record MetricSearch(String text, MetricExpr expression, Steps steps, int 
   }
 
   /**
-   * Evaluates the query. A line whose value can't be read counts 0, in a series that has a label
-   * {@code __error__}.
+   * Evaluates the query. A line whose value cannot be parsed counts as 0, in a series with the
+   * label {@code __error__}.
    *
-   * @throws io.heliograph.promql.evaluation.EvaluationException if it has no answer
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time is used up
+   * @throws io.heliograph.promql.evaluation.EvaluationException if evaluation fails
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time limit is
+   *     exceeded
    * @throws io.heliograph.storage.file.CapacityExceededException if there are too many series, or
    *     not enough memory
    */
@@ -49,10 +50,10 @@ public record MetricSearch(String text, MetricExpr expression, Steps steps, int 
   }
 
   /**
-   * The same.
+   * Evaluates the query and reports warnings.
    *
-   * @param warnings gets a warning for each unwrapped label with values that are not numbers, also
-   *     if an aggregation removes {@code __error__} from the result
+   * @param warnings receives a warning for each unwrapped label with non-numeric values, even if an
+   *     aggregation removes {@code __error__} from the result
    */
   public Answer run(LogSource source, Execution execution, Consumer<String> warnings) {
     Pushdown pushdown = new Pushdown(expression);
@@ -73,7 +74,7 @@ public record MetricSearch(String text, MetricExpr expression, Steps steps, int 
     return answer;
   }
 
-  /** The engine has the budget of the whole search. */
+  /** Charges the PromQL engine's work to the search's budget. */
   private record Budget(SearchBudget budget) implements EvaluationBudget {
 
     @Override

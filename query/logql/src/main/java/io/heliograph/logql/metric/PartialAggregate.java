@@ -10,7 +10,7 @@ import io.heliograph.logql.syntax.RangeAggregation;
 sealed interface PartialAggregate
     permits Total, Moments, EdgeValue, QuantileValues, CounterSamples {
 
-  /** The state of no lines. */
+  /** Creates an empty state. */
   static PartialAggregate of(RangeAggregation aggregation) {
     return switch (aggregation.operation()) {
       case COUNT_OVER_TIME, BYTES_OVER_TIME, BYTES_RATE, ABSENT_OVER_TIME -> new Total();
@@ -29,20 +29,22 @@ sealed interface PartialAggregate
     };
   }
 
-  /** Another state of the same function, without lines. */
+  /** Creates an empty state for the same function. */
   PartialAggregate empty();
 
   /**
    * Adds the value of a line.
    *
-   * @param positions has the position of {@code row}, for functions that depend on the order
+   * @param positions supplies the position of {@code row}, for functions that depend on the order
    */
   void add(double value, long unixNanos, LinePositions positions, int row);
 
   /** Adds the lines of another state of the same function, which is not modified. */
   void merge(PartialAggregate other);
 
-  /** The function's value for the window that ends at a time. There is at least one line. */
+  /**
+   * The function's value for the window that ends at the given time. Requires at least one line.
+   */
   double value(RangeAggregation aggregation, long endUnixNanos);
 
   /** Estimated memory without lines. */

@@ -32,7 +32,7 @@ final class PipelinePartial implements PagePipeline.SampleSink {
   /** The selector and all stages, for pages that are added from their counts. */
   private record CountPipeline(Pipeline pipeline, List<SeriesLabels> series) {}
 
-  /** By stream label; empty if counts by that label are not enough. */
+  /** Keyed by stream label; empty if counts by that label cannot answer the query. */
   private final Map<String, Optional<CountPipeline>> countPipelines = new HashMap<>();
 
   PipelinePartial(List<RangeAggregation> aggregations, MetricSearch search, Execution execution) {

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Prepares a query's tree for PromQL's engine. Groupings go down into the range aggregations where
- * that makes no difference, so that other labels needn't be taken from the lines: a sum of sums is
- * one of all lines. Confined to one thread.
+ * Prepares a query's tree for the PromQL engine. Pushes groupings down into range aggregations
+ * where the result is the same, as for a sum of sums, so that other labels need not be extracted.
+ * Confined to one thread.
  */
 final class Pushdown {
 
@@ -64,7 +64,7 @@ final class Pushdown {
     if (range.operation() != RangeOperation.ABSENT_OVER_TIME) {
       return selector(range, List.of(), place);
     }
-    // The answer has the labels that the selector asks for, whatever the lines have.
+    // The result takes its labels from the selector, not from the lines.
     Expr present = selector(range.grouped(Grouping.NONE), range.query().matchers(), place);
     return new Expr.Call(Function.of("absent").orElseThrow(), List.of(present), place);
   }

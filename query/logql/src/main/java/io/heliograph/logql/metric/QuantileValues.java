@@ -10,7 +10,7 @@ final class QuantileValues implements PartialAggregate {
   /** Ranges up to this length are sorted instead of partitioned. */
   private static final int SORTED_LENGTH_MAX = 32;
 
-  /** Partitions after which the rest is sorted, which bounds the time on adverse input. */
+  /** After this many partitions the rest is sorted, which bounds the worst-case time. */
   private static final int PARTITIONS_MAX = 64;
 
   /** The values as keys that are ordered like {@link Double#compare}. */

@@ -30,7 +30,7 @@ final class RangePartial {
 
   private static final int SLICE_BYTES = 16;
 
-  /** Memory is reserved in such portions, because the budget is shared between threads. */
+  /** Memory is reserved in chunks of this size, because threads share the budget. */
   private static final int PORTION_BYTES = 16 << 10;
 
   private final RangeAggregation aggregation;
@@ -90,7 +90,7 @@ final class RangePartial {
   /**
    * Adds grouped lines, one run of rows in the same slice at a time.
    *
-   * @param index of this aggregation's series in the outcomes
+   * @param index the index of this aggregation's series in the outcomes
    */
   void addGroups(LinePage page, PagePipeline.GroupedLines lines, int index) {
     int[] rows = lines.rows();

@@ -34,7 +34,7 @@ final class SlidingWindow {
     this.back = prototype.empty();
   }
 
-  /** Moves to the first step from {@code step} on whose window has lines; -1 if there is none. */
+  /** Moves to the first non-empty window at or after {@code step}. Returns its step, or -1. */
   int advance(int step) {
     while (from < series.size() && SliceCursor.endStep(series.slice(from)) <= step) {
       from++;

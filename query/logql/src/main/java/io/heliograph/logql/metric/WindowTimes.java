@@ -5,13 +5,13 @@ import io.heliograph.logql.syntax.RangeAggregation;
 import io.heliograph.promql.evaluation.Steps;
 
 /**
- * Where the ranges of an aggregation are: one for each step of the query, without its begin and
- * with its end. Times are unix nanoseconds; they saturate on overflow.
+ * The windows of a range aggregation, one per query step. Each excludes its start and includes its
+ * end. Times are Unix nanoseconds and saturate on overflow.
  *
- * @param firstEnd end of the first step's range
- * @param interval from one step to the next
- * @param steps number of them
- * @param range how long each range is
+ * @param firstEnd end of the first step's window
+ * @param interval time between steps
+ * @param steps number of steps
+ * @param range length of each window
  */
 record WindowTimes(long firstEnd, long interval, int steps, long range) {
 
@@ -26,32 +26,32 @@ record WindowTimes(long firstEnd, long interval, int steps, long range) {
         aggregation.rangeNanos());
   }
 
-  /** The first step whose range reaches up to a time; {@link #steps} if there is none. */
+  /** The first step whose window ends at or after a time; {@link #steps} if there is none. */
   int firstStep(long unixNanos) {
     return step(LongMath.saturatedSubtract(unixNanos, firstEnd));
   }
 
-  /** The first step whose range begins too late for a time; {@link #steps} if there is none. */
+  /** The first step whose window starts at or after a time; {@link #steps} if there is none. */
   int firstStepBehind(long unixNanos) {
     return step(LongMath.saturatedAdd(LongMath.saturatedSubtract(unixNanos, firstEnd), range));
   }
 
-  /** The first step that is so much behind the first one, or more. */
+  /** The first step that is at least the given time after step 0. */
   private int step(long nanos) {
     return Math.clamp(Math.ceilDiv(nanos, interval), 0, steps);
   }
 
-  /** End of a step's range. */
+  /** The end of a step's window. */
   long end(int step) {
     return LongMath.saturatedAdd(firstEnd, LongMath.saturatedMultiply(step, interval));
   }
 
-  /** The first time that is in any range. */
+  /** The earliest time in any window. */
   long start() {
     return LongMath.saturatedAdd(LongMath.saturatedSubtract(firstEnd, range), 1);
   }
 
-  /** The first time that is behind all ranges. */
+  /** The earliest time after all windows. */
   long end() {
     return LongMath.saturatedAdd(end(steps - 1), 1);
   }

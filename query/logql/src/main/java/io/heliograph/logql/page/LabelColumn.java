@@ -33,7 +33,7 @@ public final class LabelColumn {
   }
 
   /**
-   * The same for values that may be stored as numbers.
+   * Creates a column whose values may be stored as numbers.
    *
    * @param numbers see {@link #number}
    */

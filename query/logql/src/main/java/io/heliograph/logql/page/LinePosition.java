@@ -5,7 +5,7 @@ import java.util.Comparator;
 /**
  * The sort key of a line: its time, then its position in the ingest log.
  *
- * @param index of the line within the frame at {@code offset}
+ * @param index index of the line within the frame at {@code offset}
  */
 public record LinePosition(long unixNanos, int partition, long offset, int index)
     implements Comparable<LinePosition> {

@@ -7,11 +7,11 @@ import io.heliograph.storage.page.RowSet;
 import java.util.function.Function;
 
 /**
- * One condition on the text of lines, in the forms from which a page chooses the cheapest.
+ * A line filter in several forms, from which a page chooses the cheapest.
  *
  * @param line tests one line
- * @param column returns the entries that pass of a column of lines
- * @param requirement texts that every line that passes contains
+ * @param column returns the passing entries of a column of lines
+ * @param requirement substrings that every passing line contains
  */
 public record LineTest(
     TextPredicate line, Function<BytesColumn, RowSet> column, Requirement requirement) {}

@@ -1,9 +1,9 @@
 package io.heliograph.logql.pipeline;
 
-/** A stage that is ready to be applied. Confined to one thread. */
+/** A compiled pipeline stage. Confined to one thread. */
 @FunctionalInterface
 interface Action {
 
-  /** Changes the line; false if it is left out. */
+  /** Applies the stage to the line. Returns false to drop the line. */
   boolean apply(CurrentLine line);
 }

@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 
-/** Makes stages ready to be applied. */
+/** Compiles pipeline stages to actions. */
 final class Actions {
 
   private Actions() {}
 
   /**
    * @param wanted labels that the query needs; all if empty
-   * @param budget pays for what the stage remembers
+   * @param budget is charged for the stage's state
    */
   static Action of(Stage stage, Optional<Set<String>> wanted, SearchBudget budget) {
     return switch (stage) {
@@ -48,7 +48,7 @@ final class Actions {
     };
   }
 
-  /** Makes labels of the captures of a pattern. */
+  /** Extracts labels from the captures of a pattern. */
   private static Action captures(LinePattern pattern) {
     return line -> {
       byte[] text = line.text();
@@ -61,7 +61,7 @@ final class Actions {
     };
   }
 
-  /** Makes labels of the named groups of a regular expression's first match. */
+  /** Extracts labels from the named groups of a regular expression's first match. */
   private static Action groups(RegexGroups regex) {
     List<String> names = regex.names();
     return line -> {
@@ -91,7 +91,7 @@ final class Actions {
     };
   }
 
-  /** Removes the escape sequences that colour text in a terminal. */
+  /** Removes terminal escape sequences, such as ANSI colour codes. */
   private static boolean decolorize(CurrentLine line) {
     byte[] text = line.text();
     int at = line.from();
@@ -115,7 +115,7 @@ final class Actions {
     return true;
   }
 
-  /** Lines without the label are left out; one whose label is no number counts 0, with an error. */
+  /** Drops lines without the label. A non-numeric value counts as 0 and sets the error label. */
   private static Action unwrap(String label, Unit unit) {
     String details = "label " + label + ": no " + unit.text();
 

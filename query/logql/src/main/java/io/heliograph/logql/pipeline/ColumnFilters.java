@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** Applies the filters of a {@link StagePlan} to the columns of pages. Confined to one thread. */
 final class ColumnFilters {
 
-  /** Up to this many codes, all are tested before any row is decoded. */
+  /** A column with at most this many codes has all of them tested before any row is decoded. */
   private static final int FEW_CODES = 64;
 
   private static final byte UNTESTED = 0;
@@ -134,7 +134,7 @@ final class ColumnFilters {
       if (results[code] == UNTESTED) {
         results[code] = test.matches(column, code) ? PASSES : FAILS;
       }
-      // Without a branch, because the results of neighbouring rows are unrelated.
+      // Branch-free, because the results of adjacent rows are unpredictable.
       rows[count] = rows[i];
       count += results[code] & PASSES;
     }

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The line that stages are applied to, as it is by now. Confined to one thread. */
+/** The line being processed, with the changes of the stages so far. Confined to one thread. */
 final class CurrentLine implements Scope {
 
   final LineLabels labels;
@@ -29,14 +29,14 @@ final class CurrentLine implements Scope {
     this.clock = clock;
   }
 
-  /** Begins a line; {@link #setText} gives it its text. */
+  /** Starts a new line, whose text is set by {@link #setText}. */
   void begin(long time, Labels stream, Labels metadata) {
     unixNanos = time;
     value = 0;
     labels.begin(stream, metadata);
   }
 
-  /** UTF-8, of which the line is from {@link #from} up to {@link #to}. */
+  /** The UTF-8 buffer that holds the line from {@link #from} up to {@link #to}. */
   byte[] text() {
     return text;
   }
@@ -49,7 +49,7 @@ final class CurrentLine implements Scope {
     return to;
   }
 
-  /** Where the text of the line ends: Windows's lines have a carriage return behind it. */
+  /** The end of the line, excluding a trailing carriage return. */
   int textEnd() {
     return to > from && text[to - 1] == '\r' ? to - 1 : to;
   }

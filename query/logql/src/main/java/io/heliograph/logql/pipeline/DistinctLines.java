@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Lets the first line pass for each combination of some labels' values; a label that is missing has
- * an empty one. Confined to one thread.
+ * Keeps the first line for each combination of the given labels' values. A missing label counts as
+ * empty. Confined to one thread.
  */
 final class DistinctLines implements Action {
 
-  /** Memory of a combination besides its texts, and of one of them, roughly. */
+  /** Approximate memory overhead per combination, and per string in it. */
   private static final int COMBINATION_BYTES = 100;
 
   private static final int TEXT_BYTES = 56;

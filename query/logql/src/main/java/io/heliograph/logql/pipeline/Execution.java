@@ -6,7 +6,7 @@ import java.time.InstantSource;
 /**
  * The budget and clock of a query.
  *
- * @param budget pays for time and memory
+ * @param budget limits time and memory
  * @param clock gives templates the current time
  */
 public record Execution(SearchBudget budget, InstantSource clock) {}

@@ -7,12 +7,12 @@ import io.heliograph.logql.literal.JsonCursor.Kind;
 import io.heliograph.storage.filter.EscapedText;
 
 /**
- * Makes labels of everything in a JSON object but arrays. Of a damaged one, those before the damage
- * stay. Confined to one thread.
+ * Extracts labels from all values of a JSON object except arrays. If the JSON is malformed, the
+ * labels before the error are kept. Confined to one thread.
  */
 final class JsonParser implements Action {
 
-  /** The error of a line that is no JSON object. */
+  /** The error for a line that is not a JSON object. */
   static final String ERROR = "JSONParserErr";
 
   static final String NO_OBJECT = "no JSON object";
@@ -34,7 +34,7 @@ final class JsonParser implements Action {
   }
 
   /**
-   * @param length of the name that the object has
+   * @param length the length of the object's own name, which prefixes its keys
    */
   private void object(CurrentLine line, int length) {
     cursor.enter();

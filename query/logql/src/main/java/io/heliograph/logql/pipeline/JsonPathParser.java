@@ -11,8 +11,8 @@ import io.heliograph.storage.page.Bytes;
 import java.util.List;
 
 /**
- * Makes labels of the values at some paths in a JSON document; objects and arrays stay JSON. A
- * damaged document gives none. Confined to one thread.
+ * Extracts labels from the values at given paths in a JSON document. Objects and arrays are
+ * extracted as JSON. A malformed document yields no labels. Confined to one thread.
  */
 final class JsonPathParser implements Action {
 
@@ -54,7 +54,7 @@ final class JsonPathParser implements Action {
     return true;
   }
 
-  /** Reads a value, and notes what is at the end of the steps from {@code place} on. */
+  /** Consumes a value, and records the match for the path steps from {@code place} on. */
   private void find(List<JsonPath.Step> steps, int place) {
     if (place == steps.size()) {
       take();

@@ -7,14 +7,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Keeps only some labels, or removes them. Confined to one thread. */
+/** Implements the keep and drop stages. Confined to one thread. */
 final class LabelChoice implements Action {
 
   private record Conditional(String label, LabelPredicate test) {}
 
   private final boolean isKept;
 
-  /** Labels that are meant whatever they are. */
+  /** The labels that are selected without a condition. */
   private final Set<String> always = new HashSet<>();
 
   private final List<Conditional> conditional = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives labels new values. All are computed from the old values. */
+/** Implements the label_format stage. All new values are computed from the old values. */
 final class LabelFormatter implements Action {
 
   private record Formatted(Format format, Optional<Template> template) {}
@@ -44,7 +44,7 @@ final class LabelFormatter implements Action {
     }
     for (int i = 0; i < values.size(); i++) {
       Format format = formats.get(i).format;
-      // A label that isn't there can't be renamed, and leaves the other as it is.
+      // Renaming a missing label leaves the target label unchanged.
       if (!format.isRenamed() || !values.get(i).isEmpty()) {
         line.labels.set(format.label(), values.get(i));
       }

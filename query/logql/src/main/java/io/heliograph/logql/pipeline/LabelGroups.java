@@ -44,7 +44,7 @@ final class LabelGroups<T> {
   private long cacheBytes;
 
   /**
-   * @param compute gets at least the labels in {@code names}
+   * @param compute receives at least the labels in {@code names}
    */
   LabelGroups(Optional<Set<String>> names, Function<StoredLabels, T> compute, SearchBudget budget) {
     this.names = names.map(List::copyOf);

@@ -5,11 +5,11 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * Makes names of labels out of keys: whatever is no ASCII letter, digit or underscore becomes an
- * underscore. Names that came before are given again. Confined to one thread.
+ * Converts keys to label names: every character other than an ASCII letter, digit or underscore
+ * becomes an underscore. Recent names are cached. Confined to one thread.
  *
- * <p>The names of nested keys are written one behind the other: each is appended to the name of the
- * object that it is in, whose length says where that ended.
+ * <p>Nested keys share one buffer: each is appended to the name of its enclosing object, which is
+ * identified by its length.
  */
 final class LabelNames {
 
@@ -20,8 +20,8 @@ final class LabelNames {
   /**
    * Appends {@code key[from, to)}, which is UTF-8.
    *
-   * @param length of the name that it is appended to, 0 if it is a name by itself
-   * @return the length of the whole
+   * @param length the length of the name to append to; 0 for a top-level key
+   * @return the length of the resulting name
    */
   int append(int length, byte[] key, int from, int to) {
     int needed = length + 1 + to - from;
@@ -33,7 +33,7 @@ final class LabelNames {
       name[at++] = '_';
     }
     for (int i = from; i < to; i++) {
-      // A character's first byte stands for all of them.
+      // Skip UTF-8 continuation bytes, so that each character gives one byte.
       if ((key[i] & 0xc0) != 0x80) {
         name[at++] = isPlain(key[i]) ? key[i] : (byte) '_';
       }
@@ -60,7 +60,7 @@ final class LabelNames {
         .orElse("");
   }
 
-  /** The name of this length that was written last. */
+  /** Returns the buffered name with the given length. */
   String text(int length) {
     return strings.of(name, 0, length);
   }

@@ -7,11 +7,11 @@ import io.heliograph.storage.budget.SearchBudget;
 import java.util.List;
 import java.util.OptionalDouble;
 
-/** A condition on labels that is ready to be tested. Confined to one thread. */
+/** A compiled label filter. Confined to one thread. */
 @FunctionalInterface
 interface LabelPredicate {
 
-  /** Tests the labels of a line; notes there if a value can't be tested. */
+  /** Tests the labels of a line, and sets the error label if a value cannot be parsed. */
   boolean matches(LineLabels labels);
 
   static LabelPredicate of(Condition condition, SearchBudget budget) {
@@ -46,7 +46,7 @@ interface LabelPredicate {
     return labels -> test.matches(labels.value(name));
   }
 
-  /** Lines with errors pass, so that only conditions on texts leave them out. */
+  /** Lines with errors pass, so that only string conditions can drop them. */
   private static LabelPredicate of(Condition.Quantity quantity) {
     String details = "label " + quantity.label() + ": no " + quantity.unit().text();
     return labels -> {

@@ -14,8 +14,8 @@ public final class LineFilterTranslation {
   private LineFilterTranslation() {}
 
   /**
-   * The filter for the string bodies that contain {@code sought}, also if {@code match} is
-   * negative. Empty if the storage engine has no such filter.
+   * Returns the filter for string bodies that match {@code sought}, ignoring any negation in {@code
+   * match}. Empty if the storage engine has no such filter.
    */
   public static Optional<Filter> of(Stage.LineMatch match, Stage.Sought sought) {
     String text = sought.text();

@@ -13,16 +13,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The labels of a line: stored ones, which are its stream's and its own, and the ones that stages
- * added. Where two have one name, the stream's keeps it and the other gets another one. Confined to
- * one thread.
+ * The labels of a line: its stream labels, its structured metadata, and the labels added by stages.
+ * On a name conflict, the stream label keeps the name and the other label gets a suffix. Confined
+ * to one thread.
  */
 final class LineLabels {
 
-  /** The suffix for a name that a stored label has already. */
+  /** The suffix for a name that conflicts with a stored label. */
   static final String SUFFIX = "_extracted";
 
-  /** Slots that are kept from one line to the next. */
+  /** Maximum number of slots reused from one line to the next. */
   private static final int SLOTS_MAX = 10_000;
 
   /** The changes that stages made to one label of the current line. */
@@ -52,10 +52,10 @@ final class LineLabels {
   private final List<Slot> changed = new ArrayList<>();
   private final StringCache strings = new StringCache();
 
-  /** The result of {@link #value} for labels that no stage gave. */
+  /** The result of {@link #value} for labels that no stage has set. */
   private final TextValue unchanged = new TextValue(strings);
 
-  /** Stored labels that may be left; null if all may. */
+  /** The stored labels that keep stages allow; null if all are allowed. */
   private @Nullable Set<String> kept;
 
   private Labels stream = Labels.EMPTY;
@@ -72,7 +72,7 @@ final class LineLabels {
     return name.substring(0, name.length() - SUFFIX.length());
   }
 
-  /** Goes to the next line. */
+  /** Resets the labels for the next line. */
   void begin(Labels ofStream, Labels ofLine) {
     stream = ofStream;
     metadata = ofLine;
@@ -96,7 +96,7 @@ final class LineLabels {
     return value(name).text();
   }
 
-  /** The same without creating a string. Valid until the next call. */
+  /** Returns a label's value without creating a string. Valid until the next call. */
   TextValue value(String name) {
     Slot slot = changed.isEmpty() ? null : slots.get(name);
     if (name.equals(Stage.ERROR)) {
@@ -125,7 +125,7 @@ final class LineLabels {
     return slot;
   }
 
-  /** The value that was stored, whatever became of it. */
+  /** Returns the stored value, ignoring changes by stages. */
   private String stored(String name) {
     String value = stream.get(name);
     if (value.isEmpty()) {
@@ -143,7 +143,7 @@ final class LineLabels {
   }
 
   /**
-   * Adds a label that a parser found, if it is wanted. The first value of a name stays.
+   * Adds a parsed label if the query needs it. The first value for a name wins.
    *
    * @param isQuoted whether a backslash in {@code text[from, to)} begins an escape
    */
@@ -166,7 +166,7 @@ final class LineLabels {
     return name.equals(Stage.ERROR) || name.equals(Stage.ERROR_DETAILS);
   }
 
-  /** Gives a label another value; an empty one removes it. */
+  /** Sets a label's value. An empty value removes the label. */
   void set(String name, String value) {
     remove(name);
     if (!value.isEmpty()) {
@@ -208,9 +208,10 @@ final class LineLabels {
   }
 
   /**
-   * Notes what went wrong.
+   * Sets the error labels.
    *
-   * @param text says more, but not of this line alone: it tells series apart
+   * @param text the error details; must not be specific to the line, because it becomes a series
+   *     label
    */
   void fail(String kind, String text) {
     error = kind;
@@ -221,12 +222,12 @@ final class LineLabels {
     return !error.isEmpty();
   }
 
-  /** Whether there is nothing but the labels of the stream as it was. */
+  /** Whether the line has only its unmodified stream labels. */
   boolean isStream() {
     return changed.isEmpty() && kept == null && error.isEmpty() && metadata.equals(Labels.EMPTY);
   }
 
-  /** The labels of the stream that are left. */
+  /** The remaining stream labels. */
   Labels stream() {
     return left(stream);
   }
@@ -242,7 +243,7 @@ final class LineLabels {
     return kept == null ? rest : rest.only(kept);
   }
 
-  /** The line's own stored labels that are left. */
+  /** The remaining structured metadata. */
   Labels metadata() {
     Map<String, String> own = metadata.toMap();
     if (own.keySet().stream().allMatch(name -> stream.get(name).isEmpty())) {
@@ -259,7 +260,7 @@ final class LineLabels {
     return left(Labels.of(renamed));
   }
 
-  /** The labels that stages gave the line. */
+  /** The labels set by stages. */
   Map<String, String> given() {
     Map<String, String> values = new TreeMap<>();
     for (Slot slot : changed) {

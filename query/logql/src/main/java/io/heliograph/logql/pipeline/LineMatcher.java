@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A line filter, ready to test single lines or whole columns. Confined to one thread. */
+/** A compiled line filter, which tests single lines or whole columns. Confined to one thread. */
 final class LineMatcher {
 
   private final Stage.LineFilter filter;
@@ -48,7 +48,7 @@ final class LineMatcher {
     };
   }
 
-  /** Every line contains an empty text. */
+  /** Returns a substring test. Every line contains the empty string. */
   private static TextPredicate containment(String text) {
     if (text.isEmpty()) {
       return (line, from, to) -> true;

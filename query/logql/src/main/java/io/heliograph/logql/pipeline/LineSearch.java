@@ -7,20 +7,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A query for lines.
+ * A log query, which returns lines.
  *
- * @param startUnixNanos first time, included
- * @param endUnixNanos last time, excluded
+ * @param startUnixNanos start of the range, inclusive
+ * @param endUnixNanos end of the range, exclusive
  * @param isNewestFirst the order of the lines
- * @param limit most lines, at least 1
+ * @param limit maximum number of lines, at least 1
  */
 public record LineSearch(
     LogQuery query, long startUnixNanos, long endUnixNanos, boolean isNewestFirst, int limit) {
 
-  /** Lines between two looks at the clock. */
+  /** Number of lines between checks of the time limit. */
   private static final int CLOCK_INTERVAL = 1 << 10;
 
-  /** Memory of a line in an answer besides its text, roughly. */
+  /** Approximate memory per result line, excluding its text. */
   private static final int ENTRY_BYTES = 500;
 
   public LineSearch {
@@ -28,9 +28,10 @@ public record LineSearch(
   }
 
   /**
-   * Gives the lines. Reading stops as soon as there are enough.
+   * Executes the query. Reading stops when the limit is reached.
    *
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time is used up
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time limit is
+   *     exceeded
    * @throws io.heliograph.storage.file.CapacityExceededException if there is not enough memory
    */
   public List<LogEntry> run(LogSource source, Execution execution) {

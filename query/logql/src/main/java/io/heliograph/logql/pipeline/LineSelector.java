@@ -16,7 +16,7 @@ import java.util.function.BiFunction;
  */
 public final class LineSelector {
 
-  /** Rows between two checks of the time. */
+  /** Number of rows between checks of the time limit. */
   static final int CLOCK_INTERVAL = 1 << 8;
 
   private final ColumnFilters columnFilters;

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A line as a query gives it. No label is in two of the three groups.
+ * A line in a query result. Each label is in only one of the three groups.
  *
- * @param stream labels of its stream that are left
- * @param metadata further labels that were stored with it and are left
- * @param parsed labels that the query gave it, ordered by name; values are empty only if {@code
- *     logfmt} was to keep them
+ * @param stream the remaining stream labels
+ * @param metadata the remaining structured metadata
+ * @param parsed the labels set by stages, sorted by name; a value is empty only if {@code logfmt}
+ *     keeps empty values
  */
 public record LogEntry(
     long unixNanos, String line, Labels stream, Labels metadata, Map<String, String> parsed) {

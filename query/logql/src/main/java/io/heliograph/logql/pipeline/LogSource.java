@@ -6,11 +6,11 @@ import io.heliograph.promql.syntax.LabelMatcher;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Where lines are kept. Thread-safe. */
+/** A store of log lines. Thread-safe. */
 public interface LogSource {
 
   /**
-   * Passes the requested lines to the sink in time order, until it has enough.
+   * Passes the requested lines to the sink in time order, until the sink returns false.
    *
    * @param selectors creates a selector for each worker; the rows that it rejects may be skipped
    */
@@ -24,28 +24,27 @@ public interface LogSource {
    */
   <A extends LineAccumulator<A>> A aggregate(Request request, Supplier<A> accumulators);
 
-  /** Takes lines in the thread that reads them. */
+  /** Receives lines on the reading thread. */
   @FunctionalInterface
   interface Sink {
 
     /**
-     * Takes a line, whose text is kept for as long as it is called only.
+     * Receives a line, whose text is valid only during the call.
      *
-     * @return whether more lines are wanted
+     * @return whether to continue
      */
     boolean accept(LogLine line);
   }
 
   /**
-   * A request for lines. A source may leave out lines that certainly don't meet a condition; the
-   * lines that it shows are checked again.
+   * A request for lines. A source may skip lines that certainly fail a condition; the lines that it
+   * returns are checked again.
    *
-   * @param matchers conditions on all labels of a line, its stream's and its own
-   * @param filters line filters that the stored text must pass, and label filters for the stored
-   *     labels: only {@link Stage.LineFilter} and {@link Stage.LabelFilter}. A comparison with a
-   *     number is passed as well by labels that are there but are no number
-   * @param startUnixNanos first time, included
-   * @param endUnixNanos last time, excluded
+   * @param matchers conditions on a line's stream labels and structured metadata
+   * @param filters filters on the stored line and the stored labels: only {@link Stage.LineFilter}
+   *     and {@link Stage.LabelFilter}. A label with a non-numeric value passes a numeric comparison
+   * @param startUnixNanos start of the range, inclusive
+   * @param endUnixNanos end of the range, exclusive
    * @param isNewestFirst whether later lines come first
    */
   record Request(

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes labels of pairs such as {@code status=200 path="/a b"}. Text that is no pair is skipped up
- * to the next space, or ends the line if parsing is strict. Confined to one thread.
+ * Extracts labels from pairs such as {@code status=200 path="/a b"}. A malformed pair is skipped up
+ * to the next space. In strict mode it stops parsing with an error. Confined to one thread.
  */
 final class LogfmtParser implements Action {
 
@@ -89,7 +89,7 @@ final class LogfmtParser implements Action {
     return text[place] >= 0 && text[place] <= ' ';
   }
 
-  /** Goes to the next pair; false at the end. */
+  /** Advances to the next pair. Returns false at the end of the line. */
   private boolean skipSpace() {
     while (at < end && isSpaceAt(at)) {
       at++;
@@ -103,7 +103,7 @@ final class LogfmtParser implements Action {
     }
   }
 
-  /** Goes to the next space, equals sign or quotation mark. */
+  /** Advances to the next space, equals sign or quotation mark. */
   private void skipPlain() {
     while (at < end && !isSpaceAt(at) && text[at] != '=' && text[at] != '"') {
       at++;

@@ -73,7 +73,7 @@ public final class PagePipeline {
   private final SearchBudget budget;
 
   /**
-   * @param query without {@code distinct}
+   * @param query a query without {@code distinct}
    * @param groupings one for each range aggregation of the lines
    */
   public PagePipeline(LogQuery query, List<Optional<Grouping>> groupings, Execution execution) {
@@ -94,7 +94,7 @@ public final class PagePipeline {
     this.outcomes = new LabelGroups<>(wanted, this::outcome, budget);
   }
 
-  /** Whether the result of a line depends on nothing but one stored label. */
+  /** Whether the result for a line depends only on one stored label. */
   public static boolean readsOnly(
       String label, LogQuery query, List<Optional<Grouping>> groupings) {
     return !StagePlan.readsLine(query)

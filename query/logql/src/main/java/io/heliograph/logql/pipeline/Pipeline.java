@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The stages that a query applies to each line. It remembers what it has seen. Confined to one
+ * Applies a query's stages to each line. Stages may keep state across lines. Confined to one
  * thread.
  */
 public final class Pipeline {
@@ -38,15 +38,16 @@ public final class Pipeline {
             .toArray(Action[]::new);
   }
 
-  /** A pipeline whose lines are looked at with all their labels. */
+  /** Creates a pipeline for a log query, which needs all labels. */
   public static Pipeline of(LogQuery query, Execution execution) {
     return new Pipeline(query, Optional.empty(), execution);
   }
 
   /**
-   * A pipeline whose lines become numbers.
+   * Creates a pipeline for a metric query.
    *
-   * @param groupings of the series that are made of them; series without one need all labels
+   * @param groupings the grouping of each range aggregation; an aggregation without one needs all
+   *     labels
    */
   public static Pipeline ofValues(
       LogQuery query, List<Optional<Grouping>> groupings, Execution execution) {
@@ -64,19 +65,19 @@ public final class Pipeline {
         isNewestFirst);
   }
 
-  /** Takes a line; false if the query leaves it out. */
+  /** Processes a line. Returns false if the query drops it. */
   public boolean process(LogLine next) {
     line.setText(next.text(), next.offset(), next.offset() + next.length());
     return process(next.unixNanos(), next.stream(), next.metadata());
   }
 
-  /** Takes the line in a row of a page; false if the query drops it. */
+  /** Processes the line in a row of a page. Returns false if the query drops it. */
   boolean process(LinePage page, int row, long unixNanos, StoredLabels labels) {
     page.readLine(row, textSetter);
     return process(unixNanos, labels.stream(), labels.metadata());
   }
 
-  /** Takes any line with these labels. The stages must not read its text or its time. */
+  /** Processes only a line's labels. The stages must not read its text or its time. */
   public boolean process(StoredLabels labels) {
     return process(0, labels.stream(), labels.metadata());
   }
@@ -91,7 +92,7 @@ public final class Pipeline {
     return true;
   }
 
-  /** The line that was taken last. */
+  /** The last processed line. */
   public LogEntry entry() {
     return new LogEntry(
         line.unixNanos(),
@@ -101,17 +102,17 @@ public final class Pipeline {
         line.labels.given());
   }
 
-  /** Bytes of the line that was taken last, as it was left. */
+  /** The size in bytes of the last processed line, after all stages. */
   public int sizeBytes() {
     return line.to() - line.from();
   }
 
-  /** The unwrapped value of the last line taken: 0 if it was no number. */
+  /** The unwrapped value of the last processed line; 0 if it was not a number. */
   public double value() {
     return line.value();
   }
 
-  /** Finds the series of the current line. An unwrapped label is not one of its labels. */
+  /** Creates a resolver for the current line's series, which excludes an unwrapped label. */
   public SeriesLabels series(Optional<Grouping> grouping) {
     return new SeriesLabels(line.labels, grouping, unwrapped);
   }

@@ -13,17 +13,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Tells which series the present line of a pipeline belongs to. It remembers them, as most lines
- * belong to known ones. Confined to one thread.
+ * Determines the series of a pipeline's current line. Caches series, because most lines belong to
+ * known ones. Confined to one thread.
  */
 public final class SeriesLabels {
 
-  /** Labels of series that are remembered; more are made anew each time. */
+  /** Maximum number of cached series. Further ones are rebuilt for each line. */
   private static final int KNOWN_MAX = 10_000;
 
   private final LineLabels line;
 
-  /** Labels that the series has, or that it lacks. */
+  /** The grouping's label names, which are either kept or removed. */
   private final List<String> names;
 
   private final boolean isWithout;
@@ -31,10 +31,10 @@ public final class SeriesLabels {
   /** The current line's key in {@link #byValues}. */
   private final List<String> values = new ArrayList<>();
 
-  /** By the values of the names, in their order. */
+  /** Keyed by the values of the grouping labels, in order. */
   private final Map<List<String>, Labels> byValues = new HashMap<>();
 
-  /** By the labels of streams whose lines have no others. */
+  /** Keyed by stream labels, for lines without other labels. */
   private final Map<Labels, Labels> byStream = new HashMap<>();
 
   SeriesLabels(LineLabels line, Optional<Grouping> grouping, Optional<String> unwrapped) {
@@ -47,7 +47,7 @@ public final class SeriesLabels {
     this.names = List.copyOf(all);
   }
 
-  /** The labels of the series. A line with an error is in one that says so. */
+  /** Returns the labels of the current line's series, including the error labels if it has any. */
   public Labels current() {
     if (isWithout && !line.isStream()) {
       return line.all().without(names);

@@ -16,7 +16,7 @@ import java.util.Set;
  *
  * @param labelFilters the selector, and the filters that compare stored labels with strings
  * @param lineFilters the filters that see the stored line
- * @param residual all else, for the rows that pass those filters
+ * @param residual all other stages, for the rows that pass those filters
  */
 record StagePlan(
     List<Condition> labelFilters, List<Stage.LineFilter> lineFilters, LogQuery residual) {

@@ -4,7 +4,7 @@ import io.heliograph.logql.syntax.Stage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the filters of a pipeline that see what was stored, and so can be applied first. */
+/** Finds the filters of a pipeline that see unmodified stored data, and so can be applied first. */
 final class StoredFilters {
 
   private StoredFilters() {}
@@ -23,7 +23,7 @@ final class StoredFilters {
           isLineStored = false;
           areLabelsStored = false;
         }
-        // Which line is the first depends on the filters before, not on those behind.
+        // Later filters must not move ahead of distinct, or it would keep other lines.
         case Stage.Distinct distinct -> {
           return filters;
         }

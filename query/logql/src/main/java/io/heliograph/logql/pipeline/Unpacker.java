@@ -6,12 +6,12 @@ import io.heliograph.storage.filter.EscapedText;
 import java.util.Optional;
 
 /**
- * Makes labels of the strings in a JSON object, one of which becomes the line. Confined to one
- * thread.
+ * Implements the unpack stage: extracts labels from the strings of a JSON object, and replaces the
+ * line with the packed original. Confined to one thread.
  */
 final class Unpacker implements Action {
 
-  /** The key of the line's text before it was packed. */
+  /** The key that holds the original line. */
   private static final String ENTRY = "_entry";
 
   private final JsonCursor cursor = new JsonCursor();

@@ -30,7 +30,7 @@ final class UnwrappedColumn {
   private final double[] valueOfCode;
   private final int[] kindOfRow;
 
-  /** Parses each value that occurs in some rows once. */
+  /** Parses each distinct value in the given rows once. */
   UnwrappedColumn(LabelColumn column, Condition.Unit unit, RowSet rows) {
     this.unit = unit;
     this.codes = column.codes();
@@ -75,7 +75,7 @@ final class UnwrappedColumn {
     valueOfCode[code] = Actions.sampleValue(value, unit);
   }
 
-  /** A column in which one valid text and one invalid text stand for all others. */
+  /** Returns a column that maps all valid values to one string, and all invalid ones to another. */
   LabelColumn representatives() {
     String valid = unit == Condition.Unit.NANOSECOND ? "1s" : "1";
     return new LabelColumn(

@@ -11,8 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the labels that anything depends on if the lines only become numbers of grouped series, so
- * that parsers needn't take others from the lines.
+ * Finds the labels that a metric query depends on, so that parsers can skip extracting the others.
  */
 final class WantedLabels {
 
@@ -25,8 +24,8 @@ final class WantedLabels {
   private WantedLabels() {}
 
   /**
-   * The names, or empty if all labels matter. A name with the suffix {@code _extracted} brings the
-   * name without it.
+   * Returns the label names, or empty if all labels are needed. A name with the suffix {@code
+   * _extracted} also adds the name without it.
    */
   static Optional<Set<String>> of(LogQuery query, List<Optional<Grouping>> groupings) {
     WantedLabels wanted = new WantedLabels();

@@ -7,10 +7,10 @@
  * Each stage is an {@code Action} on the {@code CurrentLine}, whose text and parsed labels stay
  * UTF-8 until a string is needed.
  *
- * <p>Starting points: {@link io.heliograph.logql.pipeline.LineSearch} answers a query for lines,
- * with a {@link io.heliograph.logql.pipeline.LineSelector} per worker; {@link
+ * <p>Entry points: {@link io.heliograph.logql.pipeline.LineSearch} executes a log query, with a
+ * {@link io.heliograph.logql.pipeline.LineSelector} per worker; {@link
  * io.heliograph.logql.pipeline.PagePipeline} feeds metric queries; {@link
- * io.heliograph.logql.pipeline.LogSource} is the store.
+ * io.heliograph.logql.pipeline.LogSource} is the interface to the store.
  *
  * <p>Pipelines are confined to one thread at a time.
  */

@@ -19,14 +19,14 @@ public sealed interface Condition {
     }
   }
 
-  /** One of the parts is met. */
+  /** At least one part is met. */
   record Any(List<Condition> parts) implements Condition {
     public Any {
       parts = List.copyOf(parts);
     }
   }
 
-  /** A label is or is not a text, or matches a regular expression or does not. */
+  /** Matches a label against a string or a regular expression, possibly negated. */
   record Text(LabelMatcher matcher) implements Condition {}
 
   /** The unit of a number. */
@@ -41,12 +41,12 @@ public sealed interface Condition {
       this.text = text;
     }
 
-    /** The name for such a number. */
+    /** The unit's name in error messages. */
     public String text() {
       return text;
     }
 
-    /** The number that a text says; empty if it says none. */
+    /** Parses a value in this unit. Returns empty if it is malformed. */
     public OptionalDouble parse(String value) {
       return switch (this) {
         case ONE -> Decimal.parse(value);
@@ -62,17 +62,17 @@ public sealed interface Condition {
   }
 
   /**
-   * A label's value compares so with a number.
+   * Compares a label's value with a number.
    *
-   * @param written the number as it was written, with its units
+   * @param written the number as written in the query, with its unit
    */
   record Quantity(String label, BinaryOperator comparison, double value, Unit unit, String written)
       implements Condition {}
 
   /**
-   * A label has an IP address out of some.
+   * Tests whether a label contains an IP address in a range.
    *
-   * @param isNegative whether it must not
+   * @param isNegative whether the test is negated
    */
   record Address(String label, boolean isNegative, String addresses) implements Condition {}
 }

@@ -11,20 +11,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads conditions on labels. Confined to one thread. */
+/** Parses label conditions. Confined to one thread. */
 record ConditionParser(Tokens tokens) {
 
   private static final String WHERE = "label filter";
 
-  /** Changes between "and" and "or" beyond which a condition is refused. */
+  /** Maximum number of alternations between "and" and "or" in a condition. */
   private static final int CHANGES_MAX = 100;
 
-  /** Takes a label's name. */
+  /** Parses a label name. */
   String label(String where) {
     return tokens.expect(Kind.WORD, where, "a label name").text();
   }
 
-  /** Conditions that "and" and "or" combine from left to right, neither of which binds stronger. */
+  /** Parses conditions joined by "and" and "or", which have equal precedence, left to right. */
   Condition condition() {
     List<Condition> parts = new ArrayList<>(List.of(operand()));
     boolean areAlternatives = false;
@@ -85,8 +85,8 @@ record ConditionParser(Tokens tokens) {
   }
 
   /**
-   * A label's name and, if there is one, a condition on its value. A comparison with something else
-   * than a text is one of the line.
+   * Parses a label name with an optional string matcher. Any other comparison is left unparsed,
+   * because it starts a line filter.
    */
   Stage.Choice choice(String where) {
     boolean isCompared =
@@ -98,7 +98,7 @@ record ConditionParser(Tokens tokens) {
     return new Stage.Choice(condition.name(), Optional.of(condition));
   }
 
-  /** A label that is compared with a text. */
+  /** Parses a label matcher. */
   LabelMatcher matcher(String where) {
     String label = label(where);
     Token comparison = tokens.peek();
@@ -109,7 +109,7 @@ record ConditionParser(Tokens tokens) {
     return matcher(label, comparison, where);
   }
 
-  /** Reads the text that a label is compared with. */
+  /** Parses the string operand of a label matcher. */
   private LabelMatcher matcher(String label, Token comparison, String where) {
     String problem = "comparison " + comparison.text() + " with a text (expected: =, !=, =~ or !~)";
     LabelMatcher.Kind kind =

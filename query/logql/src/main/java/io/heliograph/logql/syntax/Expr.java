@@ -1,4 +1,4 @@
 package io.heliograph.logql.syntax;
 
-/** A query: for the lines of logs, or for numbers made of them. Immutable. */
+/** A LogQL query: a log query or a metric query. Immutable. */
 public sealed interface Expr permits LogQuery, MetricExpr {}

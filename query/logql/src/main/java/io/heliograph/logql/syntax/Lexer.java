@@ -8,19 +8,19 @@ import io.heliograph.syntax.Token.Kind;
 import io.heliograph.syntax.Tokens;
 import java.util.regex.Pattern;
 
-/** Cuts a query into tokens. */
+/** Splits a query into tokens. */
 final class Lexer {
 
   private static final int LENGTH_MAX = 1 << 17;
 
-  /** Operators between expressions beyond which a query is refused. */
+  /** Maximum number of binary operators in a query. */
   private static final int OPERATORS_MAX = 200;
 
   private static final Pattern SPACE = Pattern.compile("\\p{javaWhitespace}+");
   private static final Pattern COMMENT = Pattern.compile("#[^\\n]*");
   private static final Pattern WORD = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*");
 
-  /** Two hyphens before a number are a minus and its sign. */
+  /** A flag. Two hyphens before a number are a subtraction and a sign instead. */
   private static final Pattern FLAG = Pattern.compile("--[a-zA-Z_][a-zA-Z0-9_-]*");
 
   private static final Pattern SIGN =

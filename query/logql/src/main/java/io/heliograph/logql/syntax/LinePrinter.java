@@ -7,7 +7,7 @@ import io.heliograph.promql.syntax.Expr;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes long queries on several lines, whose indentation shows what belongs together. */
+/** Pretty-prints long queries on several indented lines. */
 public final class LinePrinter {
 
   private static final int LENGTH_MAX = 100;
@@ -15,7 +15,7 @@ public final class LinePrinter {
 
   private LinePrinter() {}
 
-  /** The text of a query, which is read as an equal one. */
+  /** Prints a query. Parsing the result gives an equal query. */
   public static String print(io.heliograph.logql.syntax.Expr query) {
     return switch (query) {
       case MetricExpr numbers -> print(numbers, numbers.tree(), "");
@@ -50,7 +50,7 @@ public final class LinePrinter {
     return io.heliograph.promql.syntax.Printer.print(part);
   }
 
-  /** The series have lines of their own, behind the count of a topk and before any texts. */
+  /** Prints the vector argument on its own lines, after a topk count and before any strings. */
   private static String arguments(MetricExpr query, List<Expr> arguments, String indent) {
     int series = arguments.size() == 2 ? 1 : 0;
     String count = series == 0 ? "" : oneLine(arguments.getFirst()) + ",";

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lines of logs.
+ * A log query: a selector and a pipeline.
  *
- * @param matchers conditions that a line's labels meet all; without any, every line is meant
- * @param stages what is done with each line, one after the other
+ * @param matchers conditions that a line's labels must all meet; an empty list selects every line
+ * @param stages the stages applied to each line, in order
  */
 public record LogQuery(List<LabelMatcher> matchers, List<Stage> stages) implements Expr {
   public LogQuery {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** Reads selectors with their pipelines, and ranges of time. Confined to one thread. */
+/** Parses selectors with their pipelines and time ranges. Confined to one thread. */
 final class LogQueryParser {
 
   private final Tokens tokens;
@@ -24,7 +24,7 @@ final class LogQueryParser {
     this.conditions = new ConditionParser(tokens);
   }
 
-  /** Whether lines are asked for, perhaps in parentheses. */
+  /** Whether a log query comes next, possibly in parentheses. */
   boolean isNext() {
     int ahead = 0;
     while (tokens.peek(ahead).is("(")) {
@@ -33,7 +33,7 @@ final class LogQueryParser {
     return tokens.peek(ahead).is("{");
   }
 
-  /** A query so far, whose range may stand before or behind its stages. */
+  /** A partly parsed query. Its range may come before or after its stages. */
   private static final class Draft {
     private final List<LabelMatcher> matchers;
     private final List<Stage> stages = new ArrayList<>();
@@ -49,7 +49,7 @@ final class LogQueryParser {
     }
   }
 
-  /** Reads a query for lines, which has no range. */
+  /** Parses a log query, which must not have a range. */
   LogQuery lines() {
     Place first = tokens.peek().place();
     Draft draft = draft();
@@ -66,9 +66,9 @@ final class LogQueryParser {
   }
 
   /**
-   * Reads the lines and the range of an aggregation, and the parenthesis behind them.
+   * Parses the log query and range of an aggregation, and the closing parenthesis.
    *
-   * @param name where the aggregation begins
+   * @param name the location of the aggregation's name
    */
   RangeAggregation ranged(RangeOperation operation, OptionalDouble parameter, Place name) {
     if (!isNext()) {
@@ -123,7 +123,7 @@ final class LogQueryParser {
     }
   }
 
-  /** Reads conditions in braces. */
+  /** Parses a stream selector. */
   List<LabelMatcher> selector() {
     String where = "selector";
     tokens.expect("{", where);

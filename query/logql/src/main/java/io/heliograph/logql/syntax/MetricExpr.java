@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A query for numbers. Immutable.
+ * A metric query. Immutable.
  *
- * @param tree in PromQL's terms: each range aggregation is a selector whose name is its text
- * @param aggregations by those names
+ * @param tree a PromQL tree, in which each range aggregation is a selector named by its query text
+ * @param aggregations the range aggregations, keyed by those names
  */
 public record MetricExpr(
     io.heliograph.promql.syntax.Expr tree, Map<String, RangeAggregation> aggregations)
     implements Expr {
 
-  /** The one function that PromQL's engine lacks. It is answered exactly, as {@code topk}. */
+  /** The only function that the PromQL engine lacks. It is evaluated exactly, as {@code topk}. */
   public static final Function APPROX_TOPK =
       new Function(
           "approx_topk", List.of(ValueType.SCALAR, ValueType.VECTOR), 0, 0, ValueType.VECTOR);

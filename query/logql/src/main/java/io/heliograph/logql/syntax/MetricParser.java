@@ -24,12 +24,12 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Pattern;
 
-/** Reads queries for numbers into PromQL's tree. Confined to one thread. */
+/** Parses metric queries into PromQL trees. Confined to one thread. */
 final class MetricParser {
 
   private static final String WHERE = "expression";
 
-  /** Aggregations of series. The ones without a PromQL aggregator are calls, without groups. */
+  /** Vector aggregations. Those without a PromQL aggregator become calls and allow no grouping. */
   private static final Pattern AGGREGATIONS =
       Pattern.compile(
           "sum|avg|count|min|max|stddev|stdvar|topk|bottomk|approx_topk|sort|sort_desc");
@@ -47,7 +47,7 @@ final class MetricParser {
     return new MetricExpr(expression(0), aggregations);
   }
 
-  /** An expression up to the first operator that binds more weakly than {@code precedence}. */
+  /** Parses up to the first operator that binds less tightly than {@code precedence}. */
   private Expr expression(int precedence) {
     Expr left = operand();
     for (Optional<BinaryOperator> next = operator(precedence);
@@ -58,13 +58,13 @@ final class MetricParser {
     return left;
   }
 
-  /** The operators are PromQL's but for one. */
+  /** LogQL has all PromQL binary operators except atan2. */
   private Optional<BinaryOperator> operator(int precedence) {
     return BinaryOperator.of(tokens.peek(), precedence)
         .filter(operator -> operator != BinaryOperator.ATAN2);
   }
 
-  /** Reads the operator that comes next and its right side, and checks that the sides fit. */
+  /** Parses the next operator and its right operand, and checks the operand types. */
   private Expr binary(Expr left, BinaryOperator operator) {
     Place written = tokens.operator().place();
     boolean isBool = tokens.takeWord("bool");
@@ -90,14 +90,14 @@ final class MetricParser {
     return Expr.Binary.of(left, operator, isBool, matching, right);
   }
 
-  /** Labels in parentheses. */
+  /** Parses a list of labels in parentheses. */
   private List<String> labels(String where) {
     tokens.expect("(", where);
     return tokens.itemsUntil(
         ")", where, () -> tokens.expect(Kind.WORD, where, "a label name").text());
   }
 
-  /** Whether parentheses hold labels, not the right side. */
+  /** Whether the next parentheses hold a label list instead of the right operand. */
   private boolean areLabelsNext() {
     boolean isName = tokens.peek(1).kind() == Kind.WORD;
     boolean isListed = isName && (tokens.peek(2).is(",") || tokens.peek(2).is(")"));
@@ -156,7 +156,7 @@ final class MetricParser {
     return new Expr.Call(function, arguments, tokens.since(first));
   }
 
-  /** The series, then target, replacement, source and regular expression. */
+  /** Parses label_replace's arguments: vector, target, replacement, source and regex. */
   private List<Expr> replacement(String where) {
     List<Expr> arguments = new ArrayList<>(List.of(series(where)));
     for (int text = 1; text <= 4; text++) {
@@ -171,7 +171,7 @@ final class MetricParser {
     return arguments;
   }
 
-  /** An expression that is no single number. */
+  /** Parses an expression that must be a vector. */
   private Expr series(String where) {
     Expr expression = expression(0);
     if (expression.type() == ValueType.SCALAR) {
@@ -210,7 +210,7 @@ final class MetricParser {
         : call(name, hasCount ? List.of(count.get(), series) : List.of(series), first);
   }
 
-  /** How many series are chosen, and the comma behind that. */
+  /** Parses the series count of topk or bottomk, and the comma after it. */
   private Expr count(String where) {
     Token token = tokens.peek();
     Expr.NumberLiteral number = number(where);

@@ -8,7 +8,7 @@ import io.heliograph.syntax.Tokens;
 import java.util.List;
 import java.util.function.Function;
 
-/** Reads queries. Confined to one thread. */
+/** Parses LogQL. Confined to one thread. */
 public final class Parser {
 
   private final Tokens tokens;
@@ -20,18 +20,18 @@ public final class Parser {
   }
 
   /**
-   * Reads a query for lines or for numbers.
+   * Parses a log query or a metric query.
    *
-   * @throws SyntaxException if it makes no sense
+   * @throws SyntaxException if the query is invalid
    */
   public static Expr parse(String text) {
     return read(text, Parser::query);
   }
 
   /**
-   * Reads a query for lines.
+   * Parses a log query.
    *
-   * @throws SyntaxException if it is something else
+   * @throws SyntaxException if the string is not a valid log query
    */
   public static LogQuery parseLogQuery(String text) {
     if (parse(text) instanceof LogQuery query) {
@@ -70,7 +70,7 @@ public final class Parser {
     }
   }
 
-  /** Says where the query is wrong as Loki does. */
+  /** Formats the error message like Loki's. */
   private static SyntaxException worded(SyntaxException e) {
     return e.worded("parse error at line " + e.line() + ", col " + e.column() + ": " + e.problem());
   }

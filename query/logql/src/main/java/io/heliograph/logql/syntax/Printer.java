@@ -6,12 +6,12 @@ import io.heliograph.syntax.GoNumbers;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes queries on one line in one form, whatever they were written like. */
+/** Prints queries on one line, in canonical form. */
 public final class Printer {
 
   private Printer() {}
 
-  /** The text of a query, which is read as an equal one. */
+  /** Prints a query. Parsing the result gives an equal query. */
   public static String print(Expr query) {
     return switch (query) {
       case LogQuery lines -> lines(lines);
@@ -26,12 +26,12 @@ public final class Printer {
             .collect(Collectors.joining());
   }
 
-  /** The text of conditions in braces. */
+  /** Prints a stream selector. */
   public static String selector(List<LabelMatcher> matchers) {
     return matchers.stream().map(LabelMatcher::text).collect(Collectors.joining(", ", "{", "}"));
   }
 
-  /** The text of a range aggregation. */
+  /** Prints a range aggregation. */
   public static String print(RangeAggregation aggregation) {
     return head(aggregation)
         + lines(aggregation.query())

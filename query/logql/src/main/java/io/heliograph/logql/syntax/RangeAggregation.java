@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * The lines of a range of time made a number, for each combination of labels.
+ * Aggregates the lines in a time window to one number per label set.
  *
- * @param parameter of quantile_over_time
- * @param rangeNanos how long the range is
- * @param offsetNanos how long before the time of evaluation it ends
+ * @param parameter the quantile of quantile_over_time
+ * @param rangeNanos the length of the window
+ * @param offsetNanos how long before the evaluation time the window ends
  */
 public record RangeAggregation(
     RangeOperation operation,
@@ -32,9 +32,9 @@ public record RangeAggregation(
   }
 
   /**
-   * Its place in PromQL's tree: a selector whose name is its text.
+   * Returns this aggregation's node in the PromQL tree: a selector named by its query text.
    *
-   * @param matchers besides the name's matcher
+   * @param matchers matchers in addition to the name's
    */
   public VectorSelector selector(List<LabelMatcher> matchers, Place place) {
     String name = Printer.print(this);

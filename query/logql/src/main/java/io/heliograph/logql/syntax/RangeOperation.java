@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Makes a number of the lines in a range of time. */
+/** A function that aggregates the lines in a time window to a number. */
 public enum RangeOperation {
   COUNT_OVER_TIME(Input.LINES, false),
   BYTES_OVER_TIME(Input.LINES, false),
@@ -39,12 +39,12 @@ public enum RangeOperation {
     this.isGrouped = isGrouped;
   }
 
-  /** The operation of this name , which is in lower case. */
+  /** Looks up an operation by its lower-case name. */
   static Optional<RangeOperation> of(String name) {
     return Stream.of(values()).filter(operation -> operation.text().equals(name)).findFirst();
   }
 
-  /** As it is written. */
+  /** The operation's name in queries. */
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }

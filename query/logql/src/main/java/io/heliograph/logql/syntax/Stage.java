@@ -5,19 +5,19 @@ import io.heliograph.syntax.Place;
 import java.util.List;
 import java.util.Optional;
 
-/** A step of a pipeline: it filters, parses or changes a line. Immutable. */
+/** A pipeline stage, which filters, parses or modifies a line. Immutable. */
 public sealed interface Stage {
 
-  /** The label that names what went wrong with a line. */
+  /** The label that holds the type of a line's pipeline error. */
   String ERROR = "__error__";
 
-  /** The label that says more about it. */
+  /** The label that holds the error's details. */
   String ERROR_DETAILS = "__error_details__";
 
-  /** Where it is in the text. */
+  /** The stage's location in the query. */
   Place place();
 
-  /** How a line is compared with a text. */
+  /** The operator of a line filter. */
   enum LineMatch {
     CONTAINS("|=", false),
     NOT_CONTAINS("!=", true),
@@ -34,26 +34,26 @@ public sealed interface Stage {
       this.isNegative = isNegative;
     }
 
-    /** As it is written. */
+    /** The operator's symbol. */
     public String text() {
       return text;
     }
 
-    /** Whether lines are left out that have the text. */
+    /** Whether matching lines are dropped. */
     public boolean isNegative() {
       return isNegative;
     }
   }
 
   /**
-   * A text to search a line for.
+   * An operand of a line filter.
    *
-   * @param isAddress whether the text describes IP addresses
+   * @param isAddress whether the string is an IP address or range
    */
   record Sought(String text, boolean isAddress) {}
 
   /**
-   * Keeps lines that have one of some texts, or lines that have none.
+   * Keeps lines that match any operand or, if negated, none.
    *
    * @param sought at least one
    */
@@ -67,16 +67,16 @@ public sealed interface Stage {
   record LabelFilter(Condition condition, Place place) implements Stage {}
 
   /**
-   * A label that a parser takes from a line.
+   * A label that a parser extracts from a line.
    *
-   * @param expression where it is: a path in JSON, a key in logfmt
+   * @param expression a JSON path or a logfmt key
    */
   record Extraction(String label, String expression) {}
 
   /**
-   * Reads JSON.
+   * Parses the line as JSON.
    *
-   * @param extractions what is taken; everything if empty
+   * @param extractions the labels to extract; all if empty
    */
   record Json(List<Extraction> extractions, Place place) implements Stage {
     public Json {
@@ -85,11 +85,11 @@ public sealed interface Stage {
   }
 
   /**
-   * Reads keys and values with equals signs between.
+   * Parses the line as logfmt.
    *
    * @param isStrict whether a line with a malformed pair is an error
    * @param keepsEmpty whether a key without a value becomes a label
-   * @param extractions what is taken; everything if empty
+   * @param extractions the labels to extract; all if empty
    */
   record Logfmt(boolean isStrict, boolean keepsEmpty, List<Extraction> extractions, Place place)
       implements Stage {
@@ -98,29 +98,29 @@ public sealed interface Stage {
     }
   }
 
-  /** Reads lines that are made up as a pattern says. */
+  /** Extracts labels with a line pattern. */
   record Pattern(String pattern, Place place) implements Stage {}
 
-  /** Makes labels of the named groups of a regular expression. */
+  /** Extracts labels from the named groups of a regular expression. */
   record Regexp(String expression, Place place) implements Stage {}
 
   /** Undoes Promtail's {@code pack}: JSON with labels and the line. */
   record Unpack(Place place) implements Stage {}
 
-  /** Takes the colours of terminals out of the line. */
+  /** Removes ANSI colour codes from the line. */
   record Decolorize(Place place) implements Stage {}
 
-  /** Writes the line anew. */
+  /** Rewrites the line with a template. */
   record LineFormat(String template, Place place) implements Stage {}
 
   /**
    * A label with a new value.
    *
-   * @param isRenamed whether {@code source} is the label that it was; otherwise it is a template
+   * @param isRenamed whether {@code source} is a label to rename; otherwise it is a template
    */
   record Format(String label, boolean isRenamed, String source) {}
 
-  /** Gives labels new values, all made of the old ones. */
+  /** Sets labels to new values, all computed from the old values. */
   record LabelFormat(List<Format> formats, Place place) implements Stage {
     public LabelFormat {
       formats = List.copyOf(formats);
@@ -128,13 +128,13 @@ public sealed interface Stage {
   }
 
   /**
-   * A label that is meant.
+   * A label selected by a keep or drop stage.
    *
-   * @param condition that its value must meet, if there is one
+   * @param condition an optional condition on its value
    */
   record Choice(String label, Optional<LabelMatcher> condition) {}
 
-  /** Leaves no labels but some. */
+  /** Removes all labels except the selected ones. */
   record Keep(List<Choice> choices, Place place) implements Stage {
     public Keep {
       choices = List.copyOf(choices);
@@ -148,14 +148,14 @@ public sealed interface Stage {
     }
   }
 
-  /** Keeps the first line for each combination of some labels' values. */
+  /** Keeps the first line for each combination of the given labels' values. */
   record Distinct(List<String> labels, Place place) implements Stage {
     public Distinct {
       labels = List.copyOf(labels);
     }
   }
 
-  /** Makes the value of a label the one that counts, instead of the line; durations in seconds. */
+  /** Uses a label's value as the line's sample value. Durations are converted to seconds. */
   record Unwrap(String label, Condition.Unit unit, Place place) implements Stage {
 
     /** The value of {@code __error__} for a line whose label is not a number. */

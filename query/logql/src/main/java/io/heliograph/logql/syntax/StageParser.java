@@ -25,14 +25,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the stages of a pipeline. Confined to one thread. */
+/** Parses the stages of a pipeline. Confined to one thread. */
 final class StageParser {
 
   private static final Map<String, LineMatch> LINE_MATCHES =
       Stream.of(LineMatch.values())
           .collect(Collectors.toMap(LineMatch::text, UnaryOperator.identity()));
 
-  /** Behind a word, these say that it is a label, whatever else it could mean. */
+  /** A word followed by one of these is a label, even if it is also a stage name. */
   private static final Set<String> COMPARISONS = Set.of("=", "==", "=~", "<", "<=", ">", ">=");
 
   private static final String STRICT = "--strict";
@@ -128,7 +128,7 @@ final class StageParser {
     return tokens.since(first);
   }
 
-  /** The string behind a stage's name. */
+  /** Parses a stage's name and returns its string argument. */
   private String argument(Consumer<String> check) {
     String name = tokens.next().text();
     return tokens.string(name, check);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Writes the stages of pipelines. */
+/** Prints pipeline stages. */
 final class StagePrinter {
 
   private StagePrinter() {}
@@ -71,7 +71,7 @@ final class StagePrinter {
   }
 
   /**
-   * @param isPart whether it needs parentheses if it has parts itself
+   * @param isPart whether the condition is nested, so that a compound one needs parentheses
    */
   private static String condition(Condition condition, boolean isPart) {
     return switch (condition) {

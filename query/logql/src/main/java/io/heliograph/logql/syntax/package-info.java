@@ -1,10 +1,10 @@
 /**
- * LogQL as text and as a tree: the language of Loki 3.8, in which no selector needs a condition.
+ * The syntax of LogQL, as defined by Loki 3.8, except that a selector may be empty.
  *
- * <p>Starting points: {@link io.heliograph.logql.syntax.Parser} reads a query, {@link
- * io.heliograph.logql.syntax.Expr} is what it becomes, {@link io.heliograph.logql.syntax.Printer}
- * and {@link io.heliograph.logql.syntax.LinePrinter} write it again. Trees are immutable;
- * everything else is confined to the thread that parses or prints.
+ * <p>Entry points: {@link io.heliograph.logql.syntax.Parser} parses a string into an {@link
+ * io.heliograph.logql.syntax.Expr}, and {@link io.heliograph.logql.syntax.Printer} and {@link
+ * io.heliograph.logql.syntax.LinePrinter} print it. Syntax trees are immutable. All other objects
+ * are confined to the thread that parses or prints.
  */
 @NullMarked
 package io.heliograph.logql.syntax;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Makes the values of templates from JSON. Confined to one thread. */
+/** Converts JSON to template values. Confined to one thread. */
 final class JsonValues {
 
   private final byte[] json;
@@ -21,7 +21,7 @@ final class JsonValues {
     cursor.begin(this.json, 0, this.json.length);
   }
 
-  /** The value of a document; an empty text if it is malformed. */
+  /** Parses a document. Returns an empty string if it is malformed. */
   static Object parse(String json) {
     JsonValues values = new JsonValues(json);
     Object value = values.value();

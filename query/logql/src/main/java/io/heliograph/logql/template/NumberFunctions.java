@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.LongBinaryOperator;
 
-/** Calculations with whole and with other numbers, which texts are converted to. */
+/**
+ * Template functions for integer and floating-point arithmetic. Strings are converted to numbers.
+ */
 final class NumberFunctions {
 
   private static final double NANOS_PER_SECOND = 1e9;
@@ -60,7 +62,7 @@ final class NumberFunctions {
             a.values(0).stream().mapToDouble(NumberFunctions::real).reduce(operator).orElseThrow());
   }
 
-  /** A whole number; 0 for a text that is none. */
+  /** Converts a value to an integer; 0 for a string that is not an integer. */
   static long integer(Object value) {
     return switch (value) {
       case Long number -> number;
@@ -80,7 +82,7 @@ final class NumberFunctions {
     }
   }
 
-  /** A number; 0 for a text that is none. */
+  /** Converts a value to a double; 0 for a string that is not a number. */
   private static double real(Object value) {
     return switch (value) {
       case Double number -> number;
@@ -98,10 +100,10 @@ final class NumberFunctions {
   }
 
   /**
-   * A number rounded to some digits.
+   * Rounds a number to a given number of decimal places.
    *
-   * @param arguments the number, the digits, and the least fraction of the last digit that counts
-   *     as a whole one
+   * @param arguments the number, the decimal places, and optionally the fraction at which to round
+   *     up
    */
   private static double rounded(Arguments arguments) {
     double number = real(arguments.value(0));

@@ -12,12 +12,12 @@ public interface Scope {
   /** All labels, ordered by name. */
   Map<String, String> labels();
 
-  /** The line as it is by now. */
+  /** The line, with the changes of the stages so far. */
   String line();
 
   /** Time of the line. */
   long unixNanos();
 
-  /** The present time. */
+  /** The current time. */
   Instant now();
 }

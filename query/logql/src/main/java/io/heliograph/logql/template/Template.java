@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A text with places in it that are filled in for each line of a log. Thread-safe. */
+/** A Go template that is expanded for each log line. Thread-safe. */
 public final class Template {
 
   private static final List<Function> FUNCTIONS =
@@ -21,7 +21,7 @@ public final class Template {
 
   private static final Dialect DIALECT = Dialect.of(FUNCTIONS, Map.of(), true);
 
-  /** A line's labels, of which only those are looked up that are needed. */
+  /** A line's labels as a map with lazy lookup. */
   private static final class Labels extends AbstractMap<String, String> {
     private final Scope scope;
 
@@ -29,7 +29,7 @@ public final class Template {
       this.scope = scope;
     }
 
-    /** Empty if there is none of this name. */
+    /** Returns an empty string for a missing label. */
     @Override
     public String get(Object name) {
       return scope.label((String) name);
@@ -48,7 +48,7 @@ public final class Template {
   }
 
   /**
-   * Reads a template.
+   * Parses a template.
    *
    * @throws TemplateException if it is malformed
    */
@@ -57,15 +57,15 @@ public final class Template {
   }
 
   /**
-   * Writes the text for a line.
+   * Expands the template for a line.
    *
-   * @throws TemplateException if a function can't be applied, or the text takes too much work
+   * @throws TemplateException if a function fails, or the expansion exceeds its limits
    */
   public String apply(Scope scope) {
     return template.expand(new Labels(scope), scope);
   }
 
-  /** The labels that it may read; empty if it may read any. */
+  /** The labels that the template may read; empty if it may read any. */
   public Optional<Set<String>> labels() {
     return template.members();
   }

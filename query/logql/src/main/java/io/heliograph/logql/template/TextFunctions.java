@@ -15,7 +15,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 
-/** Functions that cut, change and compare texts. Lengths and places count code points. */
+/** Template functions for strings. Lengths and indexes count code points. */
 final class TextFunctions {
 
   static final List<Function> ALL =
@@ -66,7 +66,7 @@ final class TextFunctions {
 
   private TextFunctions() {}
 
-  /** Words begin with capitals; a word begins behind what is no letter, digit or underscore. */
+  /** Capitalizes each word. Any character but a letter, digit or underscore separates words. */
   private static String title(String text) {
     StringBuilder title = new StringBuilder(text.length());
     int previous = ' ';
@@ -78,7 +78,7 @@ final class TextFunctions {
     return title.toString();
   }
 
-  /** The code points from a place up to another; there need not be so many. */
+  /** Returns a range of code points, clamped to the string. A negative end means its length. */
   private static String part(long from, long to, String text) {
     int length = text.codePointCount(0, text.length());
     long end = to < 0 ? length : Math.min(to, length);
@@ -97,7 +97,7 @@ final class TextFunctions {
   }
 
   /**
-   * @param most how many places change; all if it is negative
+   * @param most maximum number of replacements; negative for no limit
    */
   private static String replaced(String text, String old, String by, long most) {
     BoundedText replaced = new BoundedText();
@@ -106,7 +106,7 @@ final class TextFunctions {
     for (long count = 0; next >= 0 && (most < 0 || count < most); count++) {
       replaced.append(text, at, next).append(by);
       at = next + old.length();
-      // Nothing is between any two letters.
+      // An empty search string matches at every code point boundary.
       boolean isEnd = old.isEmpty() && at == text.length();
       next = isEnd ? -1 : text.indexOf(old, old.isEmpty() ? text.offsetByCodePoints(at, 1) : at);
     }
@@ -133,7 +133,7 @@ final class TextFunctions {
     return text.endsWith(suffix) ? text.substring(0, text.length() - suffix.length()) : text;
   }
 
-  /** A text cut or filled to a number of letters, which is the first argument. */
+  /** Truncates or pads a string to the number of code points in the first argument. */
   private static String aligned(Arguments a, boolean isLeft) {
     long count = integer(a.value(0));
     String text = a.text(1);

@@ -9,7 +9,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 
-/** Times and their texts. The local time zone is UTC, whatever the machine has. */
+/** Template functions for times. The local time zone is always UTC. */
 final class TimeFunctions {
 
   private static final ZoneId UTC = ZoneId.of("UTC");
@@ -50,12 +50,12 @@ final class TimeFunctions {
     }
   }
 
-  /** A time, or unix seconds. */
+  /** Reads the second argument as a time or as Unix seconds. */
   private static ZonedDateTime dated(Arguments arguments) {
     return arguments.value(1) instanceof Long seconds ? time(seconds, 0) : arguments.time(1);
   }
 
-  /** The number of digits tells days, seconds, milliseconds, microseconds and nanoseconds apart. */
+  /** Parses a Unix time. Its number of digits determines the unit, from days to nanoseconds. */
   private static ZonedDateTime ofEpoch(String epoch) {
     long count = NumberFunctions.integer(epoch);
     return switch (epoch.length()) {

@@ -1,9 +1,9 @@
 /**
- * The templates of {@code line_format} and {@code label_format}: Go's, with all functions that
- * Loki's documentation lists.
+ * The templates of {@code line_format} and {@code label_format}: Go templates with all functions
+ * that Loki's documentation lists.
  *
- * <p>Starting points: {@link io.heliograph.logql.template.Template} is one, {@link
- * io.heliograph.logql.template.Scope} what it sees. Templates are thread-safe.
+ * <p>Entry points: {@link io.heliograph.logql.template.Template} is a parsed template, and {@link
+ * io.heliograph.logql.template.Scope} supplies its data. Templates are thread-safe.
  */
 @NullMarked
 package io.heliograph.logql.template;
