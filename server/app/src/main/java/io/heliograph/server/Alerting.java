@@ -40,21 +40,21 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Rules, the detection and their incidents, wired to each other and to the stores. Thread-safe.
+ * Rules, anomaly detection and their incidents, wired to each other and to the stores. Thread-safe.
  *
- * @param trials tries rules and receivers out
- * @param answers tells of incidents and of what is usual
+ * @param trials previews rules and tests receivers
+ * @param answers serves requests about incidents and baselines
  * @param documents changes documents for the API, and enforces the bindings of secrets
  */
 record Alerting(
     ServerRules rules, AlertTrials trials, DetectionAnswers answers, DocumentChanges documents) {
 
   /**
-   * Their dependencies. All stay open until they are closed.
+   * The dependencies of alerting. They must stay open until alerting is closed.
    *
-   * @param documents changes documents for people, on whichever server they ask
-   * @param areDocumentsReady whether their store has all changes that were made before the start
-   * @param lease whose holder writes results and tells people
+   * @param documents writes users' document changes, on any server
+   * @param areDocumentsReady whether the document store has applied all changes from before startup
+   * @param lease its holder writes rule results and sends notifications
    */
   record Surroundings(
       Storage storage,
@@ -65,16 +65,16 @@ record Alerting(
       Lease lease,
       InstantSource clock) {
 
-    /** Whether there may be other servers: the lease of one that is alone has the plain log. */
+    /** Whether the server is in a cluster. A single server's lease uses the plain ingest log. */
     boolean isShared() {
       return !lease.log().equals(storage.ingestLog());
     }
   }
 
   /**
-   * Starts all of them.
+   * Starts rules, incident tracking and anomaly detection.
    *
-   * @param open is given what has to be closed
+   * @param open collects the resources to close
    */
   static Alerting open(Settings settings, Surroundings around, Meter meter, Closeables open) {
     Storage storage = around.storage();
@@ -166,7 +166,7 @@ record Alerting(
             around.clock()));
   }
 
-  /** A rule looks at one store: how far the others are doesn't matter to it. */
+  /** A rule waits only for the store that it queries; the lag of other stores doesn't matter. */
   private static Watermark watermark(ConsumerAgents agents, QueryService.Stores stores) {
     return new Watermark() {
       @Override

@@ -36,10 +36,11 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The server behind the ports: the stores, following their log. Thread-safe.
+ * The part of the server behind the ports: the ingest log and the stores that consume it.
+ * Thread-safe.
  *
  * @param clock the wall clock
- * @param isShared whether other servers may have the same log
+ * @param isShared whether other servers may share the log
  */
 record Backend(
     InstantSource clock,
@@ -52,7 +53,7 @@ record Backend(
 
   /**
    * @param consumers replaces the consumers that the agents feed
-   * @param open is given what has to be closed
+   * @param open collects the resources to close
    */
   static Backend open(
       Settings settings,
@@ -115,12 +116,12 @@ record Backend(
     return running.agents();
   }
 
-  /** Whether the documents have caught up with the log since the start. */
+  /** Whether the document store has caught up with the log since startup. */
   boolean areDocumentsReady() {
     return !agents().behind().containsKey(DocumentStore.NAME);
   }
 
-  /** Of the server's own metrics. */
+  /** The meter for the server's own metrics. */
   Meter meter() {
     return telemetry.api().getMeter("io.heliograph.server");
   }

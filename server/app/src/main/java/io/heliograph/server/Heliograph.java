@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The program: reads the configuration, runs the server until it is told to stop. */
+/** The main program: reads the configuration and runs the server until it is stopped. */
 @Command(
     name = "heliograph run",
     description = "Receives OTLP and answers queries until it is stopped.",
@@ -46,7 +46,7 @@ public final class Heliograph implements Runnable {
 
   /** Runs the server; returns only through {@link System#exit} or a signal. */
   public static void main(String[] arguments) {
-    // gRPC and Lucene log through the JDK; their lines shall look and be filtered like all others.
+    // gRPC and Lucene use JDK logging; route it through SLF4J for uniform format and filtering.
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
     CommandLine command = new CommandLine(new Heliograph());

@@ -44,12 +44,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Everything that runs in the process, and the one place where it is opened and closed.
+ * Owns everything that runs in the process, and defines the startup and shutdown order.
  *
- * <p>Opened from the disk outwards: the {@link Backend} with the storage and the agents that feed
- * its stores from its log, then the ports, so that nothing is acknowledged that could not be
- * stored. Closed the other way round: the ports drain, the stores apply what was acknowledged and
- * checkpoint, the log closes. If something cannot be opened, what was opened is closed again.
+ * <p>The {@link Backend} opens first, with the storage and the agents that feed the stores from the
+ * log. The ports open last, so that nothing is acknowledged that could not be stored. Shutdown runs
+ * in reverse: the ports drain, the stores apply the acknowledged data and checkpoint, and the log
+ * closes. If startup fails, everything opened so far is closed.
  *
  * <p>Thread-safe.
  */
@@ -64,7 +64,7 @@ public final class HeliographServer implements AutoCloseable {
   private final OtlpReceiver receiver;
   private final QueryPort queryPort;
 
-  /** The OTLP ports, and what keeps account of their requests. */
+  /** The OTLP ports, and the listeners that track their requests. */
   private record Ingest(OtlpReceiver receiver, IngestFeedRing feed, TenantLedger ledger) {}
 
   private HeliographServer(Closeables open, OtlpReceiver receiver, QueryPort queryPort) {
@@ -74,17 +74,17 @@ public final class HeliographServer implements AutoCloseable {
   }
 
   /**
-   * Opens everything; when it returns the ports accept.
+   * Starts the server. The ports accept requests when this returns.
    *
-   * @throws ConfigException when the configuration does not fit this machine: a port is taken, the
-   *     data directory is in use or another version's
+   * @throws ConfigException if the configuration cannot be used on this machine, for example
+   *     because a port is taken, or the data directory is locked or has an unknown format version
    */
   public static HeliographServer start(Settings settings) {
     return start(settings, UnaryOperator.identity());
   }
 
   /**
-   * The same for a test that comes between the log and the stores.
+   * Starts the server for a test that intercepts frames between the log and the stores.
    *
    * @param consumers replaces the consumers that the agents feed
    */
@@ -92,7 +92,7 @@ public final class HeliographServer implements AutoCloseable {
     return start(settings, consumers, InstantSource.system());
   }
 
-  /** The same with another wall clock. */
+  /** Starts the server with the given wall clock. */
   static HeliographServer start(
       Settings settings, UnaryOperator<List<LogConsumer>> consumers, InstantSource clock) {
     Closeables open = new Closeables();
@@ -260,7 +260,7 @@ public final class HeliographServer implements AutoCloseable {
         () -> backend.areDocumentsReady() && lease.isHeld());
   }
 
-  /** A query may wait for the stores, then for its turn, and needs some time to send its answer. */
+  /** A query may wait for the stores and for a query slot, and needs time to send its response. */
   private static Duration longestQuery(Settings settings) {
     return settings
         .duration(ConfigKey.STRONG_READ_TIMEOUT)
@@ -285,7 +285,7 @@ public final class HeliographServer implements AutoCloseable {
   }
 
   /**
-   * Drains and closes: answers requests under way, lets the stores apply what was acknowledged,
+   * Drains and closes: completes requests in flight, lets the stores apply what was acknowledged,
    * checkpoints, and releases the data directory. Idempotent.
    */
   @Override

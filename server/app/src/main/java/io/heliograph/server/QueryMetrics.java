@@ -7,7 +7,7 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.Meter;
 import java.util.function.Supplier;
 
-/** The metrics of asking: how many queries there are, and how many were sent away. */
+/** The metrics of queries: running, waiting and rejected queries, and the result cache. */
 final class QueryMetrics {
 
   private static final AttributeKey<String> STATE = AttributeKey.stringKey("state");

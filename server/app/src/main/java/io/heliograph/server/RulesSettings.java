@@ -92,7 +92,7 @@ final class RulesSettings {
     }
   }
 
-  /** An address may hold a password: it is not repeated when it is wrong. */
+  /** An address may contain a password, so the error message omits it. */
   private static URI address(ConfigKey key, String text) {
     try {
       URI address = URI.create(text.replaceFirst("/+$", ""));
@@ -101,7 +101,7 @@ final class RulesSettings {
         return address;
       }
     } catch (IllegalArgumentException e) {
-      // Reported below, as other addresses are that make no sense.
+      // Reported below, like any other invalid address.
     }
     throw new ConfigException(key.key() + ": no address (expected: such as http://HOST:PORT)");
   }

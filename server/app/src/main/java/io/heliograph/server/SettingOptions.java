@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options by which each program of the server is given its settings. */
+/** The command-line options through which each server program receives its settings. */
 final class SettingOptions {
 
   @Option(
@@ -22,9 +22,9 @@ final class SettingOptions {
   private Map<String, String> others = new LinkedHashMap<>();
 
   /**
-   * The settings of the file, the environment and the command line.
+   * Resolves the settings from the file, the environment and the command line.
    *
-   * @param named keys that have options of their own, and were given
+   * @param named the keys that were set through dedicated options
    */
   Settings resolve(Map<ConfigKey, String> named) {
     Map<String, String> keys = new LinkedHashMap<>(others);

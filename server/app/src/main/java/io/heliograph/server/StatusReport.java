@@ -44,7 +44,7 @@ final class StatusReport implements ServerStatus, Readiness {
   private final DiskSpace disk;
   private final boolean isShared;
 
-  /** Known when the query port is open, which needs this report. */
+  /** Set once the query port is open; opening that port requires this report. */
   private volatile int queryPort;
 
   StatusReport(Settings settings, long startUnixNanos, Backend backend, OtlpReceiver receiver) {
@@ -86,20 +86,23 @@ final class StatusReport implements ServerStatus, Readiness {
         .toList();
   }
 
-  /** The error that stopped a store says more than its lag. */
+  /** If a store is both stopped and behind, reports the error instead of the lag. */
   @Override
   public Map<String, String> queryTroubles() {
     Map<String, String> troubles = new LinkedHashMap<>(agents.behind());
     troubles.putAll(agents.troubles());
     if (!isShared && disk.isExhausted()) {
-      // No other server can answer instead, and responses are marked if they are incomplete.
+      // No other server can take the queries, and incomplete responses are flagged.
       troubles.keySet().retainAll(agents.failed());
     }
     mode.lagTrouble().ifPresent(trouble -> troubles.put("server", trouble));
     return forAnybody(troubles);
   }
 
-  /** Probes have no credential, and what went wrong may name tenants and their files. */
+  /**
+   * Hides the details if authentication is on: probes are anonymous, and errors may name tenants
+   * and their files.
+   */
   private Map<String, String> forAnybody(Map<String, String> troubles) {
     if (settings.enabled(ConfigKey.AUTH_ENABLED)) {
       troubles.replaceAll((part, trouble) -> "not ready; see the status, or the server's log");

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The program that reads a whole data directory and names what is damaged in it. */
+/** The program that reads a whole data directory and reports corrupt files. */
 @Command(
     name = "heliograph verify",
     description = {
@@ -70,7 +70,7 @@ public final class Verify implements Callable<Integer> {
     return damaged == 0 ? EXIT_SOUND : EXIT_DAMAGED;
   }
 
-  /** Reads a directory, the object store of the settings, or both; returns the lines of damage. */
+  /** Verifies a directory, the configured object store, or both. Returns the number of errors. */
   static int verify(Optional<Path> root, Settings settings, Consumer<String> lines)
       throws IOException {
     try (Closeables open = new Closeables()) {
@@ -92,7 +92,7 @@ public final class Verify implements Callable<Integer> {
     }
   }
 
-  /** By the keys of the objects that they name. */
+  /** The paths of the stubs, by the key of the object that each refers to. */
   private static Map<String, String> stubs(Path root) throws IOException {
     Map<String, String> stubs = new TreeMap<>();
     for (Map.Entry<String, UnitFormat> store : ArchiveSource.FORMATS.entrySet()) {

@@ -1,9 +1,8 @@
 /**
- * The programs, the order in which a server's parts are opened, and its status. Nothing depends on
- * this module.
+ * The server's entry points, startup order and status. No module depends on this one.
  *
- * <p>Starting points: {@link io.heliograph.server.Heliograph} is the program, {@link
- * io.heliograph.server.HeliographServer} the start and stop order in one place.
+ * <p>Starting points: {@link io.heliograph.server.Heliograph} is the main program, and
+ * {@link io.heliograph.server.HeliographServer} defines the startup and shutdown order.
  */
 @NullMarked
 package io.heliograph.server;

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Who may do what on this server. Thread-safe. */
+/** Sets up the server's authentication, authorization and audit log. Thread-safe. */
 public final class Access implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(Access.class);
@@ -62,8 +62,8 @@ public final class Access implements AutoCloseable {
    * The storage of tokens and of the audit log.
    *
    * @param root the data directory
-   * @param areDocumentsReady whether they have caught up with the log since the start
-   * @param isShared whether other servers have the same log
+   * @param areDocumentsReady whether the document store has caught up with the log since startup
+   * @param isShared whether other servers share the log
    */
   public record Surroundings(
       Path root,
@@ -90,9 +90,9 @@ public final class Access implements AutoCloseable {
   }
 
   /**
-   * Makes the administrator's token if it is needed and not there, and warns of open ports.
+   * Creates the admin token if it is needed and missing, and warns about unprotected ports.
    *
-   * @throws ConfigException if the settings or their files are wrong
+   * @throws ConfigException if the settings or their files are invalid
    */
   public static Access open(Settings settings, ServerTls tls, Surroundings around) {
     Optional<LoginConfig> provider = LoginSettings.read(settings);
@@ -176,7 +176,7 @@ public final class Access implements AutoCloseable {
     }
   }
 
-  /** The Authorization header with which this server asks another; empty if it needs none. */
+  /** The Authorization header for requests to other servers; empty without authentication. */
   public static Optional<String> ofServers(Settings settings) {
     return settings.enabled(ConfigKey.AUTH_ENABLED)
         ? Optional.of(adminToken(settings, false).authorization())
@@ -184,7 +184,7 @@ public final class Access implements AutoCloseable {
   }
 
   /**
-   * @param mayMake not among several servers, which would each make another
+   * @param mayMake false in a cluster, where each server would create a different token
    */
   private static AdminToken adminToken(Settings settings, boolean mayMake) {
     ConfigKey key = ConfigKey.AUTH_ADMIN_TOKEN_FILE;
@@ -229,12 +229,12 @@ public final class Access implements AutoCloseable {
     };
   }
 
-  /** The gate in front of every call, also of the gateway's, and the service of tokens. */
+  /** The gate for all API calls, including the gateway's, and the token service. */
   public QueryService.Access api() {
     return new QueryService.Access(gate.map(Gate::grpc).stream().toList(), List.of(api));
   }
 
-  /** Adds the paths of logins. */
+  /** Adds the login and logout routes. */
   public void install(ServerBuilder builder) {
     paths.accept(builder);
   }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Credentials as documents of a tenant that no call reaches. Thread-safe. */
+/** Stores credentials as documents of a tenant that no API call can access. Thread-safe. */
 final class CredentialDocuments implements CredentialStore {
 
   private static final Logger log = LoggerFactory.getLogger(CredentialDocuments.class);
@@ -33,7 +33,7 @@ final class CredentialDocuments implements CredentialStore {
   private final DocumentChanges changes;
   private final BooleanSupplier areDocumentsReady;
 
-  /** Each is read once; empty if it can't be understood. */
+  /** Caches the parsed credentials by ID; empty for a document that cannot be parsed. */
   private final Map<String, Optional<Credential>> read = new ConcurrentHashMap<>();
 
   private volatile boolean isReady;
@@ -103,7 +103,7 @@ final class CredentialDocuments implements CredentialStore {
     }
   }
 
-  /** A conflict says that somebody else has just removed it: there is no other change. */
+  /** Ignores a conflict: credentials are immutable, so it means a concurrent removal. */
   @Override
   public void remove(String id, String principal) throws InterruptedException {
     Optional<DocumentVersion> newest = newest(id);

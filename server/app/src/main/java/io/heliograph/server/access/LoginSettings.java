@@ -51,7 +51,7 @@ final class LoginSettings {
     return issuer;
   }
 
-  /** An address may hold a password: it is not repeated when it is wrong. */
+  /** An address may contain a password, so the error message omits it. */
   private static URI address(ConfigKey key, String text) {
     ConfigException wrong =
         bad(key, "no address", "such as https://HOST/PATH, without user, query or fragment");
@@ -70,7 +70,7 @@ final class LoginSettings {
     }
   }
 
-  /** Providers write them with spaces between them. */
+  /** Also splits at spaces, which is how providers write scopes. */
   private static List<String> scopes(Settings settings) {
     return settings.list(ConfigKey.OIDC_SCOPES).stream()
         .flatMap(entry -> List.of(entry.split("\\s+")).stream())

@@ -11,7 +11,9 @@ final class PortWarnings {
 
   private PortWarnings() {}
 
-  /** The query port's warning is the gravest and comes first: pages show the first one. */
+  /**
+   * The query port's warning is the most severe and comes first, because the UI shows the first.
+   */
   static List<String> of(Settings settings, ServerTls tls) {
     boolean authenticates = settings.enabled(ConfigKey.AUTH_ENABLED);
     List<String> warnings = new ArrayList<>();

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** TLS of the ports and of outgoing connections, as the settings have it. Thread-safe. */
+/** The configured TLS for the ports and for outgoing connections. Thread-safe. */
 public final class ServerTls implements AutoCloseable {
 
   private final @Nullable IncomingTls tls;
@@ -37,7 +37,7 @@ public final class ServerTls implements AutoCloseable {
     this.asking = asking;
   }
 
-  /** Reads the files. */
+  /** Reads and validates the configured certificate, key and CA files. */
   public static ServerTls open(Settings settings) {
     Set<Port> encrypted = encryptedPorts(settings);
     Set<Port> asking = ports(settings, ConfigKey.TLS_CLIENT_CERTIFICATE_PORTS);
@@ -61,12 +61,14 @@ public final class ServerTls implements AutoCloseable {
     return new ServerTls(tls, encrypted, clients.isPresent() ? asking : Set.of());
   }
 
-  /** Of connections that the server makes. */
+  /** The TLS context for outgoing connections. */
   public static SSLContext outgoing(Settings settings) {
     return outgoingIfSet(settings).orElseGet(ServerTls::ofJava);
   }
 
-  /** The same; empty where it would be Java's own, which takes time to load. */
+  /**
+   * The TLS context for outgoing connections; empty for the JVM's default, which is slow to load.
+   */
   public static Optional<SSLContext> outgoingIfSet(Settings settings) {
     Optional<PemFile> authorities = file(settings, ConfigKey.TLS_CA_FILE);
     Optional<OutgoingTls.Shown> own = own(settings);
@@ -83,13 +85,13 @@ public final class ServerTls implements AutoCloseable {
     }
   }
 
-  /** The authorities of tls.ca-file and of the system as PEM; empty without that file. */
+  /** The CA certificates of tls.ca-file and of the system as PEM; empty without that file. */
   public static Optional<String> trustedPem(Settings settings) {
     return file(settings, ConfigKey.TLS_CA_FILE)
         .map(file -> checked(() -> OutgoingTls.trustedPem(file)));
   }
 
-  /** The setting external-url, whose default is https if the query port is. */
+  /** The setting external-url. Its default uses https if the query port has TLS. */
   public static String externalUrl(Settings settings) {
     String text = settings.text(ConfigKey.EXTERNAL_URL);
     return text.equals(ConfigKey.EXTERNAL_URL.defaultValue())
@@ -97,7 +99,7 @@ public final class ServerTls implements AutoCloseable {
         : text;
   }
 
-  /** With which the URLs of a port begin: {@code http} or {@code https}. */
+  /** The URL scheme of a port: {@code http} or {@code https}. */
   public static String scheme(Settings settings, Port port) {
     return encryptedPorts(settings).contains(port) ? "https" : "http";
   }
@@ -122,7 +124,7 @@ public final class ServerTls implements AutoCloseable {
     if (text.isEmpty()) {
       return Optional.empty();
     }
-    // The value is not repeated: it may be a key.
+    // The message omits the value, which may be a private key.
     String problem = key.key() + ": not a path (expected: the name of a PEM file, not its content)";
     if (text.contains("-----BEGIN")) {
       throw new ConfigException(problem);

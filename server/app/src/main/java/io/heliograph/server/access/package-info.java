@@ -1,4 +1,4 @@
-/** Makes TLS, the gate, tokens, logins and the audit log of the settings and the stores. */
+/** Sets up TLS, the gate, tokens, logins and the audit log from the settings and the stores. */
 @NullMarked
 package io.heliograph.server.access;
 

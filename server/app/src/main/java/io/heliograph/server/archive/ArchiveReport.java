@@ -33,13 +33,13 @@ public final class ArchiveReport {
   private volatile Count since;
 
   /**
-   * @param isSettled whether it leaves out the requests that only a start makes
+   * @param isSettled whether the count was taken after the one-time requests of startup
    */
   private record Count(RequestCounts requests, long nanoTime, boolean isSettled) {}
 
   /**
    * @param archive empty if the server only reads
-   * @param hidesNames whether one tenant must not learn of another by the key in an error
+   * @param hidesNames whether to hide error details, whose object keys may reveal other tenants
    */
   ArchiveReport(
       ArchiveSource source, Optional<Archive> archive, boolean hidesNames, InstantSource clock) {
@@ -54,7 +54,7 @@ public final class ArchiveReport {
     return new Count(source.store().requests(), System.nanoTime(), isSettled);
   }
 
-  /** Rates are measured from the end of the first round, which uploads all that was there. */
+  /** Rates are measured from the end of the first round, which uploads all existing data. */
   void roundEnded() {
     if (!since.isSettled()) {
       since = count(true);
@@ -130,7 +130,7 @@ public final class ArchiveReport {
         .build();
   }
 
-  /** Registers what is worth an alert. */
+  /** Registers the metrics that operators should alert on. */
   public void register(Meter meter) {
     meter
         .gaugeBuilder("heliograph.archive.troubles")

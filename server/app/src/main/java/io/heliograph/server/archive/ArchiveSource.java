@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The object store as a server reads from it: what was evicted, and the snapshot that an empty
- * server begins with. Thread-safe.
+ * Read access to the object store: for evicted data, and for the snapshot that initializes an empty
+ * server. Thread-safe.
  *
  * @param isReadOnly whether the server writes nothing to it
  */
@@ -38,7 +38,7 @@ public record ArchiveSource(ObjectStore store, BlockCache cache, boolean isReadO
 
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveSource.class);
 
-  /** By the directories of the stores. */
+  /** By the name of the store's directory. */
   public static final Map<String, UnitFormat> FORMATS =
       Map.of(
           DataSnapshots.TRACES, PartitionFormat.INSTANCE,
@@ -46,9 +46,9 @@ public record ArchiveSource(ObjectStore store, BlockCache cache, boolean isReadO
           DataSnapshots.METRICS, BlockFormat.INSTANCE);
 
   /**
-   * The object store of the settings, if they name one. Makes no request.
+   * Opens the configured object store, if any, without making a request.
    *
-   * @param root a data directory that the caller has locked; it gets the cache
+   * @param root a data directory that the caller has locked; the cache is created in it
    */
   public static Optional<ArchiveSource> open(Settings settings, Path root) {
     return ObjectStoreSettings.open(settings)
@@ -114,9 +114,9 @@ public record ArchiveSource(ObjectStore store, BlockCache cache, boolean isReadO
   }
 
   /**
-   * Makes the files of a snapshot in an empty directory, and reads them all.
+   * Downloads a snapshot into an empty directory and verifies all its files.
    *
-   * @throws CorruptFileException if they are damaged
+   * @throws CorruptFileException if a file is corrupt
    */
   void download(RestorePoint point, Path directory) throws IOException, InterruptedException {
     LOG.atInfo()

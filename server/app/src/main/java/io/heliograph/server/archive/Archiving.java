@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Gives a server's stores to its archive, in two steps: the log must keep what is not shipped
- * before the stores begin to let it go.
+ * Connects a server's stores to its archive. This takes two steps, because the log must be set to
+ * retain unshipped frames before the stores start releasing them.
  */
 public final class Archiving {
 
@@ -78,9 +78,9 @@ public final class Archiving {
   }
 
   /**
-   * Before the stores follow the log. Holds nothing that has to be closed.
+   * The first step, before the stores consume the log. The result needs no closing.
    *
-   * @throws ConfigException if the object store can't be this server's
+   * @throws ConfigException if this server cannot use the object store
    */
   public static Archiving prepare(Settings settings, ArchiveSource source, Mode mode) {
     Storage storage = mode.storage();
@@ -108,7 +108,7 @@ public final class Archiving {
         settings.duration(ConfigKey.OBJECT_STORE_GRACE_PERIOD));
   }
 
-  /** The stores that seal what they have. */
+  /** The stores that have sealed partitions or blocks. */
   private static List<ArchivedStore> stores(Settings settings, Storage storage) {
     return List.of(
         new ArchivedStore(
@@ -129,9 +129,9 @@ public final class Archiving {
   }
 
   /**
-   * Once they follow it.
+   * The second step, once the stores consume the log.
    *
-   * @param open is given what has to be closed
+   * @param open collects the resources to close
    */
   public ArchiveReport start(Mode.Running running, InstantSource clock, Closeables open) {
     ArchiveReport report =

@@ -13,7 +13,7 @@ import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The object store that the settings name. */
+/** Opens the object store from the settings. */
 public final class ObjectStoreSettings {
 
   /** For the requests of a first start: the store may be starting too, or throttling. */
@@ -22,9 +22,9 @@ public final class ObjectStoreSettings {
   private ObjectStoreSettings() {}
 
   /**
-   * Empty if they name none. Makes no request.
+   * Returns empty if no object store is configured. Makes no request.
    *
-   * @throws ConfigException if something is wrong with them
+   * @throws ConfigException if the settings are invalid
    */
   public static Optional<ObjectStore> open(Settings settings) {
     String url = settings.text(ConfigKey.OBJECT_STORE_URL);

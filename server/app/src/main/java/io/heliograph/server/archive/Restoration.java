@@ -41,8 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a data directory of a snapshot and the shipped log. It is put together beside its place, so
- * that a crash leaves an empty directory or a whole one. Confined to one thread.
+ * Restores a data directory from a snapshot and the shipped log. The data is assembled in a staging
+ * directory, so a crash leaves the data directory either empty or complete. Confined to one thread.
  */
 public final class Restoration {
 
@@ -57,11 +57,11 @@ public final class Restoration {
   /**
    * The result of a restore.
    *
-   * @param snapshot when that was taken
+   * @param snapshot when the snapshot was taken
    * @param last the time of the last frame that all stores have
-   * @param gaps what is missing before that
-   * @param ending whether anything can be missing after that
-   * @param nextOffset at which the new log begins
+   * @param gaps the data that is missing before that time
+   * @param ending whether data may be missing after that time
+   * @param nextOffset the offset at which the new log begins
    */
   public record Outcome(
       Instant snapshot, Instant last, List<String> gaps, Ending ending, long nextOffset) {
@@ -97,7 +97,7 @@ public final class Restoration {
   }
 
   /**
-   * @param until empty for all that the archive has
+   * @param until the point in time to restore to; empty for the latest
    * @throws ConfigException if nothing was restored
    */
   public static Outcome run(Settings settings, Optional<Instant> until)
@@ -151,7 +151,7 @@ public final class Restoration {
     }
   }
 
-  /** Replays the shipped log, and has the stores go on to a new one. */
+  /** Replays the shipped log, and moves the stores to a new log. */
   private Outcome complete(RestorePoint point, Path root) throws IOException, InterruptedException {
     long neededOffset = point.commit().neededOffset();
     Path scratch = root.resolve("shipped-log");
@@ -188,18 +188,17 @@ public final class Restoration {
     String prefix = ArchiveKeys.log(timeline.number());
     ShippedObjects all = ShippedObjects.list(source.store(), prefix).of(timeline.incarnation());
     long endOffset = replayed.endOffset(0);
-    // Servers on Kafka ship no log, and a restore to a time leaves out the log's end.
+    // Servers on Kafka ship no log, and a point-in-time restore omits the end of the log.
     return all.count() == 0 || all.endOffset() > endOffset
         ? Ending.OPEN
         : new RunMarks(source.store(), timeline.number()).ending(endOffset);
   }
 
   /**
-   * Makes the new log, above all offsets that the archive has, and moves the stores to its start.
-   * Left to read up to there, they would report the unused offsets as a gap even after a clean
-   * stop.
+   * Creates the new log above all offsets in the archive, and moves the stores to its start.
+   * Otherwise the stores would report the unused offsets as a gap, even after a clean stop.
    *
-   * @return its first offset
+   * @return the log's first offset
    */
   private long beginLog(
       DataDirectory directory, Storage storage, long offsetMin, Ending ending, Instant last)
@@ -228,8 +227,8 @@ public final class Restoration {
   }
 
   /**
-   * A gap of telemetry marks only queries over its time. A gap of documents marks every list, so it
-   * is not recorded merely because an archive is too old to tell.
+   * A telemetry gap flags only queries over its time range. A document gap flags every list, so it
+   * is not recorded merely because an old archive has no record of clean stops.
    */
   private static boolean hasGap(LogConsumer store, Ending ending) {
     return ending == Ending.OPEN
@@ -247,7 +246,7 @@ public final class Restoration {
         UnixNanos.of(now));
   }
 
-  /** Returns when the stores have made all of a log durable. */
+  /** Returns once the stores have durably applied the whole log. */
   private void replay(IngestLog log, Storage storage) throws IOException, InterruptedException {
     try (ConsumerAgents agents =
         ConsumerAgents.startWithoutGivingBack(

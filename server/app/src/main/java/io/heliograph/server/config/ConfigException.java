@@ -1,6 +1,6 @@
 package io.heliograph.server.config;
 
-/** A setting that the server cannot start with. The message is one line for the person at fault. */
+/** A setting that prevents startup. The message is one line for the operator. */
 public final class ConfigException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -454,7 +454,7 @@ public enum ConfigKey {
       this.expected = expected;
     }
 
-    /** For error messages: what a value must be. */
+    /** Describes the valid values, for error messages. */
     public String expected() {
       return expected;
     }

@@ -50,7 +50,7 @@ final class ListSyntax {
     return isOneEntry && !item.isBlank() ? List.of(TextFiles.strip(item)) : split(key, item);
   }
 
-  /** The text without one pair of quotes around it. */
+  /** Removes one pair of surrounding quotes. */
   static String unquoted(String text) {
     return text.matches("\"[^\"]*\"|'[^']*'") ? text.substring(1, text.length() - 1) : text;
   }

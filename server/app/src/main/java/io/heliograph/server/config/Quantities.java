@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses sizes, durations and counts. Invalid, ambiguous and zero values are empty. Thread-safe.
+ * Parses sizes, durations and counts. Invalid, ambiguous and zero values yield empty. Thread-safe.
  */
 final class Quantities {
 
@@ -23,7 +23,7 @@ final class Quantities {
   private static final Pattern DURATION_PART =
       Pattern.compile("\\G(\\d{1,12}(?:\\.\\d{1,9})?)\\h*([a-zA-Z]+)\\h*");
 
-  /** Its nanoseconds fit a long. */
+  /** Small enough that its nanoseconds fit a long. */
   private static final Duration LONGEST = Duration.ofDays(36_500);
 
   private Quantities() {}

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** A file that a setting names, with one secret in it. */
+/** Reads a file that a setting names and that contains one secret. */
 public final class SecretFile {
 
   private static final int BYTES_MAX = 4_096;
@@ -15,10 +15,9 @@ public final class SecretFile {
   private SecretFile() {}
 
   /**
-   * The secret; empty if the setting is.
+   * Returns the secret; empty if the setting is empty.
    *
-   * @throws ConfigException without the name of the file: that may be the secret, put in the wrong
-   *     place
+   * @throws ConfigException without the file name, which may be the secret itself, set by mistake
    */
   public static String read(Settings settings, ConfigKey key) {
     if (settings.text(key).isEmpty()) {

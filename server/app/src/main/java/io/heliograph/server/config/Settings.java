@@ -20,10 +20,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The value of every key, checked. Immutable.
+ * The validated value of every configuration key. Immutable.
  *
- * <p>An unknown key and a bad value are {@link ConfigException}s that name the key, where the value
- * came from and what was expected.
+ * <p>An unknown key or an invalid value causes a {@link ConfigException} that names the key, the
+ * value's origin and the expected format.
  */
 public final class Settings {
 
@@ -243,7 +243,7 @@ public final class Settings {
     return values;
   }
 
-  /** A text for each name that has one. */
+  /** Parses the setting as {@code NAME=VALUE} pairs. */
   public Map<String, String> pairs(ConfigKey key) {
     Map<String, String> pairs = new TreeMap<>();
     for (String entry : list(key)) {

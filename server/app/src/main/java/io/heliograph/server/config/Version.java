@@ -21,7 +21,7 @@ public final class Version {
     return version == null ? "development" : version;
   }
 
-  /** The version, and a checksum of the program's own jars: builds of one version differ in it. */
+  /** The version plus a checksum of the program's jars, which distinguishes builds of a version. */
   public static String build() {
     int checksum = 0;
     for (String entry : System.getProperty("java.class.path", "").split(File.pathSeparator, -1)) {

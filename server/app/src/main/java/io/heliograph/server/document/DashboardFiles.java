@@ -29,9 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps dashboards like files: each file that is new or has changed becomes the newest version of
- * the document with its name. Later edits by people stay until the file changes again. A file that
- * can't be used is named in the log, and the others are taken. Thread-safe.
+ * Provisions dashboards from files: each new or changed file becomes the latest version of the
+ * document with its name. Users' later edits remain until the file changes again. An invalid file
+ * is logged and skipped. Thread-safe.
  */
 public final class DashboardFiles implements AutoCloseable {
 
@@ -68,11 +68,11 @@ public final class DashboardFiles implements AutoCloseable {
   }
 
   /**
-   * Begins to read files.
+   * Starts watching the files.
    *
-   * @param patterns paths, in which {@code *} stands for any letters
-   * @param isReady whether files are to be taken now: the store has all changes that were made
-   *     before the start, and this server holds the lease
+   * @param patterns paths, in which {@code *} is a wildcard
+   * @param isReady whether to import files now: the store has applied all changes from before
+   *     startup, and this server holds the lease
    */
   public static DashboardFiles open(
       List<String> patterns,
@@ -128,7 +128,7 @@ public final class DashboardFiles implements AutoCloseable {
     return FilePattern.isPattern(pattern) ? FilePattern.find(pattern) : List.of(Path.of(pattern));
   }
 
-  /** The document's name: the file's without its ending, of the characters that names may have. */
+  /** The document name: the file name without its extension, with invalid characters replaced. */
   private static String name(Path file) {
     return String.valueOf(file.getFileName())
         .replaceFirst("\\.json$", "")
@@ -140,7 +140,7 @@ public final class DashboardFiles implements AutoCloseable {
     log.warn("dashboards.files: {} {}", file, what);
   }
 
-  /** Whether the file needs no other look until it changes. */
+  /** Imports a file. Returns false if the import must be retried although the file is unchanged. */
   private boolean take(Path file) throws IOException, InterruptedException {
     DocumentKey key = new DocumentKey(KIND, name(file), "");
     if (!DocumentKey.isName(key.name())) {
@@ -202,7 +202,7 @@ public final class DashboardFiles implements AutoCloseable {
     }
   }
 
-  /** Ends when the file that is being taken has been. Idempotent. */
+  /** Stops the thread after the current check of the files. Idempotent. */
   @Override
   public void close() {
     closing.countDown();

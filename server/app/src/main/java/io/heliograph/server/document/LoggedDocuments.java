@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Has documents changed by way of the ingest log. Thread-safe. */
+/** Writes document changes through the ingest log. Thread-safe. */
 public final class LoggedDocuments implements DocumentChanges {
 
   private final IngestLog log;
@@ -27,7 +27,7 @@ public final class LoggedDocuments implements DocumentChanges {
   private final Duration patience;
 
   /**
-   * @param patience how long the store may take to come to a change that is in the log
+   * @param patience how long to wait for the store to apply a change that is in the log
    */
   public LoggedDocuments(
       IngestLog log, DocumentStore documents, InstantSource clock, Duration patience) {
@@ -37,7 +37,7 @@ public final class LoggedDocuments implements DocumentChanges {
     this.patience = patience;
   }
 
-  /** The same by way of another log with the same content, such as the lease's. */
+  /** Returns a copy that writes through another view of the same log, such as the lease's. */
   public LoggedDocuments through(IngestLog other) {
     return new LoggedDocuments(other, documents, clock, patience);
   }

@@ -12,8 +12,8 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * A file with a key of 256 bits: 64 hexadecimal digits, for the server's user alone. Neither the
- * key nor a part of it is ever logged. Thread-safe.
+ * A file with a 256-bit key as 64 hexadecimal digits, readable only by the server's user. No part
+ * of the key is ever logged. Thread-safe.
  */
 public final class SecretKeyFile {
 
@@ -23,7 +23,7 @@ public final class SecretKeyFile {
   private final Path path;
 
   /**
-   * @param what messages begin with
+   * @param what the prefix of error messages
    */
   public SecretKeyFile(String what, Path path) {
     this.what = what;
@@ -52,7 +52,7 @@ public final class SecretKeyFile {
   }
 
   /**
-   * Makes the file with a new key, unless there is one.
+   * Returns the key, and creates the file with a new key if it is missing.
    *
    * @throws IllegalStateException if it can't be written
    */
@@ -75,7 +75,7 @@ public final class SecretKeyFile {
     }
   }
 
-  /** Where it is. */
+  /** The file's path. */
   @Override
   public String toString() {
     return path.toString();

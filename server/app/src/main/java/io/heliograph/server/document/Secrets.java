@@ -20,9 +20,9 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Encrypts secrets for the document store, and puts their values where settings name them. The JSON
- * of a secret is {@code {"cipher": "AES-256-GCM", "key": ID, "value": BASE64}}: 12 bytes of nonce,
- * then what was encrypted together with the tenant and the name. Thread-safe.
+ * Encrypts secrets for the document store, and expands references to them. The JSON of a secret is
+ * {@code {"cipher": "AES-256-GCM", "key": ID, "value": BASE64}}: a 12-byte nonce, then the
+ * ciphertext. The tenant and the name are authenticated as associated data. Thread-safe.
  */
 public final class Secrets implements SecretCipher {
 
@@ -44,9 +44,9 @@ public final class Secrets implements SecretCipher {
   private final SecureRandom random = new SecureRandom();
 
   /**
-   * @param file with the key; made when the first secret is put
-   * @param isShared whether other servers have the same documents: then the file is never made, as
-   *     all need the same
+   * @param file the key file; created when the first secret is stored
+   * @param isShared whether other servers share the documents. The file is then never created,
+   *     because all servers need the same key
    */
   public Secrets(Path file, DocumentStore documents, boolean isShared) {
     this.isShared = isShared;
@@ -99,7 +99,7 @@ public final class Secrets implements SecretCipher {
     }
   }
 
-  /** A new key beside old secrets would hide that theirs is lost. */
+  /** Creates the key only if no secrets exist; a new key would hide that the old one is lost. */
   private SecretsKey firstKey() {
     if (isShared) {
       throw new IllegalStateException(
@@ -133,9 +133,9 @@ public final class Secrets implements SecretCipher {
   }
 
   /**
-   * Puts the values of a tenant's secrets where a text names them: {@code ${secret:NAME}}.
+   * Expands the {@code ${secret:NAME}} references in a string with a tenant's secrets.
    *
-   * @throws IllegalStateException if one can't be read, with the reason and without any value
+   * @throws IllegalStateException if a secret can't be read; the message contains no value
    */
   public String expand(String tenant, String text) {
     return NAMED

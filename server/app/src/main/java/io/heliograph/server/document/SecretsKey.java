@@ -8,7 +8,7 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * The key that encrypts secrets. Immutable.
  *
- * @param id tells the key from others, and tells nothing of it
+ * @param id identifies the key without revealing it
  */
 record SecretsKey(SecretKey key, String id) {
 
@@ -20,7 +20,7 @@ record SecretsKey(SecretKey key, String id) {
         new SecretKeySpec(bytes, "AES"), HexFormat.of().formatHex(hash, 0, ID_BYTES));
   }
 
-  /** Without the key. */
+  /** Omits the key. */
   @Override
   public String toString() {
     return "SecretsKey[" + id + "]";

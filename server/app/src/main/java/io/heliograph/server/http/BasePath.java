@@ -58,7 +58,7 @@ final class BasePath {
     }
   }
 
-  /** The bare path stays: it is a route such as /metrics, or gets the UI's page anyway. */
+  /** The bare path is kept: it is either a route such as /metrics, or serves the UI anyway. */
   private String strip(String target) {
     return target.startsWith(path + "/") ? target.substring(path.length()) : target;
   }

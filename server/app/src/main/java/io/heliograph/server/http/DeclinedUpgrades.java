@@ -9,18 +9,18 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 
 /**
- * Answers over HTTP/1.1 when a request offers to upgrade its connection to HTTP/2, as RFC 9110
- * allows in section 7.8. The JDK's client makes that offer by default, and now and then loses bytes
- * of a long answer that follows the switch. A client that needs HTTP/2 still gets it by prior
- * knowledge, by ALPN, or by an upgrade with OPTIONS or HEAD.
+ * Responds over HTTP/1.1 when a request offers to upgrade its connection to HTTP/2, as RFC 9110
+ * allows in section 7.8. The JDK's client makes that offer by default, and occasionally loses bytes
+ * of a long response after the switch. A client that needs HTTP/2 still gets it by prior knowledge,
+ * by ALPN, or by an upgrade with OPTIONS or HEAD.
  *
- * <p>Armeria has no setting for this, and adds its HTTP/1.1 codec only when it has seen a
- * connection's first bytes. So these go ahead alone, and the rest follows when the codec is there.
- * Confined to the channel's event loop.
+ * <p>Armeria has no setting for this, and adds its HTTP/1.1 codec only after it has seen a
+ * connection's first bytes. This handler therefore forwards those bytes alone, and the rest once
+ * the codec is installed. Confined to the channel's event loop.
  */
 final class DeclinedUpgrades extends ChannelInboundHandlerAdapter {
 
-  /** Enough to tell the protocol, and too few for a request. */
+  /** Enough bytes to detect the protocol, but too few for a complete request. */
   private static final int FIRST_BYTES = 8;
 
   private int missingBytes = FIRST_BYTES;
@@ -46,7 +46,7 @@ final class DeclinedUpgrades extends ChannelInboundHandlerAdapter {
     context.fireChannelRead(bytes);
   }
 
-  /** No connection is upgraded without the header of its settings (RFC 7540, section 3.2.1). */
+  /** Removes the HTTP2-Settings header, which an upgrade requires (RFC 7540, section 3.2.1). */
   private static final class Decline extends ChannelInboundHandlerAdapter {
 
     @Override

@@ -8,9 +8,10 @@ import com.linecorp.armeria.server.ServerBuilder;
 import java.util.Map;
 
 /**
- * {@code /livez}: the process answers. {@code /readyz}: it takes and stores data. {@code
- * /readyz/queries}: it finds all that it has taken. Else 503 and a line for each part that does
- * not. Both name what an operator should know of in any case.
+ * The health checks. {@code /livez}: the process responds. {@code /readyz}: the server accepts and
+ * stores data. {@code /readyz/queries}: queries see all accepted data. A failed readiness check
+ * returns 503 with one line per failing component. Both readiness checks also list notices for
+ * operators, whatever their status.
  */
 public final class HealthPaths {
 
@@ -22,7 +23,7 @@ public final class HealthPaths {
     builder.service("/readyz/queries", queries(readiness));
   }
 
-  /** Answers as {@code /readyz/queries} does. */
+  /** A service that responds like {@code /readyz/queries}. */
   public static HttpService queries(Readiness readiness) {
     return (context, request) -> readyz(readiness.queryTroubles(), readiness);
   }

@@ -20,13 +20,13 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The port for everything that a person or a query client uses. Thread-safe. */
+/** The port for the UI and all query clients. Thread-safe. */
 public final class QueryPort implements AutoCloseable {
 
-  /** Of what is asked, which is short; whatever takes in telemetry has a bound of its own. */
+  /** Queries are small. Routes that ingest telemetry set their own limit. */
   private static final long REQUEST_BYTES_MAX = 1 << 20;
 
-  /** As much as all headers may have, so that an address which HTTP/2 takes fits HTTP/1.1 too. */
+  /** Equals the header size limit, so that any URL that works over HTTP/2 works over HTTP/1.1. */
   private static final int REQUEST_LINE_BYTES_MAX = 8 << 10;
 
   private static final MediaType PROMETHEUS_TEXT =
@@ -45,7 +45,7 @@ public final class QueryPort implements AutoCloseable {
    * @param api adds the services of the API
    * @param metrics the server's own, in Prometheus's text format
    * @param ui folder with the built UI; empty when there is none
-   * @param requestTimeout of every request that sets none itself
+   * @param requestTimeout the default for routes that set none
    * @throws IOException when the address cannot be bound
    */
   public static QueryPort open(
@@ -95,7 +95,7 @@ public final class QueryPort implements AutoCloseable {
     return new QueryPort(server);
   }
 
-  /** Reading requests and writing answers gives way to ingest, as the queries themselves do. */
+  /** Event loops that yield the CPU to ingestion, as query threads do. */
   private static EventLoopGroup loops() {
     int cores = Runtime.getRuntime().availableProcessors();
     return EventLoops.start(cores, "query-io", YieldingThreads::new);

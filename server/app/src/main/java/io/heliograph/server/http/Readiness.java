@@ -3,15 +3,15 @@ package io.heliograph.server.http;
 import java.util.List;
 import java.util.Map;
 
-/** Whether the server can do its work. Thread-safe. */
+/** The server's readiness. Thread-safe. */
 public interface Readiness {
 
-  /** Why data cannot be taken and stored, by part; empty while it can. */
+  /** The errors that prevent accepting or storing data, by component; empty if there are none. */
   Map<String, String> troubles();
 
-  /** Warnings for an operator while data is taken and stored, a line each. */
+  /** Warnings for an operator that do not affect readiness, one line each. */
   List<String> notices();
 
-  /** Why answers lack something that was acknowledged, by store; empty while they are whole. */
+  /** The reasons that query results lack acknowledged data, by store; empty if there are none. */
   Map<String, String> queryTroubles();
 }

@@ -21,18 +21,20 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The requests with which another server fetches a snapshot of this one. Thread-safe. */
+/** The routes through which another server downloads a snapshot of this one. Thread-safe. */
 public final class SnapshotPaths {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotPaths.class);
 
-  /** In the place of the port's, which is made for queries. The fetcher gives up before. */
+  /** Replaces the port's timeout, which is meant for queries. The client times out earlier. */
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-  /** Requests that have a thread or a chunk in memory; a fetcher makes one at a time. */
+  /**
+   * The limit on concurrent requests, which hold a thread or a chunk. Clients send one at a time.
+   */
   private static final int REQUESTS_MAX = 16;
 
-  /** Makes an answer, and may block for it. */
+  /** Builds a response. May block. */
   private interface Answer {
     HttpResponse make(ServiceRequestContext context) throws IOException, InterruptedException;
   }
@@ -60,7 +62,7 @@ public final class SnapshotPaths {
         .build((context, request) -> serve(context, answer));
   }
 
-  // Nothing that is chained to the answer can fail.
+  // No stage that is chained to the response can fail.
   @SuppressWarnings("FutureReturnValueIgnored")
   private HttpResponse serve(ServiceRequestContext context, Answer answer) {
     if (!requests.tryAcquire()) {
@@ -82,7 +84,7 @@ public final class SnapshotPaths {
     } catch (IllegalArgumentException e) {
       return text(HttpStatus.BAD_REQUEST, String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      // The message of a file system's error may be no more than a path.
+      // The message of a file system exception may be just a path.
       String why = e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());
       LOG.warn("snapshot refused: {}", why);
       return text(HttpStatus.SERVICE_UNAVAILABLE, why);
@@ -131,7 +133,7 @@ public final class SnapshotPaths {
     return value;
   }
 
-  /** Of a type that the port does not compress: the files are compressed already. */
+  /** Uses a content type that the port does not compress; the files are already compressed. */
   private static HttpResponse bytes(byte[] body) {
     return HttpResponse.of(
         ResponseHeaders.builder(HttpStatus.OK)

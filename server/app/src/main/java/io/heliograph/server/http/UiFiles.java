@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The UI's files. A path that is no file is a page of the UI: it gets the one HTML file, whose
- * script reads the path.
+ * Serves the UI's files. Any other path is a UI route: it gets the single HTML file, whose script
+ * reads the path.
  */
 final class UiFiles {
 

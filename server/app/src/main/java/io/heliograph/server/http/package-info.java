@@ -1,5 +1,6 @@
 /**
- * The query port and its paths beside the API: the UI's files, health, the server's own metrics.
+ * The query port and its routes other than the API: the UI's files, health, the server's own
+ * metrics.
  *
  * <p>Starting point: {@link io.heliograph.server.http.QueryPort}.
  */

@@ -12,12 +12,12 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Keeps the receiver's last requests for watchers. A writer never waits for a reader: one that
- * falls behind misses the oldest. Thread-safe.
+ * A ring buffer of the receiver's latest requests, for subscribers. A writer never waits for a
+ * reader: a reader that falls behind misses the oldest entries. Thread-safe.
  */
 public final class IngestFeedRing implements IngestListener, IngestFeed {
 
-  /** Some seconds at full rate, hours of a quiet system. */
+  /** A few seconds at full load, or hours on a quiet system. */
   private static final int CAPACITY = 4_096;
 
   private record Entry(String tenant, io.heliograph.receiver.ingest.IngestEvent event) {}
@@ -109,7 +109,7 @@ public final class IngestFeedRing implements IngestListener, IngestFeed {
 
     @Override
     public void close() {
-      // Nothing is held for a reader.
+      // A reader holds no resources.
     }
   }
 

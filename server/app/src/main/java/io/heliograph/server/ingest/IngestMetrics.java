@@ -18,7 +18,7 @@ import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.util.List;
 import java.util.Map;
 
-/** The metrics of receiving: requests, their outcomes, and the stores' progress. Thread-safe. */
+/** The ingestion metrics: requests, their outcomes, and the stores' progress. Thread-safe. */
 public final class IngestMetrics implements IngestListener {
 
   private static final AttributeKey<String> SIGNAL = AttributeKey.stringKey("signal");

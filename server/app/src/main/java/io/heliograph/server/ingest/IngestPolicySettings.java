@@ -28,7 +28,7 @@ public final class IngestPolicySettings {
 
   /**
    * @param root the data directory
-   * @param meter counts what the policy does
+   * @param meter for the redaction counter
    */
   public static IngestPolicy read(Settings settings, Path root, Meter meter) {
     return new IngestPolicy(rates(settings), redaction(settings, root, meter));

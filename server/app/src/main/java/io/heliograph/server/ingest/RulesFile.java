@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the rules of redaction from YAML. Whatever is doubtful stops the start: a rule that is
- * silently of no effect lets personal data through.
+ * Reads redaction rules from YAML. Anything ambiguous fails startup, because a rule that silently
+ * has no effect lets personal data through.
  */
 final class RulesFile {
 
@@ -42,9 +42,9 @@ final class RulesFile {
   private RulesFile() {}
 
   /**
-   * The rules in a file.
+   * Reads the rules in a file.
    *
-   * @param others whose names are taken
+   * @param others existing rules, whose names may not be reused
    * @throws ConfigException naming the file, the line and what was expected
    */
   static List<RedactionRule> read(Path file, List<RedactionRule> others) {
@@ -171,7 +171,7 @@ final class RulesFile {
     return node;
   }
 
-  /** The elements of a list, for which a single one may stand; none if the field is absent. */
+  /** The elements of a list. A scalar counts as one element, and an absent field as none. */
   private <T> List<T> each(@Nullable YamlValue node, String field, Function<YamlValue, T> element) {
     if (node == null) {
       return List.of();

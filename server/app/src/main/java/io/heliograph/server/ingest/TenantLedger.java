@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/** Counts what each tenant sends, and knows its limits. Thread-safe. */
+/** Tracks each tenant's ingestion usage and limits. Thread-safe. */
 public final class TenantLedger implements TenantAccounts, IngestListener {
 
   private static final class Counts {

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Bytes and items a second, by tenant, as this server alone sees them. Thread-safe. */
+/** Rate limits in bytes and items per second, by tenant. Enforced per server. Thread-safe. */
 final class TenantRates implements RateLimit {
 
   private final TenantBuckets bytes;

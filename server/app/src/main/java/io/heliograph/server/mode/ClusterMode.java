@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** One of several servers on a topic of Apache Kafka. Thread-safe. */
+/** The mode of a server in a cluster that shares a Kafka topic. Thread-safe. */
 final class ClusterMode implements Mode {
 
   private final ClusterSettings settings;
@@ -93,7 +93,7 @@ final class ClusterMode implements Mode {
         open.add(DataSnapshots.open(directory.root(), agents, nanoTime)));
   }
 
-  /** This server among the others. */
+  /** This server as a running cluster member. */
   private final class Joined implements Running {
 
     private final ConsumerAgents agents;

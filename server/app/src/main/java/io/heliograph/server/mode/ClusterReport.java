@@ -12,7 +12,7 @@ import io.heliograph.kafkalog.KafkaIngestLog;
 import io.heliograph.kafkalog.TopicState;
 import java.util.List;
 
-/** The servers on a log and their topic, in the terms of the API. */
+/** Converts the state of the cluster and its topic to API messages. */
 final class ClusterReport {
 
   private ClusterReport() {}

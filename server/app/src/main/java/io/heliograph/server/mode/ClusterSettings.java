@@ -24,12 +24,12 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The settings of the topic and of this server among the others. Immutable.
+ * The settings of the Kafka topic and of this cluster member. Immutable.
  *
  * @param name empty if none is set
  * @param address of the query port; its port is 0 if the system chooses one
- * @param mustFetch whether an empty server may not begin with only a part of the data
- * @param credentials for a fetch; they are read only if there is one
+ * @param mustFetch whether an empty server must obtain all existing data before it starts
+ * @param credentials for fetching a snapshot; read only when one is fetched
  */
 record ClusterSettings(
     KafkaLogConfig kafka,
@@ -39,14 +39,14 @@ record ClusterSettings(
     boolean mustFetch,
     Supplier<PeerCredentials> credentials) {
 
-  /** Brokers that are started together with the server take some time. */
+  /** Allows for brokers that start at the same time as the server. */
   private static final Duration START_PATIENCE = Duration.ofSeconds(60);
 
-  /** The heartbeats that measure it need some room. */
+  /** The minimum for the lag limit. Heartbeats measure the lag, and need some margin. */
   private static final Duration LAG_LEAST = Duration.ofSeconds(1);
 
   /**
-   * @throws ConfigException if something is wrong with them
+   * @throws ConfigException if the settings are invalid
    */
   static ClusterSettings of(Settings settings) {
     Duration lagMax = settings.duration(ConfigKey.CLUSTER_MAX_LAG);
@@ -85,8 +85,7 @@ record ClusterSettings(
   }
 
   /**
-   * The properties of the file; if it asks for TLS and says nothing of whom to trust, tls.ca-file
-   * does.
+   * The properties from the file. If they enable TLS without a trust store, tls.ca-file is used.
    */
   private static Map<String, String> kafkaProperties(Settings settings) {
     Map<String, String> properties =
@@ -121,7 +120,7 @@ record ClusterSettings(
         return address;
       }
     } catch (URISyntaxException | UnknownHostException e) {
-      // Reported below, as other addresses are that make no sense.
+      // Reported below, like any other invalid address.
     }
     throw new ConfigException(
         ConfigKey.CLUSTER_ADDRESS.key() + ": no address (expected: such as http://HOST:PORT)");
@@ -136,14 +135,14 @@ record ClusterSettings(
         ServerTls.scheme(settings, Port.QUERY), null, host, query.getPort(), null, null, null);
   }
 
-  /** Where others reach a server that listens on {@code queryPort}. */
+  /** The address at which peers reach this server, which listens on {@code queryPort}. */
   URI address(int queryPort) {
     return address.getPort() == 0
         ? URI.create(address.getScheme() + "://" + address.getHost() + ":" + queryPort)
         : address;
   }
 
-  /** By which people know a server that listens on {@code queryPort}. */
+  /** The name of this server, which listens on {@code queryPort}. Defaults to host and port. */
   String name(int queryPort) {
     return name.isEmpty() ? requireNonNull(address(queryPort).getAuthority()) : name;
   }

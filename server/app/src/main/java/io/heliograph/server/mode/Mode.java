@@ -18,16 +18,14 @@ import io.opentelemetry.api.metrics.Meter;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The differences between a server that has its log to itself and one of several on a shared log.
- */
+/** Abstracts the differences between a single server and a cluster member with a shared log. */
 public sealed interface Mode permits SingleMode, ClusterMode {
 
   /**
-   * Opens the stores of a directory and the log that the settings name.
+   * Opens the stores of a directory and the configured log.
    *
-   * @param archive from which an empty server may have to begin
-   * @param open is given what has to be closed
+   * @param archive the source from which an empty server may have to be initialized
+   * @param open collects the resources to close
    */
   static Mode open(
       Settings settings,
@@ -44,7 +42,7 @@ public sealed interface Mode permits SingleMode, ClusterMode {
     return SingleMode.open(settings, directory, environment, open);
   }
 
-  /** Where frames go that break one of the stores. */
+  /** The dead-letter directory, for frames that a store fails to apply. */
   static SetAsideDirectory setAside(Storage storage) {
     return SetAsideDirectory.open(
         storage.root().resolve(DataDirectory.SET_ASIDE),
@@ -54,17 +52,17 @@ public sealed interface Mode permits SingleMode, ClusterMode {
 
   Storage storage();
 
-  /** Whether other servers may have the same log. */
+  /** Whether other servers may share the log. */
   boolean isShared();
 
   /**
-   * Begins to feed the consumers from the log.
+   * Starts feeding the consumers from the log.
    *
-   * @param open is given what has to be closed
+   * @param open collects the resources to close
    */
   Running follow(List<LogConsumer> consumers, Closeables open);
 
-  /** A server whose stores follow the log. Thread-safe. */
+  /** A server whose stores are consuming the log. Thread-safe. */
   interface Running {
 
     ConsumerAgents agents();
@@ -76,26 +74,26 @@ public sealed interface Mode permits SingleMode, ClusterMode {
       return Optional.empty();
     }
 
-    /** Adds the paths that other servers ask for. */
+    /** Adds the routes that other servers call. */
     default void install(ServerBuilder builder) {}
 
     /** Registers the metrics of the cluster. */
     default void register(Meter meter) {}
 
-    /** Tells other servers of this one, whose ports are open now. */
+    /** Announces this server to the cluster, once its ports are open. */
     default void announce(int queryPort) {}
 
-    /** The trouble that a shared log reports. */
+    /** The error that a shared log reports, if any. */
     default Optional<String> logTrouble() {
       return Optional.empty();
     }
 
-    /** Why another server would answer better. */
+    /** Why this server lags too much to serve queries; empty if it doesn't. */
     default Optional<String> lagTrouble() {
       return Optional.empty();
     }
 
-    /** The servers on the log; empty if this one is meant to be alone. */
+    /** The status of the cluster; empty for a single server. */
     default Optional<ClusterStatus> cluster() {
       return Optional.empty();
     }

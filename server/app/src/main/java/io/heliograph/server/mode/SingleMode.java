@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server with a log in its own files. Thread-safe.
+ * A single server with its log in local files. Thread-safe.
  *
- * @param drainPatience how long a stop waits for the stores to apply what was acknowledged
+ * @param drainPatience how long shutdown waits for the stores to apply acknowledged data
  */
 record SingleMode(Storage storage, Duration drainPatience, LongSupplier nanoTime) implements Mode {
 
@@ -44,7 +44,7 @@ record SingleMode(Storage storage, Duration drainPatience, LongSupplier nanoTime
         environment.nanoTime());
   }
 
-  /** A local log beside a bookmark is one that was read to its end before the topic was joined. */
+  /** A local log that exists next to a bookmark was fully consumed before the topic was joined. */
   private static void leaveTopic(DataDirectory directory) {
     LOG.atWarn()
         .addKeyValue("setting", ConfigKey.KAFKA_BROKERS.key())

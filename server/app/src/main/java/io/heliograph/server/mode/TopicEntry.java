@@ -25,18 +25,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a data directory to a topic, whatever it had before: nothing, a log of its own, or that
- * topic. A crash at any point leaves it where the next start goes on. Confined to the starting
+ * Attaches a data directory to a Kafka topic, whether it was empty, had a local log, or already
+ * followed that topic. After a crash at any point, the next start resumes. Confined to the starting
  * thread.
  */
 final class TopicEntry {
 
   private static final Logger LOG = LoggerFactory.getLogger(TopicEntry.class);
 
-  /** So few frames are read sooner than other servers are heard. */
+  /** Reading this many frames is faster than discovering other servers. */
   private static final long SHORT_LOG_FRAMES = 1_000;
 
-  /** How often an empty server listens for others, some seconds each, if it needs one. */
+  /** The rounds, of a few seconds each, for which an empty server listens for a peer it needs. */
   private static final int ROUNDS = 10;
 
   private static final Duration DRAIN_STEP = Duration.ofSeconds(10);
@@ -63,7 +63,7 @@ final class TopicEntry {
   /**
    * Opens the stores with the topic as their log.
    *
-   * @throws ConfigException if it can't be theirs
+   * @throws ConfigException if the topic cannot be used with these stores
    */
   Storage openStorage() {
     try {
@@ -82,7 +82,7 @@ final class TopicEntry {
     }
   }
 
-  /** The local log goes only now: a server that the topic refuses can go on as it was. */
+  /** Deletes the local log only after the topic is open, so that a failed join changes nothing. */
   private IngestLog join(List<LogConsumer> stores) {
     return Closeables.opening(open -> {
       IngestLog log = open.add(openLog(Progress.of(stores)));
@@ -95,7 +95,7 @@ final class TopicEntry {
     return KafkaIngestLog.open(settings.kafka(), directory.bookmark(), progress);
   }
 
-  /** Has the stores commit all that the local log has acknowledged. */
+  /** Makes the stores commit everything that the local log has acknowledged. */
   private void drainLocalLog() throws InterruptedException {
     LOG.info("the local log is read to its end before the topic is joined");
     Storage.LogOpener local = Storage.localLog(config, directory, environment);
@@ -116,7 +116,7 @@ final class TopicEntry {
     }
   }
 
-  /** Copies the archive's data or another server's, unless the topic has as much. */
+  /** Copies the data from the archive or from a peer, unless reading the topic is enough. */
   private void fill() throws IOException, InterruptedException {
     directory.delete(directory.cluster());
     List<URI> peers = List.of();

@@ -1,5 +1,5 @@
 /**
- * A server alone with its own log, or one of several on a topic of Kafka.
+ * The deployment modes: a single server with a local log, or a cluster member on a Kafka topic.
  *
  * <p>Starting point: {@link io.heliograph.server.mode.Mode}, which hides the difference from the
  * rest of the server.

@@ -15,15 +15,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How far the history has been taken. A small text file: a line with the end of the history, one
- * for each tenant with the time up to which its spans have metrics. Immutable.
+ * The progress of the span metrics backfill. Stored as a small text file: one line with the end of
+ * the backfill range, and one per tenant with the time up to which its spans have metrics.
+ * Immutable.
  *
- * @param endUnixNanos from when on the metric store counts spans itself
+ * @param endUnixNanos the time from which the metric store counts spans itself
  * @param reached by tenant
  */
 record HistoryProgress(long endUnixNanos, Map<String, Long> reached) {
 
-  /** Its name in the data directory. */
+  /** The file name in the data directory. */
   static final String FILE = "span-history";
 
   /** No tenant has this name. */
@@ -39,7 +40,7 @@ record HistoryProgress(long endUnixNanos, Map<String, Long> reached) {
     return new HistoryProgress(endUnixNanos, next);
   }
 
-  /** Up to when a tenant's spans have metrics; 0 if none have. */
+  /** The time up to which a tenant's spans have metrics; 0 if none have. */
   long reached(String tenant) {
     return reached.getOrDefault(tenant, 0L);
   }

@@ -24,24 +24,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the spans that an older version has stored their metrics, oldest first, in the background.
- * They go through the log like received ones. It goes on after a restart; what is done twice
- * changes nothing, since points of the same time replace each other. Thread-safe.
+ * Backfills span metrics for spans that an older version stored, oldest first, in the background.
+ * The metrics go through the log like received ones. The backfill resumes after a restart, and is
+ * idempotent because points with the same timestamp replace each other. Thread-safe.
  */
 public final class SpanHistory implements AutoCloseable {
 
-  /** Read and appended at once. */
+  /** The time range that is read and appended as one batch. */
   private static final long PART_NANOS = 60 * SpanSteps.STEP_NANOS;
 
   /**
-   * By then the metric store has closed the steps in which it counted only a part of the spans. Of
-   * two points of one time the later counts, so the history comes after.
+   * After this delay, the metric store has closed the steps that it counted only in part. The later
+   * of two points with the same timestamp wins, so the backfill must come afterwards.
    */
   private static final Duration DELAY = Duration.ofSeconds(45);
 
   /**
-   * For so long after the first start the metric store may not count spans yet: it begins with the
-   * log's first frame of time.
+   * For this long after the first start, the metric store may not count spans yet: it begins at the
+   * log's first time frame.
    */
   private static final Duration BEGIN = Duration.ofSeconds(20);
 
@@ -69,9 +69,9 @@ public final class SpanHistory implements AutoCloseable {
   }
 
   /**
-   * Begins where the last start stopped. The first one notes which spans are history.
+   * Resumes the backfill. The first start records which spans need it.
    *
-   * @param directory of the server's data
+   * @param directory the data directory
    */
   public static SpanHistory open(
       TraceStore traces, IngestLog log, Path directory, InstantSource clock) {
@@ -85,10 +85,11 @@ public final class SpanHistory implements AutoCloseable {
   }
 
   /**
-   * Notes that no span is history, unless it is known which are: for a server that starts empty and
-   * reads a shared log, whose spans have their metrics there. To be called before {@link #open}.
+   * Records that no backfill is needed, unless progress is already recorded. For a server that
+   * starts empty on a shared log, which already has the span metrics. Call this before
+   * {@link #open}.
    *
-   * @param directory of the server's data
+   * @param directory the data directory
    */
   public static void none(Path directory) {
     if (HistoryProgress.read(directory).isEmpty()) {
@@ -96,7 +97,7 @@ public final class SpanHistory implements AutoCloseable {
     }
   }
 
-  /** Notes which spans are history, and returns whether all of them have their metrics. */
+  /** Records the backfill range on the first start, and returns whether the backfill is done. */
   boolean begin() {
     HistoryProgress progress =
         HistoryProgress.read(directory)
@@ -114,13 +115,13 @@ public final class SpanHistory implements AutoCloseable {
     return traces.consumer().store().tenants();
   }
 
-  /** Where a tenant's history goes on. */
+  /** The time at which a tenant's backfill continues. */
   private long next(HistoryProgress progress, String tenant) {
     long reached = progress.reached(tenant);
     return reached > 0 ? reached : step(traces.holdings(tenant).oldestUnixNanos());
   }
 
-  /** The first step that isn't history. */
+  /** The first step after the backfill range. */
   private static long end(HistoryProgress progress) {
     return step(progress.endUnixNanos());
   }
@@ -142,7 +143,7 @@ public final class SpanHistory implements AutoCloseable {
     var _ = thread.schedule(this::run, delay.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Outermost frame of the thread. */
+  /** The thread's entry point. */
   private void run() {
     try {
       takeAll();
@@ -160,7 +161,7 @@ public final class SpanHistory implements AutoCloseable {
     }
   }
 
-  /** Takes what is left, part by part. */
+  /** Backfills the remaining range, batch by batch. */
   void takeAll() {
     HistoryProgress progress = HistoryProgress.read(directory).orElseThrow();
     for (String tenant : tenants()) {
@@ -189,10 +190,10 @@ public final class SpanHistory implements AutoCloseable {
     }
   }
 
-  /** Stops after the part at hand. */
+  /** Stops after the current batch. */
   @Override
   public void close() {
-    // Not interrupted: that would close files that others read.
+    // Do not interrupt the thread: that would close files that other threads read.
     thread.close();
   }
 }

@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Reads the metrics of stored spans. The stored sums have durations to 4.4 % and do not say which
- * of them failed: errors are spread evenly over them. A span counts when it started. Confined to
- * one thread.
+ * Computes span metrics from stored spans. The stored aggregates have durations accurate to 4.4%,
+ * and do not record which durations belong to failed spans, so errors are spread evenly. A span is
+ * counted at its start time. Confined to one thread.
  */
 final class StepsOfSpans {
 

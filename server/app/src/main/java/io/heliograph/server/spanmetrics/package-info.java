@@ -1,6 +1,6 @@
 /**
- * Metrics of the spans that were stored before the metric store made any: read from the trace store
- * and put into the log, once.
+ * A one-time backfill of span metrics for spans stored before the metric store computed them. It
+ * reads the trace store and appends to the ingest log.
  *
  * <p>Starting point: {@link io.heliograph.server.spanmetrics.SpanHistory}.
  */

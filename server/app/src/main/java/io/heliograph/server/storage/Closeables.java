@@ -6,8 +6,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Open resources, closed in reverse order, each once; a failure to close one does not keep the
- * others open. Guarded by itself being used by one thread at a time.
+ * Closes resources in reverse order, each once. A failure to close one does not keep the others
+ * open. Confined to one thread at a time.
  */
 public final class Closeables implements AutoCloseable {
 
@@ -51,7 +51,7 @@ public final class Closeables implements AutoCloseable {
       resource.close();
       return earlier;
     } catch (Throwable e) {
-      // Also an Error must not keep the others open: threads would go on.
+      // Even an Error must not leave the others open, or their threads would keep running.
       RuntimeException failure =
           earlier == null ? new IllegalStateException("could not close everything") : earlier;
       failure.addSuppressed(e);

@@ -11,7 +11,7 @@ final class ColumnCacheExpiry {
 
   private static final int INTERVAL_SECONDS = 10;
 
-  /** Less is not worth the pauses. */
+  /** Releasing less is not worth the garbage collection pauses. */
   private static final long RETURNED_BYTES_MIN = 64L << 20;
 
   /** The serial collector shrinks the heap in steps: by 0, 10, 40 and 100 % of the excess. */

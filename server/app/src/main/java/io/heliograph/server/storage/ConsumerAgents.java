@@ -28,18 +28,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The agents that feed the stores from the log, one a store and log partition, and how far they
- * are. Thread-safe.
+ * The agents that feed the stores from the log, one per store and log partition, and their
+ * progress. Thread-safe.
  */
 public final class ConsumerAgents implements Watermark, AutoCloseable {
 
-  /** How often a waiting flush looks. */
+  /** The polling interval of a waiting flush. */
   private static final Duration FLUSH_POLL = Duration.ofMillis(50);
 
   /** How long a snapshot waits for checkpoints. */
   private static final Duration SNAPSHOT_CHECKPOINT_PATIENCE = Duration.ofSeconds(10);
 
-  /** How long it waits for a store to end the frame that it is at. */
+  /** How long a snapshot waits for a store to finish its current frame. */
   private static final Duration SNAPSHOT_FRAME_PATIENCE = Duration.ofSeconds(30);
 
   private final IngestLog log;
@@ -56,8 +56,8 @@ public final class ConsumerAgents implements Watermark, AutoCloseable {
   /**
    * Starts an agent for each consumer on each partition.
    *
-   * @param setAside where frames go that break a consumer; frames that broke an earlier build of
-   *     the program are given to the consumers again
+   * @param setAside the dead-letter directory. Frames that an earlier build failed to apply are
+   *     retried
    */
   public static ConsumerAgents start(
       IngestLog log,
@@ -68,8 +68,8 @@ public final class ConsumerAgents implements Watermark, AutoCloseable {
   }
 
   /**
-   * Starts the agents and leaves frames that were set aside where they are: on a log that servers
-   * share, each of them would append the same frame again.
+   * Starts the agents without retrying dead-lettered frames: on a shared log, every server would
+   * append the same frame again.
    */
   public static ConsumerAgents startWithoutGivingBack(
       IngestLog log,
@@ -154,7 +154,7 @@ public final class ConsumerAgents implements Watermark, AutoCloseable {
     return targets.isPresent() && awaitApplied(targets.get(), left(deadline));
   }
 
-  /** The frames that any server has acknowledged; empty if the log does not tell in time. */
+  /** The end of the frames that any server has acknowledged; empty on timeout. */
   private Optional<LogEnds> acknowledgedByAny(long deadlineNanos) throws InterruptedException {
     List<LogPosition> ends = new ArrayList<>();
     for (int partition = 0; partition < log.partitions(); partition++) {
@@ -179,9 +179,9 @@ public final class ConsumerAgents implements Watermark, AutoCloseable {
   }
 
   /**
-   * Waits until one store has applied some frames.
+   * Waits until one store has applied the frames up to the targets.
    *
-   * @return whether it has; false after the time-out, and at once when its agent has stopped
+   * @return true if it has; false on timeout, or immediately if its agent has stopped
    */
   public boolean awaitApplied(String store, LogEnds targets, Duration patience)
       throws InterruptedException {
@@ -222,19 +222,19 @@ public final class ConsumerAgents implements Watermark, AutoCloseable {
       if (nanoTime.getAsLong() - deadline >= 0) {
         return false;
       }
-      // Again each time: one that was under way may have begun too early.
+      // Request again each time: a checkpoint in progress may have started too early.
       waited.forEach(ConsumerAgent::wantCheckpoint);
       Thread.sleep(FLUSH_POLL);
     }
   }
 
   /**
-   * Links the files of all stores, each as of a checkpoint of its own. They are asked for one
-   * first, so that a copy has little to replay; a store that is slow with it is taken as it is.
+   * Links the files of all stores, each as of its own checkpoint. A checkpoint is requested first,
+   * so that the copy has little to replay; for a slow store, the previous one is used.
    *
    * @return by store, an offset below which its snapshot needs no frame
-   * @throws IOException if a store has failed or is stalled, or the disk refuses
-   * @throws io.heliograph.storage.file.StorageException if a store knows of damage
+   * @throws IOException if a store has failed or is stalled, or on a disk error
+   * @throws io.heliograph.storage.file.StorageException if a store has known corruption
    */
   Map<String, Long> snapshot(FileLinks links) throws IOException, InterruptedException {
     checkState(log.partitions() == 1, "log partitions: %s (expected: 1)", log.partitions());
@@ -259,7 +259,7 @@ public final class ConsumerAgents implements Watermark, AutoCloseable {
     }
   }
 
-  /** Why an agent does not apply frames, by the name of its store; empty while all run. */
+  /** The errors of stalled or failed agents, by store name; empty while all are running. */
   public Map<String, String> troubles() {
     Map<String, String> troubles = new LinkedHashMap<>();
     for (ConsumerAgent agent : agents) {
@@ -275,7 +275,7 @@ public final class ConsumerAgents implements Watermark, AutoCloseable {
     return troubles;
   }
 
-  /** The stores whose agents have stopped for good. */
+  /** The stores whose agents have failed permanently. */
   public Set<String> failed() {
     return agents.stream()
         .filter(agent -> agent.state() instanceof AgentState.Failed)
@@ -283,12 +283,12 @@ public final class ConsumerAgents implements Watermark, AutoCloseable {
         .collect(Collectors.toSet());
   }
 
-  /** The frames that stores could not take, by store: a line for people each. */
+  /** The dead-lettered frames by store, with one human-readable line each. */
   public Map<String, List<String>> setAside() {
     return setAside.summaries();
   }
 
-  /** Stops every agent after the frame it is at. */
+  /** Stops every agent after its current frame. */
   @Override
   public void close() {
     agents.forEach(ConsumerAgent::close);

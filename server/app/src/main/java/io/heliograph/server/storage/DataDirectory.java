@@ -21,13 +21,13 @@ import java.nio.file.Path;
  */
 public final class DataDirectory implements AutoCloseable {
 
-  /** Where frames are that broke a store. */
+  /** The dead-letter directory, for frames that a store failed to apply. */
   public static final String SET_ASIDE = "set-aside";
 
-  /** The detection's learned state, by tenant. */
+  /** The trained state of anomaly detection, by tenant. */
   public static final String DETECTION = "detection";
 
-  /** A server's notes on the log that it shares with others. */
+  /** The server's local state about the shared log. */
   static final String CLUSTER = "cluster";
 
   /** The cache of the object store. */
@@ -44,9 +44,9 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Creates what is missing and takes the lock.
+   * Creates the directory if it is missing, and locks it.
    *
-   * @throws ConfigException when another process has it, or it cannot be written
+   * @throws ConfigException if another process holds the lock, or the directory is not writable
    */
   public static DataDirectory open(Path root) {
     try {
@@ -59,9 +59,9 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Keeps servers out of a directory that is to be read as it is; changes nothing.
+   * Takes a shared lock, which keeps servers out while the directory is read. Changes nothing.
    *
-   * @throws ConfigException when a server has it, or none ever had
+   * @throws ConfigException if a server is using the directory, or none ever has
    */
   static DataDirectory openToRead(Path root) {
     try {
@@ -100,7 +100,7 @@ public final class DataDirectory implements AutoCloseable {
     return root.resolve("ingest-log");
   }
 
-  /** Frames that broke a store. */
+  /** The dead-letter directory. */
   Path setAside() {
     return root.resolve(SET_ASIDE);
   }
@@ -109,7 +109,7 @@ public final class DataDirectory implements AutoCloseable {
     return root.resolve(CLUSTER);
   }
 
-  /** Which topic the directory follows; there is none while its log is local. */
+  /** The file that records which topic the directory follows; absent with a local log. */
   public Path bookmark() {
     return cluster().resolve("bookmark");
   }
@@ -118,7 +118,7 @@ public final class DataDirectory implements AutoCloseable {
     return cluster().resolve("roster");
   }
 
-  /** Deletes a part that may be there, durably. */
+  /** Durably deletes a file or subdirectory, if it exists. */
   public void delete(Path part) {
     try {
       if (Files.exists(part)) {
@@ -146,7 +146,7 @@ public final class DataDirectory implements AutoCloseable {
     return root.resolve("documents");
   }
 
-  /** Takes the lock's file out of a directory that is to become a part of another. */
+  /** Removes the lock file from a directory whose content will be moved into another one. */
   public static void deleteLock(Path root) throws IOException {
     Files.deleteIfExists(root.resolve(LOCK_FILE));
   }

@@ -30,7 +30,7 @@ public final class DataSnapshots {
   private static final String SPAN_HISTORY = "span-history";
   private static final String INGEST_LOG = "ingest-log";
 
-  /** Files that are replaced as a whole. They come after the stores: none is older than those. */
+  /** Files that are replaced atomically. They are linked after the stores, so are never older. */
   private static final List<String> PUBLISHED =
       List.of(
           DataDirectory.SET_ASIDE, DataDirectory.DETECTION, SPAN_HISTORY, DataDirectory.CLUSTER);
@@ -65,10 +65,10 @@ public final class DataSnapshots {
   }
 
   /**
-   * Finishes or discards a fetch that was interrupted, and deletes snapshots that were being
-   * served. For every start, before anything else in the directory is read.
+   * Finishes or discards an interrupted fetch, and deletes snapshots that were being served. Must
+   * run at every start, before anything else in the directory is read.
    *
-   * @throws StorageUnavailableException if the disk refuses
+   * @throws StorageUnavailableException on a disk error
    */
   public static void recover(Path root) {
     Snapshots.deleteLeftovers(root);
@@ -80,9 +80,9 @@ public final class DataSnapshots {
   }
 
   /**
-   * Whether no store has a file, nor an ingest log of the server's own.
+   * Whether the directory has no store files and no local ingest log.
    *
-   * @throws StorageUnavailableException if the disk refuses
+   * @throws StorageUnavailableException on a disk error
    */
   public static boolean isEmpty(Path root) {
     return !new Staging(root).isComplete()
@@ -103,11 +103,12 @@ public final class DataSnapshots {
   }
 
   /**
-   * Fills an empty directory from the first peer that has sound data. No store may be open.
+   * Fills an empty directory from the first peer that has intact data. No store may be open.
    *
    * @param peers their query ports, such as {@code http://host:port}
-   * @throws io.heliograph.cluster.snapshot.FetchException if none has; the directory is as it was
-   * @throws IOException if the disk refuses
+   * @throws io.heliograph.cluster.snapshot.FetchException if none has; the directory is then
+   *     unchanged
+   * @throws IOException on a disk error
    */
   public static SnapshotList fetch(
       Path root, List<URI> peers, PeerCredentials credentials, LongSupplier nanoTime)

@@ -14,16 +14,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** Reads all files of a data directory that no server uses, and names the damaged ones. */
+/** Reads all files of a data directory that no server is using, and reports the corrupt ones. */
 public final class DirectoryVerifier {
 
   private DirectoryVerifier() {}
 
   /**
-   * Reads everything.
+   * Verifies all files.
    *
-   * @param lines takes a line for each damage, and at the end one that says what was read
-   * @return lines of damage
+   * @param lines receives one line per error, and a final summary
+   * @return the number of errors
    * @throws ConfigException if a server uses the directory
    */
   public static int verify(Path root, Consumer<String> lines) throws IOException {
@@ -60,10 +60,10 @@ public final class DirectoryVerifier {
   }
 
   /**
-   * Reads everything of a snapshot that was fetched. A frame that was set aside is no damage of the
-   * copy: it has broken the stores of all servers.
+   * Verifies a fetched snapshot. A dead-lettered frame is not an error in the copy, because it
+   * failed on all servers.
    *
-   * @param damage takes a line for each damage
+   * @param damage receives one line per error
    */
   public static void verifySnapshot(Path root, Consumer<String> damage) throws IOException {
     SetAsideDirectory.verify(

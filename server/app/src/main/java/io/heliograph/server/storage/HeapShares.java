@@ -46,12 +46,12 @@ public record HeapShares(long heapBytes) {
         : capacity.withLimit(settings.count(ConfigKey.METRICS_MAX_TOTAL_SERIES));
   }
 
-  /** Spans and log records that are in no page yet; the stores cut pages before it is used up. */
+  /** The memory for spans and log records not yet in a page. Stores flush before it runs out. */
   long liveRowsBytes() {
     return Math.min(LIVE_ROWS_BYTES_MAX, heapBytes / 5 * 2);
   }
 
-  /** Data points that are in no block yet; twice as much while a checkpoint is written. */
+  /** The memory for data points not yet in a block. Usage doubles during a checkpoint. */
   long metricHeadBytes() {
     return Math.min(MetricStoreConfig.DEFAULT.headBytes(), heapBytes / 24);
   }

@@ -18,9 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How many lanes a server wants, which it tells the log when it starts. A number that was set is
- * told whenever the stores may have another; one that follows the machine only if it is greater, so
- * that a small server takes nothing from the large ones on its log. Immutable.
+ * The number of lanes (indexing workers) that a server requests through the log at startup. An
+ * explicit number is written whenever the stores may have a different one. An automatic number is
+ * written only if it is greater, so that a small server does not slow down larger ones on the same
+ * log. Immutable.
  */
 public final class LaneSetting {
 
@@ -28,7 +29,7 @@ public final class LaneSetting {
 
   private static final String AUTO = "auto";
 
-  /** Beyond it, dealing spans takes longer than indexing them. */
+  /** With more lanes, routing spans takes longer than indexing them. */
   private static final int AUTO_MAX = 8;
 
   private static final long HEAP_BYTES_OF_A_LANE = 120L << 20;
@@ -42,14 +43,14 @@ public final class LaneSetting {
   }
 
   /**
-   * Reads the setting, for a process with so many cores and so much heap.
+   * Reads the setting for a process with the given cores and heap.
    *
-   * @throws ConfigException if it is no number of lanes
+   * @throws ConfigException if it is not a valid lane count
    */
   public static LaneSetting read(Settings settings, int cores, long heapBytes) {
     String text = settings.text(ConfigKey.INGEST_LOG_LANES).trim();
     if (text.equalsIgnoreCase(AUTO)) {
-      // The other half of the cores receives, and answers.
+      // The other half of the cores is for receiving and for queries.
       long fitting = Math.min(cores / 2, heapBytes / HEAP_BYTES_OF_A_LANE);
       return new LaneSetting(Math.clamp(fitting, 1, AUTO_MAX), false);
     }
@@ -63,9 +64,9 @@ public final class LaneSetting {
   }
 
   /**
-   * The number that the log is to be told, if any.
+   * The lane count to write to the log, if any.
    *
-   * @param ofStores how many each store has
+   * @param ofStores the current lane count of each store
    * @param areBehind whether the log has frames that the stores have not seen
    */
   OptionalInt toTell(List<Integer> ofStores, boolean areBehind) {
@@ -77,7 +78,7 @@ public final class LaneSetting {
     return isNews ? OptionalInt.of(count) : OptionalInt.empty();
   }
 
-  /** Tells the log, if that is needed; again and again while it refuses. Does not wait. */
+  /** Appends the lane count if needed, and retries while the log rejects it. Does not block. */
   public void tell(Storage storage, boolean areBehind, InstantSource clock) {
     toTell(List.copyOf(storage.laneCounts().values()), areBehind)
         .ifPresent(lanes -> append(storage.ingestLog(), lanes, clock));

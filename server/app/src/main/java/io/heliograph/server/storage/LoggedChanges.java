@@ -20,8 +20,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Deletions that go through the log: every store that follows it carries them out at the same
- * place. This server's own one tells what became of them. Thread-safe.
+ * Writes deletions through the log, so that every replica applies them at the same position. The
+ * result comes from this server's own store. Thread-safe.
  */
 public final class LoggedChanges implements RowDeletions {
 

@@ -31,8 +31,8 @@ import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 
 /**
- * The contents of the data directory: the stores and the ingest log that they consume. Nothing
- * moves by itself; agents feed the stores from the log.
+ * The contents of the data directory: the stores and the ingest log that they consume. This class
+ * is passive; agents feed the stores from the log.
  *
  * <p>Thread-safe.
  */
@@ -50,7 +50,7 @@ public final class Storage implements AutoCloseable {
   private final ColumnCache columnCache;
 
   /**
-   * How its parts behave.
+   * The configuration of the log and the stores.
    *
    * @param liveRowsBytes memory that spans and log records may take before they are in a page
    * @param columnCacheBytes memory for decompressed columns of spans and log records
@@ -64,15 +64,16 @@ public final class Storage implements AutoCloseable {
       long columnCacheBytes) {}
 
   /**
-   * The resources of its owner, who closes them afterwards.
+   * Resources that the caller owns, and closes after the storage.
    *
    * @param clock wall time
    * @param nanoTime monotonic time
    * @param random must not be guessable by clients
-   * @param lanes index spans and log records, seal their partitions and delete
-   * @param compaction writes metric blocks and merges them, at the same time if it has two threads
-   * @param pagesAtOnce most pages that a search evaluates at once
-   * @param remote has what was evicted from the local disk
+   * @param lanes the threads that index spans and log records, seal their partitions and delete
+   *     rows
+   * @param compaction writes and merges metric blocks, concurrently if it has two threads
+   * @param pagesAtOnce the maximum number of pages that a search evaluates concurrently
+   * @param remote provides the data that was evicted from the local disk
    * @param guard the trusted time and the free disk space
    * @param receivedTime corrects the received times of frames that are appended
    */
@@ -87,7 +88,7 @@ public final class Storage implements AutoCloseable {
       RetentionGuard guard,
       LongUnaryOperator receivedTime) {
 
-    /** One that trusts every time, on a disk that never fills. */
+    /** Creates an environment that always trusts the clock and assumes unlimited disk space. */
     public Environment(
         InstantSource clock,
         LongSupplier nanoTime,
@@ -131,14 +132,13 @@ public final class Storage implements AutoCloseable {
     this.columnCache = columnCache;
   }
 
-  /** Opens the log for stores that are open. */
+  /** Opens the log once the stores are open. */
   public interface LogOpener {
     IngestLog open(List<LogConsumer> stores);
   }
 
   /**
-   * Opens everything, with a log in local files; what was opened is closed again if something
-   * cannot be.
+   * Opens the stores and a local log. On failure, closes everything opened so far.
    *
    * @throws io.heliograph.server.config.ConfigException when the directory is in use or cannot be
    *     written
@@ -151,16 +151,16 @@ public final class Storage implements AutoCloseable {
     });
   }
 
-  /** The same with any log, in a directory that the caller closes afterwards. */
+  /** Opens the stores with any log, in a directory that the caller closes afterwards. */
   public static Storage open(
       Config config, DataDirectory directory, Environment environment, LogOpener log) {
     return Closeables.opening(open -> open(config, directory, environment, log, open));
   }
 
-  /** The log in the directory's own files. */
+  /** Opens the log in the directory's local files. */
   public static LogOpener localLog(
       Config config, DataDirectory directory, Environment environment) {
-    // No new frame may get an offset that a store has already passed, whatever the disk lost.
+    // No new frame may reuse an offset that a store has passed, even if the disk lost data.
     return stores ->
         FileIngestLog.open(
             config.ingestLog(),
@@ -264,7 +264,7 @@ public final class Storage implements AutoCloseable {
         sum(documents.tenants(), tenant -> documents.statistics(tenant).sizeBytes()));
   }
 
-  /** To how many lanes the stores that have any deal frames, by their names as consumers. */
+  /** The lane count of each store that has lanes, by consumer name. */
   public Map<String, Integer> laneCounts() {
     return Map.of(
         traces.consumer().name(),
@@ -277,12 +277,12 @@ public final class Storage implements AutoCloseable {
     return tenants.stream().mapToLong(size).sum();
   }
 
-  /** The stores as queries know them. */
+  /** The stores, for the query service. */
   public QueryService.Stores stores() {
     return new QueryService.Stores(traces, logs, metrics, documents);
   }
 
-  /** The stores as the log knows them. */
+  /** The stores as log consumers. */
   public List<LogConsumer> consumers() {
     return consumers(traces, logs, metrics, documents);
   }
@@ -292,7 +292,7 @@ public final class Storage implements AutoCloseable {
     return List.of(traces.consumer(), logs.consumer(), metrics.consumer(), documents.consumer());
   }
 
-  /** Stops the log, then has the stores checkpoint. Idempotent. */
+  /** Stops the log, then checkpoints the stores. Idempotent. */
   @Override
   public void close() {
     open.close();

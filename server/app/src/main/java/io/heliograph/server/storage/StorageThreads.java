@@ -11,7 +11,7 @@ import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** The pools that the stores work on. A thread is started when it first has something to do. */
+/** The stores' thread pools. Threads start on demand. */
 public final class StorageThreads {
 
   private StorageThreads() {}
@@ -19,7 +19,7 @@ public final class StorageThreads {
   /**
    * The environment of a server's storage.
    *
-   * @param open ends the threads; the storage is added after them
+   * @param open collects the pools to shut down; add the storage after them
    */
   public static Storage.Environment environment(
       InstantSource clock,

@@ -16,7 +16,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.tracestore.TraceStoreConfig;
 import java.util.function.Supplier;
 
-/** Each module's configuration, made from the settings; what no key sets keeps its default. */
+/** Builds each module's configuration from the settings. Other values keep their defaults. */
 public final class StoreConfigs {
 
   private static final HeapShares HEAP = HeapShares.ofThisProcess();
@@ -141,7 +141,7 @@ public final class StoreConfigs {
         HEAP.resultCacheBytes(settings));
   }
 
-  /** A value that each key allows can still be wrong beside another's. */
+  /** Reports values that are valid individually but conflict with each other. */
   private static <T> T checked(Supplier<T> making) {
     try {
       return making.get();

@@ -8,7 +8,7 @@ import io.opentelemetry.sdk.metrics.export.CollectionRegistration;
 import io.opentelemetry.sdk.metrics.export.MetricReader;
 import java.util.Collection;
 
-/** Reads the SDK's metrics when asked. Thread-safe. */
+/** Reads the SDK's metrics on demand. Thread-safe. */
 final class CurrentMetrics implements MetricReader {
 
   private volatile CollectionRegistration registration = CollectionRegistration.noop();

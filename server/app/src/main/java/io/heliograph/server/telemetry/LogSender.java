@@ -14,13 +14,13 @@ import java.time.InstantSource;
 import java.util.function.Consumer;
 
 /**
- * Carries an exporter's requests to the ingest log instead of over a network. Thread-safe.
+ * Sends an exporter's requests to the ingest log instead of over the network. Thread-safe.
  *
- * <p>The exporter speaks HTTP to it: 200 when the bytes are durable, 503 when the log refused them.
+ * <p>It emulates HTTP responses: 200 once the bytes are durable, 503 if the log rejected them.
  */
 final class LogSender implements HttpSender {
 
-  /** Whose data it is. Nobody else can send to a tenant that begins with an underscore. */
+  /** The tenant of the server's own telemetry. Clients cannot write to names with a leading _. */
   static final String TENANT = "_self";
 
   private final IngestLog log;

@@ -47,7 +47,7 @@ final class PrometheusText {
               metric.getDoubleSumData().getPoints());
       case HISTOGRAM -> histograms(metric, metric.getHistogramData().getPoints());
       case EXPONENTIAL_HISTOGRAM, SUMMARY -> {
-        // The server makes none of these.
+        // The server produces none of these.
       }
     }
   }

@@ -98,7 +98,7 @@ public final class SelfTelemetry implements AutoCloseable {
     return new SelfTelemetry(sdk, RuntimeTelemetry.create(sdk), currentMetrics);
   }
 
-  /** Gives an exporter the sender that leads to the log. */
+  /** Supplies an exporter with the sender that writes to the log. */
   private static ComponentLoader into(IngestLog log, Signal signal, InstantSource clock) {
     HttpSenderProvider provider = config -> new LogSender(log, signal, clock);
     return new ComponentLoader() {
@@ -109,17 +109,17 @@ public final class SelfTelemetry implements AutoCloseable {
     };
   }
 
-  /** Where the server's parts get their meters and tracers from. */
+  /** The source of meters and tracers for the server's components. */
   public OpenTelemetry api() {
     return sdk;
   }
 
-  /** All metrics now, in Prometheus's text format. */
+  /** The current metrics in Prometheus's text format. */
   public String prometheusText() {
     return PrometheusText.of(currentMetrics.collect());
   }
 
-  /** Sends what is still waiting; the log must be open. */
+  /** Flushes pending telemetry. The log must still be open. */
   @Override
   public void close() {
     runtime.close();
