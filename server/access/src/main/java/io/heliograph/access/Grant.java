@@ -3,7 +3,7 @@ package io.heliograph.access;
 import java.util.Set;
 
 /**
- * Rights in some tenants.
+ * A set of permissions in some or all tenants.
  *
  * @param tenants empty for all
  */
@@ -14,7 +14,7 @@ public record Grant(Set<Right> rights, Set<String> tenants) {
     tenants = Set.copyOf(tenants);
   }
 
-  /** A right in all tenants. */
+  /** Grants a permission in all tenants. */
   public static Grant everywhere(Right right) {
     return new Grant(Set.of(right), Set.of());
   }

@@ -8,26 +8,26 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Who has shown a credential, and what he may do.
+ * An authenticated caller and its permissions.
  *
- * @param principal the name that documents and the audit log have; empty where nobody is asked
- * @param credentialId of the token or session; no secret
- * @param end of the credential; empty if it has none
+ * @param principal the name used in documents and the audit log; empty without authentication
+ * @param credentialId of the token or session; not secret
+ * @param end when the credential expires; empty if it never does
  */
 public record Identity(
     String principal, String credentialId, List<Grant> grants, Optional<Instant> end) {
 
-  /** Has the audit log, which tells of all tenants. Nobody changes it. */
+  /** The tenant of the audit log, which covers all tenants. Read-only for every caller. */
   public static final String AUDIT_TENANT = "_audit";
 
-  /** Has the tokens and sessions as documents. No call is answered for it. */
+  /** The tenant that stores tokens and sessions as documents. No API call can access it. */
   public static final String CREDENTIAL_TENANT = "_access";
 
-  /** Everybody, on a server without authentication. */
+  /** The identity of every caller on a server without authentication. */
   public static final Identity ANYBODY =
       new Identity("", "", List.of(Grant.everywhere(Right.ADMINISTER)), Optional.empty());
 
-  /** Of the call that a thread serves; absent if the caller is not known. */
+  /** The identity of the current gRPC call; absent if the caller is not authenticated. */
   public static final Context.Key<Identity> OF_CALL = Context.key("heliograph-identity");
 
   public Identity {
@@ -50,24 +50,24 @@ public record Identity(
     return false;
   }
 
-  /** Whether he has the right in all tenants, those to come included. */
+  /** Whether the caller has the permission in all tenants, including future ones. */
   public boolean mayEverywhere(Right right) {
     return grants.stream().anyMatch(grant -> grant.gives(right) && grant.isForAllTenants());
   }
 
-  /** Whether he has the right in any tenant. */
+  /** Whether the caller has the permission in at least one tenant. */
   public boolean maySomewhere(Right right) {
     return grants.stream().anyMatch(grant -> grant.gives(right));
   }
 
-  /** Whether he administers all tenants of the grant, and so may give it and take it away. */
+  /** Whether the caller administers all tenants of the grant, and so may issue and revoke it. */
   public boolean administers(Grant grant) {
     return mayEverywhere(Right.ADMINISTER)
         || (!grant.isForAllTenants()
             && grant.tenants().stream().allMatch(tenant -> may(Right.ADMINISTER, tenant)));
   }
 
-  /** The tenant of his requests that name none: the only one that he has the right in, if so. */
+  /** The only tenant in which the caller has the permission, if any; the default for requests. */
   public Optional<String> onlyTenant(Right right) {
     String only = null;
     for (Grant grant : grants) {

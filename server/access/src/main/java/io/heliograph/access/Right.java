@@ -6,14 +6,14 @@ import java.util.Locale;
 public enum Right {
   /** Send telemetry. */
   INGEST,
-  /** Ask for telemetry and documents. */
+  /** Query telemetry and read documents. */
   READ,
-  /** Change documents. A rule can tell anything that can be read, so this includes reading. */
+  /** Change documents. Includes reading, because a rule's notifications can reveal any data. */
   WRITE,
-  /** Everything, since a user who makes tokens can make one with any right. */
+  /** All permissions, because a user who can create tokens can create one with any permission. */
   ADMINISTER;
 
-  /** Whether who has this has the other as well. */
+  /** Whether this permission implies the other. */
   public boolean includes(Right other) {
     return this == other || this == ADMINISTER || (this == WRITE && other == READ);
   }

@@ -5,15 +5,16 @@ import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 
-/** Lets people in whom a provider has vouched for. Thread-safe. */
+/** Creates sessions for users that an identity provider has authenticated. Thread-safe. */
 public interface Sessions {
 
   /**
-   * Begins a session on all servers, notes that in the audit log, and waits until it is durable.
+   * Creates a session that is valid on all servers, waits until it is durable, and records the
+   * login in the audit log.
    *
    * @param principal 1 to 200 characters, none of them a control character
    * @param grants not empty
-   * @param request that the answer with the cookie is for
+   * @param request the request whose response will set the cookie
    * @return the cookie to set
    * @throws StatusRuntimeException UNAVAILABLE if the session can't be stored now
    */
@@ -21,7 +22,7 @@ public interface Sessions {
       throws InterruptedException;
 
   /**
-   * Notes in the audit log that a login has failed.
+   * Records a failed login in the audit log.
    *
    * @param principal empty if it is not known
    * @param reason without any secret

@@ -56,8 +56,7 @@ public final class TrustedProxies {
   }
 
   /**
-   * The nearest hop that is not a trusted proxy. Entries further left may be the client's
-   * invention.
+   * The nearest hop that is not a trusted proxy. Entries further left may be forged by the client.
    *
    * @param peer of the connection
    * @param forwardedFor all lines of the header, in order

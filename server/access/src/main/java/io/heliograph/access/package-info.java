@@ -1,4 +1,4 @@
-/** Who somebody is and what he may do: the words that tokens, logins and the gate share. */
+/** Identities and permissions: the types that tokens, logins and the gate share. */
 @NullMarked
 package io.heliograph.access;
 

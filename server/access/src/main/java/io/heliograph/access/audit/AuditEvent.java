@@ -1,14 +1,14 @@
 package io.heliograph.access.audit;
 
 /**
- * Something that was done or refused. None of its texts has a secret.
+ * An action that was performed or denied. No field contains a secret.
  *
- * @param principal empty if he is not known
+ * @param principal empty if the caller is unknown
  * @param credentialId empty if there is none
- * @param tenant empty if it concerns none
+ * @param tenant empty if the event concerns no tenant
  * @param action such as {@code AdminService/DeleteSpans} or {@code login}
- * @param request what was asked for; may be empty
- * @param outcome {@code ok}, {@code begun}, or a status and why
+ * @param request the request's content; may be empty
+ * @param outcome {@code ok}, {@code begun}, or a status with its reason
  * @param peer the client's address
  */
 public record AuditEvent(

@@ -17,33 +17,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes events in the order in which they come; pending events go in one request. Events that
- * can't be written wait, up to a bound, and the log says how many are missing. Thread-safe.
+ * Writes audit events in arrival order, in batches. Events that can't be written are queued up to a
+ * limit; beyond it they are dropped, and the audit log records how many. Thread-safe.
  */
 public final class AuditLog implements Audit, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(AuditLog.class);
 
-  /** Events that wait. Queries and refusals take half of it at most, so that changes find room. */
+  /** The queue limit. Queries and denials may use only half of it, to leave room for changes. */
   static final int WAITING_MAX = 4_000;
 
-  /** Anybody can be refused, and must not be able to fill the disk that way. */
+  /** Rate-limits denials, so that unauthenticated clients cannot fill the disk with them. */
   static final int REFUSALS_PER_SECOND_MAX = 50;
 
   private static final int BATCH_MAX = 200;
   private static final Duration RETRY = Duration.ofSeconds(1);
   private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(5);
 
-  /** Where the records go. */
+  /** The destination of the records. */
   @FunctionalInterface
   public interface Sink {
-    /** Returns whether a request of OTLP logs is durable. */
+    /** Writes an OTLP logs request, and returns whether it is durable. */
     boolean write(byte[] request) throws InterruptedException;
   }
 
   private record Entry(LogRecord record, CompletableFuture<Boolean> isKept) {}
 
-  /** Follows the last entry. */
+  /** Marks the end of the queue. */
   private static final Entry END =
       new Entry(LogRecord.getDefaultInstance(), new CompletableFuture<>());
 
@@ -134,7 +134,7 @@ public final class AuditLog implements Audit, AutoCloseable {
     return true;
   }
 
-  /** Writes what waits. */
+  /** Writes the queued events and stops the thread. */
   @Override
   public void close() {
     closing.countDown();

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Events as OTLP. */
+/** Converts audit events to OTLP log records. */
 final class AuditRecords {
 
   private static final int TEXT_LENGTH_MAX = 4 << 10;
@@ -27,7 +27,7 @@ final class AuditRecords {
   static LogRecord of(AuditEvent event, Instant time) {
     String who = event.principal().isEmpty() ? "somebody" : event.principal();
     String where = event.tenant().isEmpty() ? "" : " in " + event.tenant();
-    // Words are searched in the body.
+    // Include the request in the body, because full-text search looks there.
     String what = event.request().isEmpty() ? "" : ": " + event.request();
     LogRecord.Builder record =
         record(
@@ -48,7 +48,7 @@ final class AuditRecords {
     return record.build();
   }
 
-  /** Says that the log lacks events. */
+  /** A record that reports dropped events. */
   static LogRecord ofLeftOut(long count, Instant time) {
     return record(count + " events are left out: they came faster than they are kept", true, time)
         .addAttributes(attribute("audit.kind", "gap"))

@@ -1,6 +1,6 @@
 /**
- * Who did what, as log records of the tenant {@code _audit}. They are written on the virtual thread
- * {@code audit-log}.
+ * The audit log, stored as log records of the tenant {@code _audit}. The virtual thread
+ * {@code audit-log} writes them.
  */
 @NullMarked
 package io.heliograph.access.audit;

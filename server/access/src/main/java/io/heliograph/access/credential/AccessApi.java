@@ -21,7 +21,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@code AccessService}. Thread-safe. */
+/** Implements {@code AccessService}. Thread-safe. */
 public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
 
   private final Credentials credentials;
@@ -29,7 +29,7 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
   private final InstantSource clock;
 
   /**
-   * @param server what every caller who is known is told of the server
+   * @param server the server information that every authenticated caller receives
    */
   public AccessApi(Credentials credentials, GetIdentityResponse server, InstantSource clock) {
     this.credentials = credentials;
@@ -119,7 +119,7 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
     answer(observer, caller -> revoke(caller, request.getId()));
   }
 
-  /** Other users' tokens get the same answer as tokens that don't exist. */
+  /** Tokens that the caller does not administer get the same response as nonexistent ones. */
   private RevokeTokenResponse revoke(Identity caller, String id) throws InterruptedException {
     if (!SecretText.isId(id)) {
       throw TokenMessages.invalid("id: not a token's (expected: 16 hexadecimal digits, as listed)");
@@ -133,7 +133,7 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
     return RevokeTokenResponse.getDefaultInstance();
   }
 
-  /** On a thread of its own, since the store is waited for. */
+  /** Responds on a new thread, because the call blocks on the store. */
   private <T> void answer(StreamObserver<T> observer, Body<T> body) {
     Identity caller = caller().orElseThrow(Status.UNAUTHENTICATED::asRuntimeException);
     Thread.ofVirtual()

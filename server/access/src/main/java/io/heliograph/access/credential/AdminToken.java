@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The token in a file, with which the first others are made and servers ask each other. */
+/**
+ * The admin token, stored in a file. It bootstraps other tokens and authenticates servers to each
+ * other.
+ */
 public final class AdminToken {
 
   /** No other token has this name. */
@@ -35,7 +38,8 @@ public final class AdminToken {
   /**
    * Reads the file.
    *
-   * @throws IOException if it can't be read or has no token; the message has nothing of its content
+   * @throws IOException if it can't be read or has no token; the message contains none of its
+   *     content
    */
   public static AdminToken read(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
@@ -48,19 +52,19 @@ public final class AdminToken {
     }
   }
 
-  /** Makes the file, for the server's user alone. */
+  /** Creates the file with a new token, readable only by the server's user. */
   public static AdminToken make(Path file, SecureRandom random) throws IOException {
     String secret = SecretText.make(SecretText.newId(random), random);
     DurableFiles.createPrivate(file, US_ASCII.encode(secret + "\n"));
     return new AdminToken(secret);
   }
 
-  /** The value of the header Authorization. */
+  /** The value of the Authorization header. */
   public String authorization() {
     return "Bearer " + secret;
   }
 
-  /** Its ID changes with its secret, so that a new file ends the sessions of the old one. */
+  /** The ID depends on the secret, so replacing the file ends the old token's sessions. */
   Credential credential() {
     String hash = SecretText.hash(secret);
     Identity identity =

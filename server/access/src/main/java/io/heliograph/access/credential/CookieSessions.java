@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sessions of browsers: begun by a provider's word or with a token at {@code POST /auth/token},
- * ended at {@code POST /auth/logout}. No script can read their cookie. Thread-safe.
+ * Browser sessions. A session starts with a provider login or with a token at {@code POST
+ * /auth/token}, and ends at {@code POST /auth/logout}. Scripts cannot read its cookie. Thread-safe.
  */
 public final class CookieSessions implements Sessions {
 
@@ -35,7 +35,7 @@ public final class CookieSessions implements Sessions {
   /**
    * How browsers reach the server.
    *
-   * @param isBehindTls whether people reach the server by TLS even where it does not speak it
+   * @param isBehindTls whether users reach the server over TLS, even if a proxy terminates it
    * @param basePath of the server's pages, without a trailing slash; empty for none
    */
   public record Site(boolean isBehindTls, String basePath, TrustedProxies proxies) {}
@@ -59,7 +59,7 @@ public final class CookieSessions implements Sessions {
     ResponseHeaders make() throws InterruptedException;
   }
 
-  /** Adds the two paths. The gate lets only readers to the first. */
+  /** Adds the two routes. The gate requires read permission for the token route. */
   public void install(ServerBuilder builder) {
     builder.route().post(TOKEN_PATH).build((context, request) -> answer(() -> withToken(context)));
     builder.route().post("/auth/logout").build((context, request) -> answer(() -> logOut(context)));
@@ -85,7 +85,7 @@ public final class CookieSessions implements Sessions {
     return HttpResponse.of(response);
   }
 
-  /** A session does not beget another, or it would never end. */
+  /** Accepts only a token: if a session could create another, it would never expire. */
   private ResponseHeaders withToken(ServiceRequestContext context) throws InterruptedException {
     Optional<Identity> found = shown(context, Credential.Kind.TOKEN);
     if (found.isEmpty()) {

@@ -4,21 +4,21 @@ import io.heliograph.access.Identity;
 import java.time.Instant;
 
 /**
- * The stored form of a token or a session. It never changes.
+ * The stored form of a token or a session. Immutable.
  *
  * @param hash SHA-256 of the secret, as hexadecimal digits
- * @param origin for a token the principal who made it; for a session the ID of the token that it
- *     was begun with, or empty
+ * @param origin for a token, the principal that created it; for a session, the ID of the token that
+ *     started it, or empty
  */
 public record Credential(
     Kind kind, Identity identity, String hash, Instant created, String origin) {
 
-  /** Begins the principal of every token. */
+  /** The prefix of every token's principal. */
   static final String TOKEN_PRINCIPAL = "token:";
 
-  /** How it is shown. */
+  /** How a client presents the credential. */
   public enum Kind {
-    /** In the header Authorization. */
+    /** In the Authorization header. */
     TOKEN,
     /** In a cookie. */
     SESSION

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Credentials as documents. */
+/** Converts credentials to and from JSON documents. */
 public final class CredentialJson {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -42,9 +42,9 @@ public final class CredentialJson {
   }
 
   /**
-   * Reads what {@link #write} has written.
+   * Parses the output of {@link #write}.
    *
-   * @throws IllegalArgumentException if it is something else, as of a later version
+   * @throws IllegalArgumentException if the JSON is invalid or has another format version
    */
   public static Credential read(String id, String text) {
     try {
@@ -76,7 +76,7 @@ public final class CredentialJson {
         list(json, "tenants").map(JsonNode::asText).collect(Collectors.toSet()));
   }
 
-  /** Something else must not count as an empty list, which stands for all tenants. */
+  /** Rejects other types instead of reading them as an empty list, which means all tenants. */
   private static Stream<JsonNode> list(JsonNode json, String name) {
     if (!json.path(name).isArray()) {
       throw new IllegalArgumentException(name + ": " + json.get(name) + " (expected: a list)");

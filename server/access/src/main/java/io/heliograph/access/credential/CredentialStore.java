@@ -4,10 +4,10 @@ import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Keeps credentials for all servers. Thread-safe. */
+/** Stores credentials for all servers. Thread-safe. */
 public interface CredentialStore {
 
-  /** Whether it has all that was stored before this server started. */
+  /** Whether the store has loaded everything that was stored before this server started. */
   boolean isReady();
 
   /** Cheap enough for every request. */
@@ -16,17 +16,17 @@ public interface CredentialStore {
   Stream<Credential> all();
 
   /**
-   * Returns once it is durable and found.
+   * Returns once the credential is durable and visible.
    *
-   * @param principal who makes it
+   * @param principal the creator
    * @throws StatusRuntimeException if it can't be stored now
    */
   void add(Credential credential, String principal) throws InterruptedException;
 
   /**
-   * Returns once it is found no more. Does nothing if there is none.
+   * Returns once the removal is visible. Does nothing if there is no such credential.
    *
-   * @throws StatusRuntimeException if that can't be stored now
+   * @throws StatusRuntimeException if the removal can't be stored now
    */
   void remove(String id, String principal) throws InterruptedException;
 }

@@ -16,16 +16,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes, verifies and ends tokens and sessions. Thread-safe. */
+/** Creates, verifies and revokes tokens and sessions. Thread-safe. */
 public final class Credentials {
 
-  /** With the sessions, fewer than the documents that a tenant may have. */
+  /** Together with the session limit, this stays below a tenant's document limit. */
   static final int TOKENS_MAX = 4_000;
 
   private static final int SESSIONS_MAX = 5_000;
   static final int SESSIONS_PER_PRINCIPAL_MAX = 20;
 
-  /** Expired sessions removed when one begins: more go than come, and no login takes long. */
+  /** Expired sessions removed per login: enough to keep up, and few enough to keep logins fast. */
   private static final int REMOVED_AT_ONCE = 3;
 
   private final CredentialStore store;
@@ -33,7 +33,7 @@ public final class Credentials {
   private final InstantSource clock;
   private final SecureRandom random;
 
-  /** A credential that was just made, and the only copy of its secret. */
+  /** A newly created credential, with the only copy of its secret. */
   record Issued(Credential credential, String secret) {
     @Override
     public String toString() {
@@ -49,7 +49,7 @@ public final class Credentials {
     this.random = random;
   }
 
-  /** Whose secret it is; empty if nobody's, or if the credential has ended. */
+  /** Returns the identity for a secret; empty if it is unknown, expired or revoked. */
   public Optional<Identity> verify(Credential.Kind kind, String secret) {
     String hash = SecretText.hash(secret);
     if (admin != null && kind == admin.kind() && SecretText.isSame(hash, admin.hash())) {
@@ -62,14 +62,14 @@ public final class Credentials {
         .map(Credential::identity);
   }
 
-  /** Whether the credential that was verified has neither ended nor been revoked since. */
+  /** Whether a verified credential has neither expired nor been revoked since. */
   public boolean stillHolds(Identity identity) {
     return holds(identity.credentialId());
   }
 
   /**
-   * Whether {@link #verify} is final. Shortly after a start the store may not yet have come to the
-   * making of a token, or to its revocation.
+   * Whether the result of {@link #verify} is reliable. Shortly after startup, the store may not
+   * have applied a token's creation or revocation yet.
    */
   public boolean isSure(Optional<Identity> verified) {
     return store.isReady() || verified.filter(found -> isAdmin(found.credentialId())).isPresent();
@@ -110,7 +110,7 @@ public final class Credentials {
   }
 
   /**
-   * @param tokenId of the token that it is begun with and ends with; empty after a login
+   * @param tokenId the token that starts the session and bounds its life; empty after a login
    */
   Issued beginSession(String principal, List<Grant> grants, Instant end, String tokenId)
       throws InterruptedException {
@@ -121,7 +121,7 @@ public final class Credentials {
     return issue(Credential.Kind.SESSION, identity, tokenId, principal);
   }
 
-  /** Some that are over, and the oldest where there would be too many. */
+  /** A few expired sessions, plus the oldest ones that would exceed a limit. */
   private Set<Credential> sessionsToRemove(String principal) {
     Map<Boolean, List<Credential>> byHolding =
         store

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The secret that a request's headers have. */
+/** A secret that a request presents in its headers. */
 public record Presented(Credential.Kind kind, String secret) {
 
   /** The name of a session's cookie. */
@@ -25,9 +25,9 @@ public record Presented(Credential.Kind kind, String secret) {
   private static final String BASIC = "Basic ";
 
   /**
-   * The credentials of a request, in the order in which they count. A bearer token stands alone. A
-   * session comes before a Basic password, which may be meant for a proxy. A header that can't be
-   * read has a secret that is nobody's.
+   * The credentials of a request, in order of precedence. A bearer token excludes all others. A
+   * session precedes a Basic password, which may be meant for a proxy. A malformed header yields a
+   * secret that matches no credential.
    *
    * @return empty if neither header has anything for this server
    */
@@ -42,7 +42,7 @@ public record Presented(Credential.Kind kind, String secret) {
   }
 
   /**
-   * The same for an HTTP request.
+   * The credentials of an HTTP request, in order of precedence.
    *
    * @param pattern of the request's route
    */
@@ -52,7 +52,7 @@ public record Presented(Credential.Kind kind, String secret) {
         : of(headers.get(HttpHeaderNames.AUTHORIZATION), headers.get(HttpHeaderNames.COOKIE));
   }
 
-  /** The token that a browser trades for a session. */
+  /** The token that a browser exchanges for a session. */
   static Optional<Presented> loginToken(RequestHeaders headers) {
     return Optional.ofNullable(headers.get(LOGIN_TOKEN))
         .or(() ->
@@ -89,7 +89,7 @@ public record Presented(Credential.Kind kind, String secret) {
         && Ascii.equalsIgnoreCase(authorization.subSequence(0, scheme.length()), scheme);
   }
 
-  /** The user's name says nothing: the token alone does. */
+  /** Extracts the password, which is the token. The user name is ignored. */
   private static String password(String base64) {
     try {
       String pair = new String(Base64.getDecoder().decode(base64.strip()), UTF_8);

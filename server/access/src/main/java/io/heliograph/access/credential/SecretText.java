@@ -9,7 +9,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/** The text that a client shows: {@code hg_ID_} and 256 random bits. */
+/** The format of a client's secret: {@code hg_ID_} followed by 256 random bits. */
 final class SecretText {
 
   private static final String PREFIX = "hg_";
@@ -23,7 +23,7 @@ final class SecretText {
     return digits(ID_BYTES, random);
   }
 
-  /** Has nothing that a header, a URL, a shell or YAML would need escaped. */
+  /** The result needs no escaping in a header, a URL, a shell or YAML. */
   static String make(String id, SecureRandom random) {
     return PREFIX + id + "_" + digits(RANDOM_BYTES, random);
   }
@@ -49,7 +49,7 @@ final class SecretText {
     return Hashing.sha256().hashString(secret, UTF_8).toString();
   }
 
-  /** Takes the same time wherever they differ. */
+  /** Compares in constant time. */
   static boolean isSame(String hash, String otherHash) {
     return MessageDigest.isEqual(hash.getBytes(US_ASCII), otherHash.getBytes(US_ASCII));
   }

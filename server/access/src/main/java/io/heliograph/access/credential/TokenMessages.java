@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Between tokens and the messages of the API. An invalid message is an INVALID_ARGUMENT. */
+/** Converts tokens to and from API messages. An invalid message causes INVALID_ARGUMENT. */
 final class TokenMessages {
 
   private static final int NAME_LENGTH_MAX = 100;

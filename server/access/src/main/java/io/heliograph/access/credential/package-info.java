@@ -1,6 +1,6 @@
 /**
- * Tokens and sessions: how they are made, kept, verified and ended. {@code
- * docs/format/credentials.md} has what is stored.
+ * Creates, stores, verifies and revokes tokens and sessions. {@code docs/format/credentials.md}
+ * describes the stored format.
  */
 @NullMarked
 package io.heliograph.access.credential;

@@ -16,15 +16,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A call that was let in: its request is checked when it has come, its answers stop when its
- * credential ends, and the audit log is told. Used as gRPC uses a call and its listener.
+ * An admitted gRPC call. It authorizes the request message on arrival, stops sending query
+ * responses when the credential expires or is revoked, and writes audit events. Follows gRPC's
+ * threading rules for a call and its listener.
  */
 final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, RespT> {
 
-  /** A change has been made by then, and its client is told so even if the audit log is not. */
+  /** How long a change waits for its audit event. The client then gets its response anyway. */
   private static final Duration AUDIT_PATIENCE = Duration.ofSeconds(2);
 
-  /** Every open page asks these again and again, by itself. */
+  /** Not audited, because every open UI page polls these methods. */
   private static final Set<String> NOT_NOTED =
       Set.of(
           "GetIdentity",
@@ -34,7 +35,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
           "ListIncidents",
           "ServerReflectionInfo");
 
-  /** These take long, and must be in the audit log even if the server does not see their end. */
+  /** Long-running calls, audited at their start in case the server stops before they end. */
   private static final Set<String> NOTED_WHEN_BEGUN =
       Set.of("DeleteSpans", "DeleteLogRecords", "DeleteDataPoints", "TailLogs", "TailLogLines");
 
@@ -66,7 +67,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
     this.audit = NOT_NOTED.contains(name) ? Audit.NONE : audit;
   }
 
-  /** A method without its package. */
+  /** The method name without its package. */
   static String action(String method) {
     return method.substring(method.lastIndexOf('.') + 1);
   }
@@ -75,7 +76,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
     return action(getMethodDescriptor().getFullMethodName());
   }
 
-  /** Stands in front of the method's own. */
+  /** Wraps the method's own listener. */
   ServerCall.Listener<ReqT> listener(ServerCall.Listener<ReqT> method) {
     return new SimpleForwardingServerCallListener<>(method) {
       private boolean isRefused;
@@ -105,7 +106,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
     };
   }
 
-  /** Returns false if the call is closed for what its request says. */
+  /** Authorizes the request message. Returns false if it is denied and the call is closed. */
   private boolean take(ReqT message) {
     if (MessageRules.decide(message, admitted) instanceof Decision.Refused refused) {
       hasEnded.set(true);
@@ -124,7 +125,7 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
 
   @Override
   public void sendMessage(RespT message) {
-    // A change is answered, even if it revoked the caller's own token.
+    // A change gets its response even if it revoked the caller's own token.
     if (kind == AuditEvent.Kind.QUERY) {
       gate.checkStillHolds(admitted.identity());
     }

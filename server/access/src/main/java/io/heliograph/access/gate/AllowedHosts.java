@@ -25,7 +25,9 @@ public final class AllowedHosts {
   /** Turns the check off. */
   public static final AllowedHosts ANY = new AllowedHosts(Set.of("*"));
 
-  /** Loopback, and this machine as containers on it call it. Public DNS has none of these. */
+  /**
+   * Names for loopback, and for this machine as seen from its containers. None is in public DNS.
+   */
   private static final List<String> LOCAL =
       List.of(
           "localhost",

@@ -34,7 +34,7 @@ public final class AllowedOrigins {
     return origin != null && (senders.contains("*") || senders.contains(Ascii.toLowerCase(origin)));
   }
 
-  /** Whether a browser sent the request for a page of another origin. Following a link is not. */
+  /** Whether a browser sent the request for a page of another origin. Links do not count. */
   boolean isCrossOrigin(RequestHeaders headers) {
     String site = headers.get(HttpHeaderNames.SEC_FETCH_SITE);
     if (site == null) {

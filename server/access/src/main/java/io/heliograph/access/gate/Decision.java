@@ -4,20 +4,20 @@ import io.grpc.Status;
 import io.heliograph.access.Identity;
 import java.util.Optional;
 
-/** Whether a request is let in. */
+/** The gate's decision on a request. */
 sealed interface Decision {
 
-  /** It needs nothing, and nobody is known to ask. */
+  /** The request needs no credential, and the caller is anonymous. */
   record Open() implements Decision {}
 
   /**
-   * @param tenant empty where the request is about none
+   * @param tenant empty if the request concerns no tenant
    */
   record Admitted(Identity identity, String tenant) implements Decision {}
 
   /**
-   * @param identity empty if nobody is known to ask
-   * @param tenant as it may be shown; empty if none is concerned
+   * @param identity empty if the caller is not authenticated
+   * @param tenant validated, and so safe to display; empty if the request concerns no tenant
    */
   record Refused(Status status, Optional<Identity> identity, String tenant) implements Decision {}
 }

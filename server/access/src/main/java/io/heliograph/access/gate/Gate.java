@@ -23,10 +23,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The one place that decides who may do what, for every port and protocol. Thread-safe. */
+/** Authenticates and authorizes every request, on all ports and protocols. Thread-safe. */
 public final class Gate {
 
-  /** Chooses among the tenants of a credential. Behind the gate it is the one that counts. */
+  /** Selects one of a credential's tenants. Behind the gate, it holds the authorized tenant. */
   static final String TENANT_HEADER = "x-scope-orgid";
 
   /** Behind the gate, the client's address; the gateway passes it on to its calls. */
@@ -70,8 +70,8 @@ public final class Gate {
   }
 
   /**
-   * @param presented the first that is valid counts
-   * @param chosenTenant as the request's header has it
+   * @param presented the credentials; the first valid one is used
+   * @param chosenTenant the value of the request's tenant header
    */
   Decision decide(Need need, List<Presented> presented, @Nullable String chosenTenant) {
     if (need.scope() == Need.Scope.OPEN) {
@@ -79,8 +79,7 @@ public final class Gate {
     }
     for (Presented shown : presented) {
       Optional<Identity> identity = credentials.verify(shown.kind(), shown.secret());
-      // Senders go on with the tokens that are known: an exporter that waits too long drops its
-      // data.
+      // During startup, accept known ingest tokens: an exporter that waits too long drops data.
       boolean isKnownSender = identity.isPresent() && need.right() == Right.INGEST;
       if (!isKnownSender && !credentials.isSure(identity)) {
         return new Decision.Refused(STARTING, Optional.empty(), "");
@@ -148,9 +147,9 @@ public final class Gate {
   }
 
   /**
-   * For answers that go on.
+   * Checks a credential again, for streaming responses.
    *
-   * @throws StatusRuntimeException if the credential has ended or been revoked meanwhile
+   * @throws StatusRuntimeException if the credential has since expired or been revoked
    */
   void checkStillHolds(Identity identity) {
     if (!credentials.stillHolds(identity)) {

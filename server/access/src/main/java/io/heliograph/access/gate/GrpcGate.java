@@ -13,7 +13,7 @@ import io.heliograph.access.credential.Presented;
 import java.util.List;
 
 /**
- * Asks the gate before any method, and gives the method the tenant and the principal that count.
+ * Applies the gate before every gRPC method, and passes on the verified tenant and principal.
  * Thread-safe.
  */
 final class GrpcGate implements ServerInterceptor {

@@ -14,7 +14,7 @@ import io.heliograph.access.audit.Audit;
 import io.heliograph.access.audit.AuditEvent;
 import io.heliograph.access.credential.Presented;
 
-/** Asks the gate before any route, and gives the route the tenant that counts. Thread-safe. */
+/** Applies the gate before every HTTP route, and passes on the verified tenant. Thread-safe. */
 final class HttpGate implements DecoratingHttpServiceFunction {
 
   private final Gate gate;
@@ -31,7 +31,7 @@ final class HttpGate implements DecoratingHttpServiceFunction {
     RequestHeaders headers = request.headers();
     String pattern = context.config().route().patternString();
     Need need = Needs.ofRoute(headers.method(), pattern);
-    // A browser asks without credentials whether it may send some. Nothing is taken in with that.
+    // A CORS preflight has no credentials, and ingests nothing.
     if (need.equals(Need.INGEST) && headers.method() == HttpMethod.OPTIONS) {
       return route.serve(context, request);
     }
@@ -68,7 +68,7 @@ final class HttpGate implements DecoratingHttpServiceFunction {
     return changed;
   }
 
-  /** Of the routes that are no call of the API; those are noted as calls. */
+  /** Audits changes on routes outside the API. API routes are audited as gRPC calls. */
   private void noteChange(Identity identity, ServiceRequestContext context) {
     if (context.method() == HttpMethod.GET) {
       return;

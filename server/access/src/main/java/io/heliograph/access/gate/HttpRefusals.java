@@ -14,7 +14,7 @@ import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.common.ResponseHeadersBuilder;
 import io.grpc.Status;
 
-/** Refusals in the form that the client reads: gRPC's, OTLP's, or our own API's. */
+/** Formats rejections for the client's protocol: gRPC, OTLP/HTTP or the native API. */
 final class HttpRefusals {
 
   private static final PercentEscaper GRPC_MESSAGE = new PercentEscaper(" -_.,:;'()/", false);
@@ -25,7 +25,7 @@ final class HttpRefusals {
     return request.get(HttpHeaderNames.CONTENT_TYPE, "").startsWith("application/grpc");
   }
 
-  /** Routes of gRPC have their service's package in front. */
+  /** gRPC routes begin with their service's package, so they contain a dot. */
   static boolean isGrpcCall(RequestHeaders request, String pattern) {
     return request.method() == HttpMethod.POST && isGrpc(request) && pattern.contains(".");
   }
@@ -76,7 +76,7 @@ final class HttpRefusals {
     };
   }
 
-  /** A browser would ask for a password in a window of its own, and keep it. */
+  /** Offers no Basic challenge to browsers, which would show a password dialog and cache it. */
   private static ResponseHeadersBuilder challenge(RequestHeaders request) {
     ResponseHeadersBuilder headers =
         ResponseHeaders.builder(HttpStatus.UNAUTHORIZED)

@@ -20,12 +20,12 @@ import io.heliograph.api.v1.WatchDocumentsRequest;
 /** The rules that depend on the content of a message, and not on its method alone. */
 final class MessageRules {
 
-  /** Such a document says where secrets are sent, and has the server connect there. */
+  /** A receiver document determines where secrets are sent and where the server connects. */
   private static final String RECEIVER_KIND = "alert-receiver";
 
   private static final String HIDDEN = "who reads all tenants is told more";
 
-  /** A token's ID is as long; a longer text may be its secret. */
+  /** The length of a token ID. A longer string may be the token's secret. */
   private static final int TOKEN_ID_LENGTH = 16;
 
   private static final TextFormat.Printer TEXT =
@@ -33,7 +33,7 @@ final class MessageRules {
 
   private MessageRules() {}
 
-  /** Receivers and other people's private documents are for administrators. */
+  /** Only administrators may change receivers, or access other users' documents. */
   static Decision decide(Object request, Decision.Admitted admitted) {
     String principal = admitted.identity().principal();
     boolean isForAdministrators =
@@ -59,7 +59,7 @@ final class MessageRules {
     return !owner.isEmpty() && !owner.equals(principal);
   }
 
-  /** A request as the audit log has it. Documents keep their own history. */
+  /** Formats a request for the audit log. Omits document content, which has its own history. */
   static String withoutSecrets(Object request) {
     Object shown =
         switch (request) {
@@ -73,10 +73,10 @@ final class MessageRules {
   }
 
   /**
-   * An answer without the paths and errors that may name other tenants, and without receivers'
+   * Removes paths and errors that may name other tenants from a response, and masks receivers'
    * credentials unless the caller administers the tenant.
    */
-  @SuppressWarnings("unchecked") // what is given back is of the type that came
+  @SuppressWarnings("unchecked") // the result has the same type as the argument
   static <T> T shownTo(Identity identity, String tenant, T answer) {
     if (answer instanceof GetDocumentResponse document
         && document.getInfo().getKey().getKind().equals(RECEIVER_KIND)

@@ -2,16 +2,16 @@ package io.heliograph.access.gate;
 
 import io.heliograph.access.Right;
 
-/** The requirement for a request to be let in: a right, and where. */
+/** The requirement for admitting a request: a permission and its scope. */
 record Need(Scope scope, Right right) {
 
-  /** No credential is looked at. */
+  /** Credentials are ignored. */
   static final Need NOTHING = new Need(Scope.OPEN, Right.READ);
 
-  /** A credential is looked at, and need not be there. */
+  /** A credential is verified if present, but not required. */
   static final Need OPTIONAL = new Need(Scope.OPTIONAL, Right.READ);
 
-  /** Any credential that is valid. */
+  /** Any valid credential. */
   static final Need KNOWN = new Need(Scope.KNOWN, Right.READ);
 
   static final Need INGEST = new Need(Scope.TENANT, Right.INGEST);
@@ -28,7 +28,7 @@ record Need(Scope scope, Right right) {
     TENANT,
     /** The server's own telemetry. */
     SELF,
-    /** Any tenant; the service gives what concerns those. */
+    /** At least one tenant; the service limits its response to the permitted tenants. */
     SOME_TENANT,
     ALL_TENANTS
   }

@@ -84,9 +84,7 @@ public final class Needs {
               "CreateToken ListTokens RevokeToken")
           .build();
 
-  /**
-   * By prefix of their names. The reading services are clients of the API, which is asked again.
-   */
+  /** By name prefix. The query services call the native API, which authorizes them again. */
   private static final Map<String, Need> OTHER_SERVICES =
       Map.of(
           "opentelemetry.proto.collector.", Need.INGEST,
@@ -95,7 +93,7 @@ public final class Needs {
           "grpc.health.", Need.NOTHING,
           "grpc.reflection.", Need.KNOWN);
 
-  /** Whatever the method, by the pattern that a route was made with. */
+  /** By route pattern, for all HTTP methods. */
   private static final Map<String, Need> ROUTES =
       ImmutableMap.<String, Need>builder()
           .put("/*", Need.NOTHING)
@@ -118,7 +116,7 @@ public final class Needs {
           .put("/prometheus/-/reload", Need.ADMINISTER_ALL)
           .buildOrThrow();
 
-  /** Where other protocols send to with POST. */
+  /** The POST routes that ingest data in other protocols. */
   private static final Set<String> PUSHES =
       Set.of(
           "/prometheus/api/v1/write",
@@ -131,7 +129,9 @@ public final class Needs {
   /** Authorized before its parameters are parsed, like the call that it makes. */
   private static final String LOKI_DELETE = "/loki/loki/api/v1/delete";
 
-  /** By how their patterns begin. Each route of the own API is one call, which has its own need. */
+  /**
+   * By pattern prefix. Each native API route makes one gRPC call, which has its own requirement.
+   */
   private static final Map<String, Need> OTHER_ROUTES =
       Map.of(
           "/api/heliograph/v1/", Need.KNOWN,
@@ -142,18 +142,18 @@ public final class Needs {
           "/zipkin/", Need.READ,
           "/cluster/", Need.ADMINISTER_ALL);
 
-  /** Of the methods that were called: no more than the servers have. */
+  /** Caches the requirements of called methods. Bounded by the number of registered methods. */
   private static final Map<String, Need> CALLED = new ConcurrentHashMap<>();
 
   private Needs() {}
 
-  /** Whether somebody has thought about a route; gRPC's are {@code /SERVICE/METHOD}. */
+  /** Whether a route has an explicit requirement. gRPC routes are {@code /SERVICE/METHOD}. */
   public static boolean isListed(HttpMethod method, String pattern) {
     return findRoute(method, pattern).isPresent();
   }
 
   /**
-   * @param name of a method that a server has, such as {@code heliograph.v1.TraceService/GetTrace}
+   * @param name of a registered method, such as {@code heliograph.v1.TraceService/GetTrace}
    */
   static Need ofMethod(String name) {
     return CALLED.computeIfAbsent(name, first -> findMethod(first).orElse(Need.ADMINISTER_ALL));
@@ -165,7 +165,7 @@ public final class Needs {
         && Stream.of("/livez", "/readyz", "/prometheus/-/").anyMatch(pattern::startsWith);
   }
 
-  /** By the route that will answer, not by the path: no spelling of one leads past its need. */
+  /** Uses the matched route instead of the path, so that no other spelling bypasses the check. */
   static Need ofRoute(HttpMethod method, String pattern) {
     return findRoute(method, pattern).orElse(Need.ADMINISTER_ALL);
   }

@@ -68,8 +68,8 @@ public final class SiteGate implements DecoratingHttpServiceFunction, ServerInte
   }
 
   /**
-   * Probes, exporters and gRPC clients may call the server by any name. A browser cannot pass for
-   * the last two: it adds an Origin to each POST, and a rebound name has no valid certificate.
+   * Probes, exporters and gRPC clients may use any host name. A browser cannot pass for the last
+   * two: it adds an Origin to each POST, and a rebound name has no valid certificate.
    */
   private boolean needsKnownHost(RequestHeaders headers, Need need, String pattern) {
     String origin = headers.get(HttpHeaderNames.ORIGIN);
@@ -100,7 +100,7 @@ public final class SiteGate implements DecoratingHttpServiceFunction, ServerInte
     return new ServerCall.Listener<>() {};
   }
 
-  /** No browser adds one by itself. It counts only where the gate verifies it. */
+  /** Browsers never add a bearer token themselves. It counts only if the gate verifies it. */
   private boolean hasBearerToken(@Nullable String authorization) {
     return gate.isPresent() && authorization != null && Presented.isBearer(authorization);
   }

@@ -1,7 +1,7 @@
 /**
- * Lets requests in or refuses them. {@code Needs} says what each route and method takes, {@link
- * io.heliograph.access.gate.Gate} decides, and two adapters put it in front of HTTP and gRPC. All
- * of it runs on the thread that reads the request, and never blocks.
+ * Admits or rejects requests. {@code Needs} lists the requirement of each route and method,
+ * {@link io.heliograph.access.gate.Gate} decides, and two adapters apply it to HTTP and gRPC. All
+ * of this runs on the thread that reads the request, and never blocks.
  */
 @NullMarked
 package io.heliograph.access.gate;

@@ -16,11 +16,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A login between its two requests. The browser keeps it, so servers share and store nothing. It
- * needs no signature: who writes his own gains a login of his own. Immutable.
+ * The state of a login between its two requests. The browser stores it, so servers share and store
+ * nothing. It needs no signature: forging one only lets users log in as themselves. Immutable.
  *
- * @param secret 256 random bits, of which state, nonce and code verifier are derived
- * @param next the path to go to in the end
+ * @param secret 256 random bits, from which the state, nonce and code verifier are derived
+ * @param next the path to redirect to after the login
  */
 record Attempt(String secret, Instant begun, String next) {
 
@@ -42,7 +42,7 @@ record Attempt(String secret, Instant begun, String next) {
         new Identifier(32).getValue(), Instant.ofEpochSecond(now.getEpochSecond()), next);
   }
 
-  /** Reads what {@link #serialize} has written. */
+  /** Parses the output of {@link #serialize}. */
   static Optional<Attempt> parse(String text) {
     Matcher parts = TEXT.matcher(text);
     if (!parts.matches() || parts.group(3).length() % 4 == 1) {
@@ -55,10 +55,10 @@ record Attempt(String secret, Instant begun, String next) {
             new String(Base64.getUrlDecoder().decode(parts.group(3)), US_ASCII)));
   }
 
-  /** The text if it is a page of this server, else the home page. */
+  /** Returns the argument if it is a page of this server, and the home page otherwise. */
   static String ownPath(String text) {
     String path = text.split("[?#]", 2)[0];
-    // Browsers take a backslash for a slash and leave out tabs and line ends.
+    // Browsers treat a backslash as a slash, and strip tabs and line breaks.
     boolean isOwn =
         path.startsWith("/")
             && !path.contains("//")

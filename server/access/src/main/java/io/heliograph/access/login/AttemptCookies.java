@@ -7,10 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps attempts in the browser, a cookie for each: several tabs may be at it. Immutable. */
+/** Stores login attempts in cookies, one each, as several tabs may log in at once. Immutable. */
 final class AttemptCookies {
 
-  /** Of all attempts together: half of the limit on a request's headers. */
+  /** The limit for all attempts together: half of the limit on a request's headers. */
   private static final int BYTES_MAX = 4_096;
 
   private final boolean isSecure;
@@ -18,7 +18,7 @@ final class AttemptCookies {
 
   AttemptCookies(boolean isSecure) {
     this.isSecure = isSecure;
-    // Browsers let no other host of the domain set a cookie of such a name.
+    // With this prefix, browsers let no other host of the domain set the cookie.
     this.prefix = (isSecure ? "__Host-" : "") + "heliograph_login_";
   }
 
@@ -61,7 +61,7 @@ final class AttemptCookies {
   }
 
   private Cookie cookie(Attempt attempt, String value, long seconds) {
-    // Not Strict: the browser comes back from another site.
+    // Not Strict, because the browser returns from another site.
     return Cookie.secureBuilder(name(attempt), value)
         .secure(isSecure)
         .httpOnly(true)

@@ -19,12 +19,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
 /**
- * Sends requests to the provider, bounded in time and size, which Nimbus's own sender is not.
+ * Sends requests to the provider with time and size limits, which Nimbus's own sender lacks.
  * Redirects are not followed, and between logins no connection or thread is kept. Thread-safe.
  */
 final class BackChannel {
 
-  /** Tokens with thousands of groups fit. */
+  /** Large enough for tokens with thousands of groups. */
   static final int ANSWER_BYTES_MAX = 1 << 20;
 
   private final SSLContext tls;
@@ -36,7 +36,7 @@ final class BackChannel {
   }
 
   /**
-   * Waits for the answer, whatever its status.
+   * Waits for the response, whatever its status.
    *
    * @param what names the request in errors
    */

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A provider's claims about a person. Immutable. */
+/** A provider's claims about a user. Immutable. */
 final class Claims {
 
   private static final String EMAIL = "email";
@@ -33,7 +33,7 @@ final class Claims {
     this.isEmailUnverified = isEmailUnverified;
   }
 
-  /** Some providers send the truth value as a string. */
+  /** Some providers send the boolean as a string. */
   private static boolean saysUnverified(Map<String, Object> values) {
     Object verified = values.get("email_verified");
     return verified != null && !verified.toString().equalsIgnoreCase("true");
@@ -68,8 +68,8 @@ final class Claims {
   }
 
   /**
-   * The name under which the person acts. Machines' names have the form KIND:NAME, so a name with a
-   * colon gets a kind of its own.
+   * The user's principal name. Machine principals have the form KIND:NAME, so a user name with a
+   * colon gets its own prefix.
    */
   String principal(String claim) throws LoginException {
     if (isUnverified(claim)) {
@@ -101,7 +101,7 @@ final class Claims {
     return isEmailUnverified && claim.equals(EMAIL);
   }
 
-  /** A dot leads into an object or is part of a name, as in https://example.com/groups. */
+  /** A dot either selects a nested field or is part of a name, as in https://example.com/groups. */
   private static Optional<Object> find(Map<?, ?> object, String path) {
     Optional<Object> found = Optional.ofNullable(object.get(path));
     int dot = path.indexOf('.');

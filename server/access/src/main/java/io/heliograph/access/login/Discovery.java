@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the provider for its endpoints when they are needed, and remembers them. Thread-safe. */
+/** Fetches the provider's endpoints on demand, and caches them. Thread-safe. */
 final class Discovery {
 
   private static final Duration KEPT = Duration.ofMinutes(10);
@@ -21,7 +21,8 @@ final class Discovery {
   /**
    * The part of the provider's metadata that is used; no other part can fail a login.
    *
-   * @param wantsSecretInBody whether it takes client_secret_post and not client_secret_basic
+   * @param wantsSecretInBody whether the provider supports client_secret_post and not
+   *     client_secret_basic
    */
   record Endpoints(
       Issuer issuer,
@@ -53,7 +54,7 @@ final class Discovery {
     return now.endpoints;
   }
 
-  /** Has the next login ask again. */
+  /** Clears the cache, so that the next login fetches the endpoints again. */
   void forget() {
     known = null;
   }

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Which group has which role in which tenant. Immutable. */
+/** Maps groups to roles in tenants. Immutable. */
 public final class GroupRoles {
 
   private static final String EVERYBODY = "*";
@@ -34,7 +34,7 @@ public final class GroupRoles {
   /**
    * Reads entries of the form {@code GROUP=ROLE} or {@code GROUP=ROLE:TENANT}.
    *
-   * @throws IllegalArgumentException if there is none, or one of another form
+   * @throws IllegalArgumentException if the list is empty or an entry is invalid
    */
   public static GroupRoles parse(List<String> entries) {
     checkArgument(!entries.isEmpty(), "none, so nobody could log in (expected: %s)", EXPECTED);
@@ -42,7 +42,7 @@ public final class GroupRoles {
   }
 
   private static Entry entry(String text) {
-    // A group's name may have both signs, a role's or a tenant's neither.
+    // A group name may contain '=' and ':'; role and tenant names contain neither.
     int equals = text.lastIndexOf('=');
     String group = text.substring(0, Math.max(equals, 0)).strip();
     String[] role = text.substring(equals + 1).split(":", 2);
@@ -60,7 +60,7 @@ public final class GroupRoles {
     return new Entry(group, right, tenant);
   }
 
-  /** Whether it matters which groups somebody is in. */
+  /** Whether any role depends on group membership. */
   boolean namesGroups() {
     return entries.stream().anyMatch(entry -> !entry.group.equals(EVERYBODY));
   }

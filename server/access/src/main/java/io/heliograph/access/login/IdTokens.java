@@ -19,12 +19,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 
-/** Validates ID tokens as section 3.1.3.7 of OpenID Connect Core has it. Thread-safe. */
+/** Validates ID tokens according to section 3.1.3.7 of OpenID Connect Core. Thread-safe. */
 final class IdTokens {
 
   private static final Duration SKEW = Duration.ofSeconds(60);
 
-  /** Signatures by a private key only: the client's secret is no proof of the provider. */
+  /** Only asymmetric signatures: the shared client secret does not authenticate the provider. */
   private static final Set<JWSAlgorithm> ALGORITHMS =
       Set.of(
           JWSAlgorithm.RS256,

@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How people log in. Immutable.
+ * The OpenID Connect login configuration. Immutable.
  *
- * @param issuer as the provider calls itself
- * @param externalUrl where browsers reach this server, without a slash at its end
- * @param nameClaim a claim's name, or a path of names with dots between them; so is groupsClaim
- * @param timeout of one request to the provider, from connecting to the answer's last byte
+ * @param issuer the provider's issuer URL
+ * @param externalUrl where browsers reach this server, without a trailing slash
+ * @param nameClaim a claim name or a dot-separated path; the same applies to groupsClaim
+ * @param timeout of one request to the provider, from connecting to the last byte of the response
  */
 public record LoginConfig(
     URI issuer,
@@ -22,14 +22,14 @@ public record LoginConfig(
     GroupRoles roles,
     Duration timeout) {
 
-  /** Somebody is looking at an empty page meanwhile. */
+  /** Short, because the user sees a blank page meanwhile. */
   public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * This server as the provider knows it.
+   * This server's client registration with the provider.
    *
    * @param secret empty for a public client
-   * @param scopes that are asked for besides openid
+   * @param scopes the scopes to request in addition to openid
    */
   public record Client(String id, String secret, List<String> scopes) {
 
@@ -43,7 +43,7 @@ public record LoginConfig(
     }
   }
 
-  /** Whether secrets may be sent there: by HTTPS, or by HTTP within this machine. */
+  /** Whether secrets may be sent to the address: over HTTPS, or over HTTP on loopback. */
   public static boolean isProtected(URI address) {
     String host = address.getHost();
     if (host == null) {

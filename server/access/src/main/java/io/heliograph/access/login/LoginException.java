@@ -3,8 +3,8 @@ package io.heliograph.access.login;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A login that has failed. It has no cause, and a message of our own words: parsers' messages
- * repeat their input, which here is codes and tokens.
+ * A failed login. It has no cause and uses its own message, because parsers' messages quote their
+ * input, which here contains codes and tokens.
  */
 final class LoginException extends Exception {
 
@@ -12,13 +12,13 @@ final class LoginException extends Exception {
 
   /** The reason given to the login page. */
   enum Kind {
-    /** The provider has said no, or gives no name that can be used. */
+    /** The provider denied access, or returned no usable name. */
     DENIED("denied"),
-    /** No group of the person has a role. */
+    /** None of the user's groups has a role. */
     NO_ROLE("no-role"),
-    /** This browser has not begun this login, or too long ago. */
+    /** This browser did not start the login, or started it too long ago. */
     EXPIRED("expired"),
-    /** The provider is away, or its answer is wrong. */
+    /** The provider is unavailable, or its response is invalid. */
     PROVIDER("provider");
 
     private final String code;
@@ -49,7 +49,7 @@ final class LoginException extends Exception {
     return new LoginException(Kind.PROVIDER, reason);
   }
 
-  /** An error code of OAuth as it may be shown: anything else could be anybody's text. */
+  /** Returns an OAuth error code if it is safe to display. Anything else is untrusted text. */
   static String shown(@Nullable String error) {
     return error != null && error.matches("[a-z_]{1,40}") ? error : "an error";
   }

@@ -28,21 +28,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The two paths of a login: one sends the browser to the provider, the other takes it back and
- * begins a session. Each request waits on a virtual thread of its own. Thread-safe.
+ * The two login routes: one redirects the browser to the provider, and the other handles the
+ * callback and creates a session. Each request blocks on its own virtual thread. Thread-safe.
  */
 public final class LoginPaths {
 
   static final String LOGIN = "/auth/login";
   static final String CALLBACK = "/auth/callback";
 
-  /** Anybody may ask, and each request can hold a connection to the provider and its answer. */
+  /** Limits these anonymous requests, each of which can hold a provider connection and response. */
   static final int REQUESTS_MAX = 32;
 
-  /** Marks a browser that was sent to the external URL: a proxy may hide that it is there. */
+  /** Marks a browser that was already redirected to the external URL, which a proxy may hide. */
   private static final String MOVED = "moved";
 
-  /** Four requests to the provider, and storing the session. */
+  /** The request timeout, in provider timeouts: for four requests and for storing the session. */
   private static final int TIMEOUTS_OF_REQUEST = 6;
 
   private static final Duration WARNING_PAUSE = Duration.ofSeconds(10);
@@ -60,7 +60,7 @@ public final class LoginPaths {
   private final Semaphore places = new Semaphore(REQUESTS_MAX);
   private final AtomicReference<Instant> nextWarning = new AtomicReference<>(Instant.MIN);
 
-  /** Does not ask the provider yet. */
+  /** Does not contact the provider yet. */
   public LoginPaths(LoginConfig config, SSLContext tls, Sessions sessions, InstantSource clock) {
     this.config = config;
     this.sessions = sessions;
@@ -108,7 +108,7 @@ public final class LoginPaths {
       Thread.currentThread().interrupt();
       return unavailable("the server is stopping");
     } catch (RuntimeException e) {
-      // Nimbus throws these at some malformed answers, with parts of the answer as the message.
+      // Nimbus throws these for some malformed responses, and quotes them in the message.
       String reason = "answer cannot be used: " + e.getClass().getName();
       return refuse(LoginException.ofProvider(reason), request, List.of());
     } finally {
@@ -120,7 +120,7 @@ public final class LoginPaths {
       throws LoginException, InterruptedException {
     Attempt attempt = Attempt.begin(clock.instant(), request.queryParams().get("next", "/"));
     if (!isAtExternalHost(request) && !request.queryParams().contains(MOVED)) {
-      // A cookie that is set under another name of this server would not come with the callback.
+      // A cookie set under another host name of this server would not be sent to the callback.
       String query = QueryParams.of("next", attempt.next(), MOVED, "1").toQueryString();
       return redirect(config.externalUrl() + LOGIN + "?" + query, List.of());
     }

@@ -30,7 +30,7 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** The OpenID provider, as its client sees it. Methods wait for its answers. Thread-safe. */
+/** A client for the OpenID provider. Methods block until it responds. Thread-safe. */
 final class Provider {
 
   private final LoginConfig config;
@@ -61,7 +61,7 @@ final class Provider {
   }
 
   /**
-   * Finds out whom the code was given to.
+   * Exchanges an authorization code for the user's claims.
    *
    * @param issuer of the code, if the provider has named it (RFC 9207)
    */
@@ -136,7 +136,7 @@ final class Provider {
     return claims.orElse(new Claims(more));
   }
 
-  /** Logins are rare. Without a cache a new key counts at once, and a withdrawn one no longer. */
+  /** Not cached: logins are rare, and new or withdrawn keys then take effect immediately. */
   private JWKSet keys(Endpoints endpoints) throws LoginException, InterruptedException {
     try {
       return JWKSet.parse(json("keys", new HTTPRequest(HTTPRequest.Method.GET, endpoints.keys())));

@@ -1,6 +1,6 @@
 /**
- * People log in with an OpenID provider: the authorization code flow with PKCE. Start at {@link
- * io.heliograph.access.login.LoginPaths}.
+ * Single sign-on (SSO) with an OpenID provider, using the authorization code flow with PKCE. Start
+ * at {@link io.heliograph.access.login.LoginPaths}.
  */
 @NullMarked
 package io.heliograph.access.login;

@@ -7,7 +7,10 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
 
-/** For gRPC, which takes one context for good: each connection gets the newest. Thread-safe. */
+/**
+ * Delegates to the latest context for each connection, because gRPC accepts only one fixed context.
+ * Thread-safe.
+ */
 final class CurrentContext extends SslContext {
 
   private final Supplier<SslContext> current;
@@ -27,14 +30,14 @@ final class CurrentContext extends SslContext {
   }
 
   @Override
-  @SuppressWarnings("deprecation") // Abstract, and gRPC asks for it.
+  @SuppressWarnings("deprecation") // The method is abstract, and gRPC calls it.
   public io.netty.handler.ssl.ApplicationProtocolNegotiator applicationProtocolNegotiator() {
     return current.get().applicationProtocolNegotiator();
   }
 
   /**
-   * The engine of a handler decrypts all that was read into one buffer. One that is asked for by
-   * itself takes record after record, and HTTP/2 has to copy each frame together again.
+   * Uses a handler's engine, which decrypts all available input into one buffer. A standalone
+   * engine decrypts one record at a time, which forces HTTP/2 to reassemble each frame by copying.
    */
   @Override
   public SSLEngine newEngine(ByteBufAllocator allocator) {

@@ -6,13 +6,19 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Says when a chain is not valid, or soon will not be: at once, then daily. Not thread-safe. */
+/**
+ * Warns when a certificate chain is outside its validity period or expires soon: immediately, then
+ * daily. Not thread-safe.
+ */
 final class Expiry {
 
   private static final Duration NOTICE_MAX = Duration.ofDays(14);
   private static final Duration REPEAT = Duration.ofDays(1);
 
-  /** Renewal is usual with a third of the life left; a certificate for a day is not always due. */
+  /**
+   * Warns only in the last fifth of the lifetime. Renewal usually happens with a third left, and
+   * short-lived certificates must not warn constantly.
+   */
   private static final int PARTS_OF_LIFE = 5;
 
   private String said = "";

@@ -22,7 +22,7 @@ record Identity(PrivateKey key, List<X509Certificate> chain) {
   private static final Map<String, String> SIGNATURES =
       Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA");
 
-  /** The certificates may come in any order; any outside the key's chain are left out. */
+  /** The certificates may be in any order; those outside the key's chain are dropped. */
   static Identity of(Pem certificateFile, Pem keyFile) {
     List<X509Certificate> certificates = certificateFile.certificates();
     Pem.Block block = keyFile.key();
@@ -47,7 +47,7 @@ record Identity(PrivateKey key, List<X509Certificate> chain) {
         "the key of " + certificateFile.file().path());
   }
 
-  /** Empty unless the public key verifies what this one signs. */
+  /** Returns the private key if the public key verifies its signature. */
   private static Optional<PrivateKey> privateHalf(byte[] pkcs8, PublicKey publicKey) {
     String algorithm = SIGNATURES.get(publicKey.getAlgorithm());
     if (algorithm == null) {
@@ -63,7 +63,7 @@ record Identity(PrivateKey key, List<X509Certificate> chain) {
       signature.initVerify(publicKey);
       return signature.verify(signed) ? Optional.of(key) : Optional.empty();
     } catch (GeneralSecurityException | RuntimeException e) {
-      // Numbers that are no key also end in the unchecked exceptions of arithmetic.
+      // Invalid key parameters can also cause unchecked arithmetic exceptions.
       return Optional.empty();
     }
   }

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS 1.2 and 1.3 for a server's ports. A new connection gets what the files have last given; one
- * that is open goes on as it began. Thread-safe.
+ * TLS 1.2 and 1.3 for a server's ports. New connections use the latest valid content of the files;
+ * open connections are not affected. Thread-safe.
  */
 public final class IncomingTls implements AutoCloseable {
 
@@ -37,9 +37,9 @@ public final class IncomingTls implements AutoCloseable {
   }
 
   /**
-   * Reads the files, and from now on looks at them each second.
+   * Reads the files, and then polls them every second.
    *
-   * @throws TlsFileException if one is of no use
+   * @throws TlsFileException if a file is unusable
    */
   public static IncomingTls open(
       PemFile certificate, PemFile key, Optional<PemFile> clientAuthorities, InstantSource clock) {
@@ -63,12 +63,12 @@ public final class IncomingTls implements AutoCloseable {
         .ifPresent(text -> LOG.warn("{}: {}", certificate.setting(), text));
   }
 
-  /** Has an HTTP server listen on the address, for HTTP/2 and HTTP/1.1. */
+  /** Makes an HTTP server listen on the address with TLS, for HTTP/2 and HTTP/1.1. */
   public void listen(ServerBuilder builder, InetSocketAddress address, boolean asksForCertificate) {
     ServerContexts.Use use = new ServerContexts.Use(false, asksForCertificate);
     Identity first = contexts.current().identity;
-    // Armeria wants a key, and would choose a context by the host name. Ours takes the place of
-    // that choice; if there were none to replace, the connection would be closed.
+    // Armeria requires a key, and would choose a context by host name. We replace its SNI handler
+    // with our own TLS handler; if there were none to replace, the connection would be closed.
     builder
         .https(address)
         .tls(TlsKeyPair.of(first.key(), first.chain()))
@@ -77,7 +77,7 @@ public final class IncomingTls implements AutoCloseable {
                 pipeline, contexts.current().of(use).newHandler(pipeline.channel().alloc())));
   }
 
-  /** Has a gRPC server speak TLS. */
+  /** Enables TLS on a gRPC server. */
   public void protect(NettyServerBuilder builder, boolean asksForCertificate) {
     ServerContexts.Use use = new ServerContexts.Use(true, asksForCertificate);
     builder.sslContext(new CurrentContext(() -> contexts.current().of(use)));

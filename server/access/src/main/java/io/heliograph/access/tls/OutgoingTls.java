@@ -26,12 +26,12 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS of connections that a server makes. The files are looked at for each new engine and each new
+ * TLS for outgoing connections. The files are checked for changes for each new engine and each new
  * socket factory. Thread-safe.
  */
 public final class OutgoingTls extends SSLContextSpi {
 
-  /** The files of the certificate that is shown to a peer that asks. */
+  /** The files of the client certificate for mutual TLS. */
   public record Shown(PemFile certificate, PemFile key) {}
 
   private record Made(
@@ -45,7 +45,7 @@ public final class OutgoingTls extends SSLContextSpi {
     this.authorities =
         authorities.map(
             file -> new Reloaded<>(List.of(file), pem -> pem.get(0).certificates()).onDemand(true));
-    // The ports have the same files, and warn of them.
+    // The ports use the same files, and already log warnings about them.
     this.identity =
         shown.map(files ->
             new Reloaded<>(
@@ -55,15 +55,15 @@ public final class OutgoingTls extends SSLContextSpi {
   }
 
   /**
-   * @param authorities that are trusted besides the system's
-   * @throws TlsFileException if a file is of no use
+   * @param authorities CA certificates to trust in addition to the system's
+   * @throws TlsFileException if a file is unusable
    */
   public static SSLContext context(Optional<PemFile> authorities, Optional<Shown> shown) {
     OutgoingTls tls = new OutgoingTls(authorities, shown);
     return new SSLContext(tls, tls.current().getProvider(), "TLS") {};
   }
 
-  /** The system's and the file's authorities, for clients that take no context. */
+  /** The system's and the file's CA certificates as PEM, for clients that accept no TLS context. */
   public static String trustedPem(PemFile authorities) {
     try {
       StringBuilder pem = new StringBuilder();

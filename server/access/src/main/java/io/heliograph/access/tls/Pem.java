@@ -27,7 +27,7 @@ record Pem(PemFile file, String text) {
     }
   }
 
-  /** At least one, in the order of the file. */
+  /** The certificates in file order; at least one. */
   List<X509Certificate> certificates() {
     List<X509Certificate> certificates = new ArrayList<>();
     for (Block block : blocks()) {

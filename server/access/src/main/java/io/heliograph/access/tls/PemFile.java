@@ -12,14 +12,14 @@ import java.nio.file.Path;
 /**
  * A file of certificates or a key.
  *
- * @param setting that names it, for errors
+ * @param setting the setting that names the file, for error messages
  */
 public record PemFile(String setting, Path path) {
 
-  /** Ten times all the authorities that a system has. */
+  /** Ten times the size of a system's CA bundle. */
   private static final int BYTES_MAX = 4 << 20;
 
-  /** Its present content, wherever its symbolic links lead now. */
+  /** Reads the current content, following symbolic links. */
   Pem read() {
     try (InputStream in = Files.newInputStream(path)) {
       byte[] bytes = in.readNBytes(BYTES_MAX + 1);

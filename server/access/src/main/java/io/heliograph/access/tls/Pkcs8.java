@@ -4,7 +4,7 @@ import com.google.common.primitives.Bytes;
 import java.security.PublicKey;
 import java.util.Arrays;
 
-/** Puts a key of PKCS #1 (RSA) or SEC 1 (EC) into the envelope of RFC 5208, which Java reads. */
+/** Wraps a PKCS #1 (RSA) or SEC 1 (EC) key in the PKCS #8 format (RFC 5208) that Java reads. */
 final class Pkcs8 {
 
   private static final int SEQUENCE = 0x30;
@@ -14,7 +14,7 @@ final class Pkcs8 {
 
   private Pkcs8() {}
 
-  /** The algorithm, and with it the curve, is named as in the public half of the key. */
+  /** Copies the algorithm identifier, including the curve, from the public key. */
   static byte[] around(byte[] key, PublicKey publicKey) {
     return value(SEQUENCE, Bytes.concat(VERSION_0, algorithm(publicKey), value(OCTET_STRING, key)));
   }

@@ -8,14 +8,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A value made from some files, and made again when their content changes. Times and names of files
- * say nothing: Kubernetes changes a link above them, and copies keep their times. Thread-safe.
+ * A value that is built from files, and rebuilt when their content changes. File times and names
+ * are unreliable: Kubernetes swaps a parent symbolic link, and copies keep their times.
+ * Thread-safe.
  */
 final class Reloaded<T> {
 
   private static final Logger LOG = LoggerFactory.getLogger(Reloaded.class);
 
-  /** The files' texts, or why there are none. */
+  /** The files' contents, or the error from reading them. */
   private record Reading(List<Pem> texts, @Nullable String failure) {}
 
   private final List<PemFile> files;
@@ -25,8 +26,8 @@ final class Reloaded<T> {
   private Reading tried;
 
   /**
-   * @param maker gets the texts in the order of {@code files}
-   * @throws TlsFileException if nothing can be made of them now
+   * @param maker receives the contents in the order of {@code files}
+   * @throws TlsFileException if the files are currently unusable
    */
   Reloaded(List<PemFile> files, Function<List<Pem>, T> maker) {
     this.files = files;
@@ -41,8 +42,8 @@ final class Reloaded<T> {
   }
 
   /**
-   * For a timer: takes a change once two calls have seen the same, since files are written in
-   * pieces and one after the other. An unusable change gets one warning.
+   * Called by a timer. Applies a change once two consecutive calls have read the same content,
+   * because files are written in pieces and one at a time. An unusable change logs one warning.
    */
   synchronized void poll() {
     Reading before = seen;
@@ -58,9 +59,9 @@ final class Reloaded<T> {
   }
 
   /**
-   * For callers without a timer: the files' present value, else the last usable one.
+   * For callers without a timer: supplies the files' current value, or else the last usable one.
    *
-   * @param warns whether a change that is of no use gets a warning
+   * @param warns whether an unusable change logs a warning
    */
   Supplier<T> onDemand(boolean warns) {
     return () -> latest(warns);
@@ -83,7 +84,7 @@ final class Reloaded<T> {
     }
   }
 
-  /** Null, or why not. */
+  /** Rebuilds the value. Returns null on success, or the error. */
   private @Nullable String take(Reading reading) {
     tried = reading;
     if (reading.failure() != null) {

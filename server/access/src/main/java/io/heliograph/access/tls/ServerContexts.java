@@ -16,19 +16,20 @@ import java.util.Map;
 import javax.net.ssl.SSLException;
 
 /**
- * The contexts for one state of the files. Each has sessions of its own, so none is resumed with a
- * certificate whose authority is gone, or at a port that asks for more. Immutable.
+ * The TLS contexts for one version of the files. Each has its own session cache, so no session is
+ * resumed after its certificate's CA is removed, or on a port with stricter requirements.
+ * Immutable.
  */
 final class ServerContexts {
 
-  /** The TLS needs of a port. */
+  /** The TLS requirements of a port. */
   record Use(boolean isGrpc, boolean asksForCertificate) {}
 
   final Identity identity;
   private final Map<Use, SslContext> contexts = new HashMap<>();
 
   /**
-   * @param files the certificate, the key and, if there are any, the authorities of clients
+   * @param files the certificate, the key and, optionally, the CA certificates for clients
    */
   ServerContexts(List<Pem> files) {
     identity = Identity.of(files.get(0), files.get(1));

@@ -8,12 +8,12 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.ScheduledFuture;
 
-/** Takes out the handler with which Armeria would choose a certificate by the host name. */
+/** Replaces the handler with which Armeria would choose a certificate by host name. */
 final class SniHandlers {
 
   /**
-   * Netty cancels this timer only when the handler has chosen, not when it is removed. It would
-   * close the connection in the middle of its work.
+   * Netty cancels this timer when the handler selects a context, but not when it is removed. The
+   * timer would then close an active connection.
    */
   private static final VarHandle HANDSHAKE_TIMER = handshakeTimer();
 

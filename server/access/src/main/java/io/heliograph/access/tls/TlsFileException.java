@@ -1,6 +1,6 @@
 package io.heliograph.access.tls;
 
-/** A file that TLS cannot be made of. The message is one line, and has nothing of a key. */
+/** Thrown when a TLS file is unusable. The message is one line and contains no key material. */
 public final class TlsFileException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

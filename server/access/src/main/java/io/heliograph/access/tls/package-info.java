@@ -1,4 +1,4 @@
-/** TLS of the ports and of outgoing connections, from PEM files that may change. */
+/** TLS for the ports and for outgoing connections, from PEM files that are reloaded on change. */
 @NullMarked
 package io.heliograph.access.tls;
 
