@@ -13,8 +13,8 @@ import io.heliograph.wire.SliceList;
 import io.heliograph.wire.validation.ItemValidator;
 
 /**
- * The JSON of what the three signals share, and of fields that are left out if they have their
- * default.
+ * Writes the JSON of the messages that the three signals share, and of fields that are omitted if
+ * they have their default value.
  *
  * <p>Confined to one thread.
  */

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /**
- * JSON as UTF-8 in a growing array. Commas are put where they belong; names and values have to come
- * in an order that makes sense.
+ * Writes JSON as UTF-8 into a growing array. Commas are inserted automatically; the caller must
+ * write names and values in a valid order.
  *
  * <p>Confined to one thread.
  */
@@ -19,7 +19,7 @@ final class JsonText {
   private byte[] array = new byte[4096];
   private int size;
 
-  /** Whether a value has just ended, so that what follows at this level needs a comma. */
+  /** Whether a value has just ended, so that the next one at this level needs a comma. */
   private boolean afterValue;
 
   void reset() {
@@ -39,7 +39,7 @@ final class JsonText {
     return Arrays.copyOf(array, size);
   }
 
-  /** Appends bytes as they are; what follows begins without a comma. */
+  /** Appends bytes unchanged. No comma is inserted after them. */
   void raw(byte[] bytes) {
     append(bytes, 0, bytes.length);
     afterValue = false;
@@ -63,7 +63,7 @@ final class JsonText {
     close(']');
   }
 
-  /** A member's name, in ASCII that needs no escapes; its value is to follow. */
+  /** Writes a member's name, which must be ASCII that needs no escapes. The value must follow. */
   JsonText name(String name) {
     comma();
     put('"');
@@ -73,7 +73,7 @@ final class JsonText {
     return this;
   }
 
-  /** A string; bytes that aren't UTF-8 become U+FFFD, each. */
+  /** Writes a string. Each invalid UTF-8 byte becomes U+FFFD. */
   void string(byte[] utf8, int offset, int length) {
     comma();
     put('"');
@@ -127,7 +127,7 @@ final class JsonText {
     quoted(Long.toUnsignedString(value));
   }
 
-  /** A double: a number, or a string if it is no number or infinite. */
+  /** A double: a number, or a string if it is NaN or infinite. */
   void float64(double value) {
     if (Double.isFinite(value)) {
       comma();
@@ -152,7 +152,7 @@ final class JsonText {
     afterValue = true;
   }
 
-  /** Writes the character at {@code position} and returns how many bytes it took there. */
+  /** Writes the character at {@code position} and returns its length in the input, in bytes. */
   private int character(byte[] utf8, int position, int end) {
     int bytes = Utf8.sequenceLength(utf8, position, end);
     switch (bytes) {

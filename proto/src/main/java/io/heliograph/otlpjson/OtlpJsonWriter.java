@@ -8,12 +8,12 @@ import java.nio.charset.StandardCharsets;
 /**
  * Turns OTLP protobuf into OTLP JSON: names in lowerCamelCase, trace and span IDs as lower-case
  * hexadecimal, 64-bit integers as strings, enums as numbers, bytes as Base64, NaN and infinities as
- * strings; values that a reader assumes anyway are left out. Unknown fields are dropped, and bytes
- * that aren't UTF-8 become U+FFFD.
+ * strings; default values are omitted. Unknown fields are dropped, and bytes that aren't UTF-8
+ * become U+FFFD.
  *
- * <p>Each call appends one JSON object to the text; {@link #reset} begins anew and keeps the
- * memory. Bytes that aren't protobuf throw {@link io.heliograph.wire.MalformedOtlpException}, and
- * so do values nested deeper than the validator accepts; the text is then of no use.
+ * <p>Each call appends one JSON object to the output; {@link #reset} clears the output and keeps
+ * the memory. Bytes that aren't protobuf throw {@link io.heliograph.wire.MalformedOtlpException},
+ * and so do values nested deeper than the validator accepts; the output must then be discarded.
  *
  * <p>Mutable and reusable. Confined to one thread.
  */
@@ -66,24 +66,24 @@ public final class OtlpJsonWriter {
     return this;
   }
 
-  /** Appends {@code bytes} as they are; no comma is put behind them. */
+  /** Appends {@code bytes} unchanged. No comma is inserted after them. */
   public OtlpJsonWriter raw(byte[] bytes) {
     text.raw(bytes);
     return this;
   }
 
-  /** Forgets the text. */
+  /** Clears the output. */
   public OtlpJsonWriter reset() {
     text.reset();
     return this;
   }
 
-  /** A copy of the text, UTF-8. */
+  /** A copy of the output, in UTF-8. */
   public byte[] toByteArray() {
     return text.toByteArray();
   }
 
-  /** {@inheritDoc} The text so far. */
+  /** {@inheritDoc} The output so far. */
   @Override
   public String toString() {
     return new String(text.array(), 0, text.size(), StandardCharsets.UTF_8);

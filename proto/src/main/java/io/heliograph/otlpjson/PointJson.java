@@ -133,7 +133,7 @@ final class PointJson {
     }
   }
 
-  /** A field with presence: also a 0 is written. */
+  /** Writes a field with explicit presence, even if its value is 0. */
   private void optional(String name, boolean present, double value) {
     if (present) {
       text.name(name).float64(value);

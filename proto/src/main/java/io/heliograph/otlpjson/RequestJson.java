@@ -5,8 +5,8 @@ import io.heliograph.wire.ResourceView;
 import io.heliograph.wire.ScopeView;
 
 /**
- * The JSON around the items of a request: resources, scopes in them, arrays that are there only if
- * something is in them.
+ * Writes the JSON around a request's items: the resources and their scopes. Empty arrays are
+ * omitted.
  *
  * <p>Confined to one thread.
  */
@@ -42,7 +42,7 @@ abstract sealed class RequestJson implements OriginVisitor permits TraceJson, Lo
     text.beginObject();
   }
 
-  /** Begins a resource that stands alone. */
+  /** Begins a single resource without an enclosing request. */
   void beginSingle() {
     clear();
     single = true;
@@ -80,7 +80,7 @@ abstract sealed class RequestJson implements OriginVisitor permits TraceJson, Lo
     common.scope(scope);
   }
 
-  /** An item is about to be written. */
+  /** Called before an item is written. */
   void item() {
     endItem();
     if (!inItems) {
@@ -89,7 +89,7 @@ abstract sealed class RequestJson implements OriginVisitor permits TraceJson, Lo
     }
   }
 
-  /** Ends all that is open. */
+  /** Closes all open objects and arrays. */
   void end() {
     endResource();
     if (inResources) {
@@ -116,7 +116,7 @@ abstract sealed class RequestJson implements OriginVisitor permits TraceJson, Lo
   /** Ends an item that was left open for its points. */
   void endItem() {}
 
-  /** Forgets such an item: malformed bytes have ended its request. */
+  /** Discards the state of an open item whose request was aborted by malformed bytes. */
   void forgetItem() {}
 
   private void endScope() {

@@ -2,7 +2,7 @@ package io.heliograph.wire;
 
 /** The type of an AnyValue. */
 public enum AnyValueType {
-  /** Nothing: an AnyValue none of whose fields is set, or no AnyValue at all. */
+  /** An AnyValue with no field set, or an absent AnyValue. */
   EMPTY,
   STRING,
   BOOL,
@@ -11,6 +11,6 @@ public enum AnyValueType {
   BYTES,
   ARRAY,
   KVLIST,
-  /** An index into a profile's string table; in the other signals to be treated as EMPTY. */
+  /** An index into a profile's string table. The other signals treat it as EMPTY. */
   STRING_INDEX
 }

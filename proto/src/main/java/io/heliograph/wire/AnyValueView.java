@@ -3,7 +3,7 @@ package io.heliograph.wire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows an AnyValue.
+ * A view of an AnyValue.
  *
  * <p>Mutable and reused; the views of arrays and maps inside are made once per depth. Confined to
  * one thread.
@@ -17,13 +17,13 @@ public final class AnyValueView {
   private @Nullable ArrayView array;
   private @Nullable AttributesView kvlist;
 
-  /** Shows the AnyValue in {@code array[offset, offset + length)}. */
+  /** Points this view at the AnyValue in {@code array[offset, offset + length)}. */
   public AnyValueView wrap(byte[] array, int offset, int length) {
     message.wrap(array, offset, length);
     return decode();
   }
 
-  /** Shows the AnyValue {@code value}, which is EMPTY if absent. */
+  /** Points this view at the AnyValue {@code value}, which is EMPTY if absent. */
   public AnyValueView wrap(Slice value) {
     message.wrap(value);
     return decode();

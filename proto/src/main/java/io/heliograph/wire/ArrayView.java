@@ -1,7 +1,7 @@
 package io.heliograph.wire;
 
 /**
- * Shows an ArrayValue: the elements of an AnyValue that is an array.
+ * A view of an ArrayValue: the elements of an AnyValue that is an array.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -10,7 +10,7 @@ public final class ArrayView {
   private final SliceList values = new SliceList();
   private final AnyValueView element = new AnyValueView();
 
-  /** Shows the ArrayValue {@code message}. */
+  /** Points this view at the ArrayValue {@code message}. */
   public ArrayView wrap(Slice message) {
     values.clear(message.array());
     cursor.reset(message);
@@ -27,7 +27,7 @@ public final class ArrayView {
     return values.size();
   }
 
-  /** The element at {@code index}: the same view each time. */
+  /** The element at {@code index}. Each call reuses the same view. */
   public AnyValueView at(int index) {
     return element.wrap(values.array(), values.offset(index), values.length(index));
   }

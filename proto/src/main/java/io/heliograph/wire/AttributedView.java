@@ -1,7 +1,7 @@
 package io.heliograph.wire;
 
 /**
- * Shows a message that has attributes: a resource, scope, span, event, link, log record or
+ * A view of a message that has attributes: a resource, scope, span, event, link, log record or
  * exemplar.
  *
  * <p>Mutable and reused. Confined to one thread.
@@ -15,13 +15,13 @@ public abstract class AttributedView {
 
   protected AttributedView() {}
 
-  /** Forgets the previous message, and puts the cursor before the first field of this one. */
+  /** Clears the previous message and positions the cursor before the first field of the new one. */
   protected final void begin(byte[] array, int offset, int length) {
     message.wrap(array, offset, length);
     clear();
   }
 
-  /** The same for a message that may be absent. */
+  /** Starts a message that may be absent. */
   protected final void begin(Slice sent) {
     message.wrap(sent);
     clear();
@@ -42,7 +42,7 @@ public abstract class AttributedView {
     return attributes;
   }
 
-  /** How many attributes the sender left out, 0 to 2^32 - 1; always 0 for an exemplar. */
+  /** How many attributes the exporter dropped, 0 to 2^32 - 1; always 0 for an exemplar. */
   public final long droppedAttributesCount() {
     return droppedAttributesCount;
   }

@@ -3,8 +3,8 @@ package io.heliograph.wire;
 import java.util.Arrays;
 
 /**
- * Shows a list of KeyValues: the attributes of something, or the entries of a map. Keys may occur
- * more than once, if the sender ignored OTLP.
+ * A view of a list of KeyValues: attributes, or the entries of a map. Keys may be duplicated if the
+ * client violates OTLP.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -13,7 +13,7 @@ public final class AttributesView {
   private final SliceList messages = new SliceList();
   private final KeyValueView keyValue = new KeyValueView();
 
-  /** Becomes an empty list whose KeyValues will be in {@code array}. */
+  /** Resets this view to an empty list whose KeyValues will be in {@code array}. */
   public void clear(byte[] array) {
     messages.clear(array);
   }
@@ -25,7 +25,7 @@ public final class AttributesView {
     } while (field.nextOfSameTag());
   }
 
-  /** Shows the entries of the KeyValueList {@code message}. */
+  /** Points this view at the entries of the KeyValueList {@code message}. */
   public AttributesView wrapValues(Slice message) {
     clear(message.array());
     cursor.reset(message);
@@ -42,12 +42,12 @@ public final class AttributesView {
     return messages.size();
   }
 
-  /** The KeyValue at {@code index}: the same view each time. */
+  /** The KeyValue at {@code index}. Each call reuses the same view. */
   public KeyValueView at(int index) {
     return keyValue.wrap(messages.array(), messages.offset(index), messages.length(index));
   }
 
-  /** Where the KeyValue messages are: what a dictionary of raw attributes hashes. */
+  /** The locations of the KeyValue messages, which a dictionary of raw attributes hashes. */
   public SliceList messages() {
     return messages;
   }

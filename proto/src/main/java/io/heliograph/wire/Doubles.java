@@ -6,13 +6,13 @@ import java.util.Objects;
 /**
  * The numbers of a repeated field, decoded, in the order sent.
  *
- * <p>Mutable and reused by the view that shows it. Confined to one thread.
+ * <p>Mutable and reused by the view that owns it. Confined to one thread.
  */
 public final class Doubles {
   private double[] values = new double[16];
   private int size;
 
-  /** Forgets all values. */
+  /** Removes all values. */
   public void clear() {
     size = 0;
   }

@@ -1,7 +1,7 @@
 package io.heliograph.wire;
 
 /**
- * Shows an EntityRef: which of a resource's attributes identify and describe an entity.
+ * A view of an EntityRef: which of a resource's attributes identify and describe an entity.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -13,7 +13,7 @@ public final class EntityRefView {
   private final SliceList idKeys = new SliceList();
   private final SliceList descriptionKeys = new SliceList();
 
-  /** Shows the EntityRef in {@code array[offset, offset + length)}. */
+  /** Points this view at the EntityRef in {@code array[offset, offset + length)}. */
   public EntityRefView wrap(byte[] array, int offset, int length) {
     message.wrap(array, offset, length);
     schemaUrl.clear();

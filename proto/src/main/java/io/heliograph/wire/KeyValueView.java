@@ -1,7 +1,7 @@
 package io.heliograph.wire;
 
 /**
- * Shows a KeyValue: an attribute, or an entry of a map.
+ * A view of a KeyValue: an attribute, or an entry of a map.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -14,7 +14,7 @@ public final class KeyValueView {
   private boolean valueDecoded;
   private int keyStringIndex;
 
-  /** Shows the KeyValue in {@code array[offset, offset + length)}. */
+  /** Points this view at the KeyValue in {@code array[offset, offset + length)}. */
   public KeyValueView wrap(byte[] array, int offset, int length) {
     message.wrap(array, offset, length);
     valueDecoded = false;
@@ -68,7 +68,7 @@ public final class KeyValueView {
     return value;
   }
 
-  /** Index of the key in a profile's string table; 0, and of no meaning, in the other signals. */
+  /** Index of the key in a profile's string table; 0 and meaningless in the other signals. */
   public int keyStringIndex() {
     return keyStringIndex;
   }

@@ -4,15 +4,15 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * Numbers in the order in which they were added: of a repeated field, decoded, in the order sent.
+ * A growable list of longs, such as the decoded values of a repeated field in the order sent.
  *
- * <p>Mutable and reused by the view that shows it. Confined to one thread.
+ * <p>Mutable and reused by the view that owns it. Confined to one thread.
  */
 public final class Longs {
   private long[] values = new long[16];
   private int size;
 
-  /** Forgets all values. */
+  /** Removes all values. */
   public void clear() {
     size = 0;
   }
@@ -35,7 +35,7 @@ public final class Longs {
     return values[Objects.checkIndex(index, size)];
   }
 
-  /** The array behind the values: the first {@link #size} elements count; the rest is stale. */
+  /** The backing array. Only the first {@link #size} elements are valid. */
   public long[] array() {
     return values;
   }

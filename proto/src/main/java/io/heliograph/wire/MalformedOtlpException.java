@@ -1,8 +1,8 @@
 package io.heliograph.wire;
 
 /**
- * Bytes that are not the protobuf message they were read as. The whole request is unusable: nothing
- * after the offset can be trusted.
+ * Thrown when bytes are not the expected protobuf message. The whole request is unusable, because
+ * nothing after the offset can be trusted.
  */
 public final class MalformedOtlpException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -10,15 +10,15 @@ public final class MalformedOtlpException extends RuntimeException {
   private final int offset;
 
   /**
-   * @param offset index in the array that was read, of the first byte that cannot be right
-   * @param what what was found, and in brackets what was expected
+   * @param offset the index of the first invalid byte in the input array
+   * @param what the problem, followed by the expected value in parentheses
    */
   public MalformedOtlpException(int offset, String what) {
     super("malformed OTLP at byte " + offset + ": " + what);
     this.offset = offset;
   }
 
-  /** Index, in the array that was read, of the first byte that cannot be right. */
+  /** The index of the first invalid byte in the input array. */
   public int offset() {
     return offset;
   }

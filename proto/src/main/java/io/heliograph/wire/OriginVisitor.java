@@ -1,8 +1,8 @@
 package io.heliograph.wire;
 
 /**
- * Sees where the items of a request come from: each resource, and below it each scope. Either is
- * shown also where it was not sent, and where nothing is below it.
+ * Visits the origins of a request's items: each resource, then each of its scopes. Both are visited
+ * even if they were not sent or contain no items.
  */
 public interface OriginVisitor {
 

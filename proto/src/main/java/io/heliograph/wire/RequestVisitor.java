@@ -1,8 +1,8 @@
 package io.heliograph.wire;
 
 /**
- * Sees the parts of a request in order: each resource, below it each scope, below it each item (a
- * Span, LogRecord or Metric message), undecoded.
+ * Visits the parts of a request in order: each resource, each of its scopes, and each of their
+ * items (a Span, LogRecord or Metric message), undecoded.
  */
 public interface RequestVisitor extends OriginVisitor {
 

@@ -1,11 +1,11 @@
 package io.heliograph.wire;
 
 /**
- * Walks an OTLP request of any of the three signals, which have the same outer shape: resources,
- * scopes in them, items in those. Items are handed on undecoded.
+ * Walks an OTLP request of any of the three signals, which share one outer structure: resources
+ * contain scopes, and scopes contain items. Items are passed on undecoded.
  *
- * <p>Each level is passed twice, by its lengths only, as the resource may stand behind its scopes.
- * Mutable and reusable, but not reentrant. Confined to one thread.
+ * <p>Each level is scanned twice, skipping nested messages by their length, because the resource
+ * may come after its scopes. Mutable and reusable, but not reentrant. Confined to one thread.
  */
 public final class RequestWalker {
   private final WireCursor requestFields = new WireCursor();

@@ -1,7 +1,7 @@
 package io.heliograph.wire;
 
 /**
- * Shows a Resource, with the schema URL that stands beside it.
+ * A view of a Resource and its schema URL.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -10,7 +10,9 @@ public final class ResourceView extends AttributedView {
   private final SliceList entityRefs = new SliceList();
   private final EntityRefView entityRef = new EntityRefView();
 
-  /** Shows the Resource {@code message}, which may be absent, under {@code schemaUrl}. */
+  /**
+   * Points this view at the Resource {@code message}, which may be absent, with {@code schemaUrl}.
+   */
   public ResourceView wrap(Slice message, Slice schemaUrl) {
     begin(message);
     this.schemaUrl.wrap(schemaUrl);
@@ -26,7 +28,7 @@ public final class ResourceView extends AttributedView {
     return this;
   }
 
-  /** The schema URL of the resource, and of what is below it unless that has its own. */
+  /** The schema URL of the resource, and of its contents unless they have their own. */
   public Slice schemaUrl() {
     return schemaUrl;
   }
@@ -35,7 +37,7 @@ public final class ResourceView extends AttributedView {
     return entityRefs.size();
   }
 
-  /** The EntityRef at {@code index}: the same view each time. */
+  /** The EntityRef at {@code index}. Each call reuses the same view. */
   public EntityRefView entityRef(int index) {
     return entityRef.wrap(entityRefs.array(), entityRefs.offset(index), entityRefs.length(index));
   }

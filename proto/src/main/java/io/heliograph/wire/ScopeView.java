@@ -1,7 +1,7 @@
 package io.heliograph.wire;
 
 /**
- * Shows an InstrumentationScope, with the schema URL that stands beside it.
+ * A view of an InstrumentationScope and its schema URL.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -10,7 +10,7 @@ public final class ScopeView extends AttributedView {
   private final Slice name = new Slice();
   private final Slice version = new Slice();
 
-  /** Shows the scope {@code message}, which may be absent, under {@code schemaUrl}. */
+  /** Points this view at the scope {@code message}, which may be absent, with {@code schemaUrl}. */
   public ScopeView wrap(Slice message, Slice schemaUrl) {
     begin(message);
     this.schemaUrl.wrap(schemaUrl);

@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 /** Copies short runs of bytes as two words, which is faster than a call of System.arraycopy. */
 final class ShortCopy {
 
-  /** The most bytes that are copied as words. */
+  /** The maximum length that is copied as words. */
   static final int BYTES = 2 * Long.BYTES;
 
   private static final VarHandle LONG =

@@ -5,11 +5,11 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * A stretch of a byte array: a string, bytes or a message as it stands in the request. An absent
- * slice has length 0; whether the field was there at all is {@link #isPresent}.
+ * A range of a byte array: a string, bytes or a message in its encoded form. An absent slice has
+ * length 0; {@link #isPresent} distinguishes it from an empty one.
  *
- * <p>Mutable and reused by the view that shows it; copy what must stay. An absent slice may go on
- * holding the array it showed before. Confined to one thread.
+ * <p>Mutable and reused by the view that owns it, so callers must copy bytes that they keep. An
+ * absent slice may still reference its previous array. Confined to one thread.
  */
 public final class Slice {
   private static final byte[] EMPTY = new byte[0];
@@ -22,20 +22,20 @@ public final class Slice {
   /** Whether {@link #array} is a copy of our own, with room to append. */
   private boolean merged;
 
-  /** Shows {@code array[offset, offset + length)}. */
+  /** Points this slice at {@code array[offset, offset + length)}. */
   public Slice wrap(byte[] array, int offset, int length) {
     Objects.checkFromIndexSize(offset, length, array.length);
     show(array, offset, length);
     return this;
   }
 
-  /** Shows a text in UTF-8, in an array of its own. */
+  /** Points this slice at a new array with the UTF-8 of a string. */
   public Slice wrapUtf8(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return wrap(bytes, 0, bytes.length);
   }
 
-  @SuppressWarnings("ReferenceEquality") // To store the same array again costs a write barrier.
+  @SuppressWarnings("ReferenceEquality") // Storing the same array again costs a write barrier.
   private void show(byte[] array, int offset, int length) {
     if (this.array != array) {
       this.array = array;
@@ -46,20 +46,20 @@ public final class Slice {
     merged = false;
   }
 
-  /** Shows the same bytes as {@code other}. */
+  /** Points this slice at the same bytes as {@code other}. */
   public Slice wrap(Slice other) {
     show(other.array, other.offset, other.length);
     present = other.present;
     return this;
   }
 
-  /** Shows the content of the cursor's current length-delimited field. */
+  /** Points this slice at the content of the cursor's current length-delimited field. */
   public Slice wrap(WireCursor field) {
     show(field.array(), field.offset(), field.length());
     return this;
   }
 
-  /** Becomes absent. */
+  /** Makes this slice absent. */
   public void clear() {
     offset = 0;
     length = 0;
@@ -68,11 +68,12 @@ public final class Slice {
   }
 
   /**
-   * Takes the cursor's current field as an occurrence of a singular message. The first one is shown
-   * in place; a later one is merged, which in this encoding is to append it, and makes a copy.
+   * Adds the cursor's current field as an occurrence of a singular message. The first occurrence is
+   * referenced in place. Later ones are merged, which in protobuf means concatenating them in a
+   * copy.
    *
-   * @throws MalformedOtlpException if an occurrence is not well-formed by itself, although the two
-   *     together might be
+   * @throws MalformedOtlpException if an occurrence is not well-formed by itself, even if the
+   *     concatenation would be
    */
   public void merge(WireCursor field) {
     if (!present) {
@@ -114,12 +115,12 @@ public final class Slice {
     return length;
   }
 
-  /** Index in {@link #array} behind the last byte. */
+  /** Index in {@link #array} after the last byte. */
   public int end() {
     return offset + length;
   }
 
-  /** Whether the field occurred, be it with no bytes. */
+  /** Whether the field occurred, even if it was empty. */
   public boolean isPresent() {
     return present;
   }
@@ -150,7 +151,7 @@ public final class Slice {
     return Arrays.copyOfRange(array, offset, offset + length);
   }
 
-  /** The bytes as text; invalid UTF-8 becomes U+FFFD. */
+  /** Decodes the bytes as a string; invalid UTF-8 becomes U+FFFD. */
   public String utf8() {
     return new String(array, offset, length, StandardCharsets.UTF_8);
   }

@@ -4,20 +4,21 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * Where the occurrences of a repeated string or message are in one array, in the order sent.
+ * The locations in one array of a repeated string or message field's occurrences, in the order
+ * sent.
  *
- * <p>Mutable and reused by the view that shows it. Confined to one thread.
+ * <p>Mutable and reused by the view that owns it. Confined to one thread.
  */
 public final class SliceList {
-  /** More positions than this are not kept for the next message. */
+  /** A larger array of positions is not reused for the next message. */
   private static final int KEPT_POSITIONS_MAX = 1 << 16;
 
   private byte[] array = new byte[0];
   private int[] positions = new int[16];
   private int size;
 
-  /** Becomes an empty list of stretches of {@code array}. */
-  @SuppressWarnings("ReferenceEquality") // To store the same array again costs a write barrier.
+  /** Resets this to an empty list of ranges of {@code array}. */
+  @SuppressWarnings("ReferenceEquality") // Storing the same array again costs a write barrier.
   public void clear(byte[] array) {
     if (this.array != array) {
       this.array = array;

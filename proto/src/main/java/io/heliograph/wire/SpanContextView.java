@@ -1,8 +1,9 @@
 package io.heliograph.wire;
 
 /**
- * Shows a message that names a span by trace ID and span ID: the span itself, a link, a log record
- * or an exemplar. In all but a span, an ID that is zero or of the wrong length counts as absent.
+ * A view of a message that identifies a span by trace ID and span ID: the span itself, a link, a
+ * log record or an exemplar. Except in a span, an ID that is zero or has the wrong length counts as
+ * absent.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -13,14 +14,14 @@ public abstract class SpanContextView extends AttributedView {
 
   protected SpanContextView() {}
 
-  /** As {@link #begin(byte[], int, int)}, and forgets the IDs. */
+  /** Like {@link #begin(byte[], int, int)}, but also clears the IDs. */
   protected final void beginWithIds(byte[] array, int offset, int length) {
     begin(array, offset, length);
     traceId.clear();
     spanId.clear();
   }
 
-  /** The trace ID as sent: of any length. */
+  /** The trace ID as sent, which may have any length. */
   public final Slice traceId() {
     return traceId;
   }
@@ -40,7 +41,7 @@ public abstract class SpanContextView extends AttributedView {
     return OtlpId.traceIdLow(traceId);
   }
 
-  /** The span ID as sent: of any length. */
+  /** The span ID as sent, which may have any length. */
   public final Slice spanIdBytes() {
     return spanId;
   }

@@ -1,12 +1,12 @@
 package io.heliograph.wire;
 
 /**
- * Reads a KeyValue of the form that nearly all have without a view: a key and then a value, each
- * below 128 bytes, and nothing else. {@link KeyValueView} shows any form.
+ * A fast path that reads the most common form of KeyValue without a view: a key followed by a
+ * value, each shorter than 128 bytes, and nothing else. {@link KeyValueView} handles all forms.
  */
 public final class UsualKeyValue {
 
-  /** Of a KeyValue that has another form. */
+  /** Returned for a KeyValue that does not have this form. */
   public static final int OTHER = -1;
 
   /** A tag and a length of one byte each. */
@@ -14,7 +14,7 @@ public final class UsualKeyValue {
 
   private UsualKeyValue() {}
 
-  /** Bytes of the key of the KeyValue in {@code array[offset, offset + length)}; or OTHER. */
+  /** The key length of the KeyValue in {@code array[offset, offset + length)}, or OTHER. */
   public static int keyLength(byte[] array, int offset, int length) {
     if (length < 2 * HEAD_BYTES || array[offset] != OtlpTag.KeyValue.KEY) {
       return OTHER;
@@ -41,8 +41,8 @@ public final class UsualKeyValue {
   }
 
   /**
-   * Where the text of the AnyValue in {@code array[value, end)} begins, if it is a string below 128
-   * bytes and nothing else; or OTHER. It ends with the AnyValue.
+   * The start of the string in the AnyValue in {@code array[value, end)}, if that contains only a
+   * string shorter than 128 bytes; otherwise OTHER. The string ends where the AnyValue ends.
    */
   public static int textOffset(byte[] array, int value, int end) {
     int text = value + HEAD_BYTES;

@@ -5,7 +5,10 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Objects;
 
-/** Checks UTF-8 as The Unicode Standard's table 3-7 defines it, ASCII eight bytes at a time. */
+/**
+ * Validates UTF-8 as defined by table 3-7 of The Unicode Standard. Checks ASCII eight bytes at a
+ * time.
+ */
 public final class Utf8 {
   private static final long NOT_ASCII = 0x8080_8080_8080_8080L;
   private static final VarHandle LONG =
@@ -29,7 +32,7 @@ public final class Utf8 {
     if (length < 2 * Long.BYTES) {
       return isShortAscii(array, offset, length);
     }
-    // The last 16 bytes first: the loop then needs no remainder, as its steps may overlap them.
+    // Check the last 16 bytes first. The loop may overlap them, so it needs no remainder step.
     int last = offset + length - 2 * Long.BYTES;
     long seen = longAt(array, last) | longAt(array, last + Long.BYTES);
     for (int i = offset; i < last; i += 2 * Long.BYTES) {
@@ -70,9 +73,9 @@ public final class Utf8 {
   }
 
   /**
-   * Bytes of the code point that begins at {@code position}.
+   * The length in bytes of the code point that begins at {@code position}.
    *
-   * @return 0 if none begins there
+   * @return 0 if no valid sequence begins there
    */
   public static int sequenceLength(byte[] array, int position, int end) {
     int lead = array[position];
@@ -115,7 +118,7 @@ public final class Utf8 {
     };
   }
 
-  /** Excludes overlong forms (lead F0) and what is above U+10FFFF (lead F4). */
+  /** Excludes overlong forms (lead F0) and code points above U+10FFFF (lead F4). */
   private static boolean isSecondOf4(int lead, int second) {
     return switch (lead) {
       case 0xF0 -> second >= 0x90 && second <= 0xBF;

@@ -6,17 +6,17 @@ import java.nio.ByteOrder;
 import java.util.Objects;
 
 /**
- * Steps over the fields of one protobuf message in a byte array.
+ * Iterates over the fields of one protobuf message in a byte array.
  *
- * <p>{@link #nextField} reads a field's tag and value; the accessors then show it. A field that is
- * not looked at is thereby skipped. Groups, which OTLP doesn't have, are checked and passed over.
- * Every read is checked against the message's end; bytes that don't parse throw {@link
+ * <p>{@link #nextField} reads a field's tag and value, which the accessors then return. A field
+ * that the caller ignores is thereby skipped. Groups, which OTLP does not use, are validated and
+ * skipped. Every read is checked against the message's end; malformed bytes cause a {@link
  * MalformedOtlpException}.
  *
  * <p>Mutable and reusable. Confined to one thread.
  */
 public final class WireCursor {
-  /** Deepest nesting of groups that is passed over. */
+  /** The maximum nesting depth of groups. */
   static final int GROUP_DEPTH_MAX = 100;
 
   private static final int VARINT_BYTES_MAX = 10;
@@ -35,11 +35,11 @@ public final class WireCursor {
   private int length;
   private int groupEnd;
 
-  /** Numbers of the groups that are open, outermost first; made when there is a group. */
+  /** The field numbers of the open groups, outermost first; allocated at the first group. */
   private int[] openGroups = new int[0];
 
   /** Starts at the first field of the message in {@code array[offset, offset + length)}. */
-  @SuppressWarnings("ReferenceEquality") // To store the same array again costs a write barrier.
+  @SuppressWarnings("ReferenceEquality") // Storing the same array again costs a write barrier.
   public WireCursor reset(byte[] array, int offset, int length) {
     Objects.checkFromIndexSize(offset, length, array.length);
     if (this.array != array) {
@@ -51,7 +51,7 @@ public final class WireCursor {
     return this;
   }
 
-  /** Starts at the first field of the message that {@code message} shows. */
+  /** Starts at the first field of the message in {@code message}. */
   public WireCursor reset(Slice message) {
     return reset(message.array(), message.offset(), message.length());
   }
@@ -81,9 +81,9 @@ public final class WireCursor {
   }
 
   /**
-   * Reads the next field if it has the same tag as the current, length-delimited one and less than
-   * 128 bytes. A shorter way through a run of attributes, which works without: if this returns
-   * false, {@link #nextField} goes on.
+   * Reads the next field if it has the same tag as the current length-delimited field and is
+   * shorter than 128 bytes. This is an optional fast path for runs of attributes: if it returns
+   * false, {@link #nextField} continues normally.
    */
   public boolean nextOfSameTag() {
     int at = position;
@@ -100,7 +100,7 @@ public final class WireCursor {
     return true;
   }
 
-  /** Returns false if the field is a group, which is passed over. */
+  /** Returns false if the field is a group, which is skipped. */
   private boolean readRareField() {
     switch (WireType.of(tag)) {
       case WireType.FIXED32 -> scalar = readFixed32();
@@ -114,7 +114,10 @@ public final class WireCursor {
     return true;
   }
 
-  /** Field number and wire type together, as {@link OtlpTag} lists them; 0 before and after. */
+  /**
+   * Field number and wire type together, as {@link OtlpTag} lists them; 0 before the first field
+   * and after the last.
+   */
   public int tag() {
     return tag;
   }
@@ -139,7 +142,7 @@ public final class WireCursor {
     return scalar != 0;
   }
 
-  /** The value of a varint field of type uint32, as the number that it is. */
+  /** The value of a varint field of type uint32, as a non-negative long. */
   public long uint32() {
     return scalar & 0xFFFF_FFFFL;
   }
@@ -185,7 +188,7 @@ public final class WireCursor {
     return position;
   }
 
-  /** Index in the array at which the last group that was passed over ends. */
+  /** Index in the array at which the last skipped group ends. */
   public int groupEnd() {
     return groupEnd;
   }
@@ -244,7 +247,9 @@ public final class WireCursor {
     return (long) LONG.get(array, offset + index * Long.BYTES);
   }
 
-  /** Throws {@link MalformedOtlpException} unless the fields of the message follow each other. */
+  /**
+   * Throws {@link MalformedOtlpException} unless the bytes are a well-formed sequence of fields.
+   */
   static void requireFields(byte[] array, int offset, int length) {
     WireCursor cursor = new WireCursor().reset(array, offset, length);
     while (cursor.nextField()) {
@@ -252,7 +257,7 @@ public final class WireCursor {
     }
   }
 
-  /** Reads a tag, of which there is at least one byte. */
+  /** Reads a tag. At least one byte must remain. */
   private int readTag() {
     int first = array[position];
     if (first >= 1 << WireType.BITS) {

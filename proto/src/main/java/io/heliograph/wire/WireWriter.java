@@ -10,9 +10,9 @@ import java.util.Arrays;
  * Writes protobuf messages into a growing byte array.
  *
  * <p>A nested message is opened with {@link #begin} and closed with {@link #end}; its length is
- * filled in at the end, with room made where one byte isn't enough. Fields are written in the order
- * of the calls. The plain methods always write; those named {@code ...UnlessDefault} leave out the
- * value that a reader assumes anyway, which is right for proto3 fields without presence.
+ * filled in at the end, and the content is moved if the length needs more than one byte. Fields are
+ * written in the order of the calls. The plain methods always write; those named {@code
+ * ...UnlessDefault} omit default values, which is right for proto3 fields without presence.
  *
  * <p>Mutable and reusable: {@link #reset} keeps the array. Confined to one thread.
  */
@@ -22,7 +22,7 @@ public final class WireWriter {
   /** The greatest tag or length whose varint is one byte. */
   private static final int ONE_BYTE_MAX = 0x7F;
 
-  /** Such a tag and such a length. */
+  /** The size of a one-byte tag plus a one-byte length. */
   private static final int HEAD_BYTES = 2;
 
   private static final VarHandle LONG =
@@ -45,7 +45,7 @@ public final class WireWriter {
     array = new byte[capacityBytes];
   }
 
-  /** Forgets what was written. */
+  /** Clears the output. */
   public WireWriter reset() {
     size = 0;
     depth = 0;
@@ -57,12 +57,15 @@ public final class WireWriter {
     return size;
   }
 
-  /** The array that holds what was written in its first {@link #size} bytes, until more is. */
+  /**
+   * The backing array, with the output in its first {@link #size} bytes. Valid until the next
+   * write.
+   */
   public byte[] array() {
     return array;
   }
 
-  /** A copy of what was written. */
+  /** A copy of the output. */
   public byte[] toByteArray() {
     assert depth == 0 : "open messages: " + depth;
     return Arrays.copyOf(array, size);
@@ -81,7 +84,7 @@ public final class WireWriter {
     return this;
   }
 
-  /** Closes what {@link #begin} opened last. */
+  /** Closes the innermost field that {@link #begin} opened. */
   public WireWriter end() {
     int start = open[--depth];
     int length = size - start;
@@ -98,7 +101,7 @@ public final class WireWriter {
     return this;
   }
 
-  /** Writes an int64, uint64, enum or non-negative int32 or uint32; a negative int32 extended. */
+  /** Writes an int64, uint64, enum, int32 or uint32. A negative int32 must be sign-extended. */
   public WireWriter varint(int tag, long value) {
     assert WireType.of(tag) == WireType.VARINT;
     varintValue(tag);
@@ -152,7 +155,7 @@ public final class WireWriter {
     return value == 0 ? this : fixed64(tag, value);
   }
 
-  /** Writes a double, bit by bit as it is. */
+  /** Writes a double, preserving its exact bits. */
   public WireWriter float64(int tag, double value) {
     return fixed64(tag, Double.doubleToRawLongBits(value));
   }
@@ -208,7 +211,7 @@ public final class WireWriter {
     return bytes(tag, value, 0, value.length);
   }
 
-  /** Writes what {@code value} shows, be it empty or absent. */
+  /** Writes the bytes of {@code value}, even if it is empty or absent. */
   public WireWriter bytes(int tag, Slice value) {
     return bytes(tag, value.array(), value.offset(), value.length());
   }
@@ -217,7 +220,7 @@ public final class WireWriter {
     return value.isEmpty() ? this : bytes(tag, value);
   }
 
-  /** Writes what {@code value} shows, be it empty, but not if it is absent: for messages. */
+  /** Writes {@code value} unless it is absent, even if it is empty. For message fields. */
   public WireWriter bytesIfPresent(int tag, Slice value) {
     return value.isPresent() ? bytes(tag, value) : this;
   }
@@ -265,7 +268,7 @@ public final class WireWriter {
     return this;
   }
 
-  /** Writes bytes as they are: fields that are encoded already. */
+  /** Appends already encoded fields unchanged. */
   public WireWriter raw(byte[] value, int offset, int length) {
     ensure(length);
     System.arraycopy(value, offset, array, size, length);

@@ -5,7 +5,7 @@ import io.heliograph.wire.ResourceView;
 import io.heliograph.wire.ScopeView;
 
 /**
- * Shows the items of a request to a {@link LogVisitor} as log records.
+ * Passes the items of a request to a {@link LogVisitor} as log records.
  *
  * <p>Mutable and reusable. Confined to one thread.
  */
@@ -15,7 +15,7 @@ public final class LogRecordDecoder implements RequestVisitor {
   private final LogRecordView logRecord = new LogRecordView();
   private LogVisitor visitor = NOBODY;
 
-  /** Shows log records to {@code visitor} from now on. */
+  /** Passes log records to {@code visitor} from now on. */
   public LogRecordDecoder into(LogVisitor visitor) {
     this.visitor = visitor;
     return this;

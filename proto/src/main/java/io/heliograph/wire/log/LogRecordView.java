@@ -6,10 +6,10 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.SpanContextView;
 
 /**
- * Shows a LogRecord.
+ * A view of a LogRecord.
  *
- * <p>Times are unix nanoseconds, unsigned; what was not sent is 0 or absent. Mutable and reused.
- * Confined to one thread.
+ * <p>Times are Unix nanoseconds, unsigned; fields that were not sent are 0 or absent. Mutable and
+ * reused. Confined to one thread.
  */
 public final class LogRecordView extends SpanContextView {
   private final Slice severityText = new Slice();
@@ -21,7 +21,7 @@ public final class LogRecordView extends SpanContextView {
   private int severityNumber;
   private int flags;
 
-  /** Shows the LogRecord in {@code array[offset, offset + length)}. */
+  /** Points this view at the LogRecord in {@code array[offset, offset + length)}. */
   public LogRecordView wrap(byte[] array, int offset, int length) {
     clear(array, offset, length);
     while (cursor.nextField()) {
@@ -55,12 +55,12 @@ public final class LogRecordView extends SpanContextView {
     flags = 0;
   }
 
-  /** When it happened; 0 if unknown. */
+  /** When the event occurred; 0 if unknown. */
   public long timeUnixNanos() {
     return timeUnixNanos;
   }
 
-  /** When the collection system saw it; 0 if unknown. */
+  /** When the collection system observed the event; 0 if unknown. */
   public long observedTimeUnixNanos() {
     return observedTimeUnixNanos;
   }
@@ -90,7 +90,7 @@ public final class LogRecordView extends SpanContextView {
     return flags;
   }
 
-  /** Name that says that the record is an event of a certain shape. */
+  /** The event name, which identifies the record as an event of a certain type. */
   public Slice eventName() {
     return eventName;
   }

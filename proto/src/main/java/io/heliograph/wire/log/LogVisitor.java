@@ -2,9 +2,9 @@ package io.heliograph.wire.log;
 
 import io.heliograph.wire.OriginVisitor;
 
-/** Sees a log request: each resource, below it each scope, below it each log record. */
+/** Visits a log request: each resource, each of its scopes, and each of their log records. */
 public interface LogVisitor extends OriginVisitor {
 
-  /** A log record of the resource and scope shown last. */
+  /** A log record of the resource and scope visited last. */
   void logRecord(LogRecordView logRecord);
 }

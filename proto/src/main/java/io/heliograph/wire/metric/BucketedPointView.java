@@ -1,8 +1,8 @@
 package io.heliograph.wire.metric;
 
 /**
- * Shows what the points of both kinds of histogram have. A sum, minimum or maximum that was not
- * sent is 0.
+ * A view of the fields that the points of both histogram types share. A sum, minimum or maximum
+ * that was not sent is 0.
  *
  * <p>Mutable and reused. Confined to one thread.
  */

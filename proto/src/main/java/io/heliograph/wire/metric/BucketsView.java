@@ -6,7 +6,7 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
 
 /**
- * Shows one side, positive or negative, of an exponential histogram's buckets.
+ * A view of one side, positive or negative, of an exponential histogram's buckets.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -16,7 +16,7 @@ public final class BucketsView {
   private final Longs bucketCounts = new Longs();
   private int offset;
 
-  /** Shows the Buckets {@code message}, which may be absent. */
+  /** Points this view at the Buckets {@code message}, which may be absent. */
   public BucketsView wrap(Slice message) {
     this.message.wrap(message);
     bucketCounts.clear();

@@ -5,7 +5,7 @@ import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.SpanContextView;
 
 /**
- * Shows an exemplar of a point.
+ * A view of an exemplar of a point.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -14,7 +14,7 @@ public final class ExemplarView extends SpanContextView {
   private NumberType valueType = NumberType.NONE;
   private long valueBits;
 
-  /** Shows the Exemplar in {@code array[offset, offset + length)}. */
+  /** Points this view at the Exemplar in {@code array[offset, offset + length)}. */
   public ExemplarView wrap(byte[] array, int offset, int length) {
     beginWithIds(array, offset, length);
     timeUnixNanos = 0;
@@ -61,7 +61,7 @@ public final class ExemplarView extends SpanContextView {
     return valueBits;
   }
 
-  /** The attributes of the measurement that the point's own lack. */
+  /** The measurement's attributes that are not among the point's attributes. */
   public AttributesView filteredAttributes() {
     return attributes;
   }

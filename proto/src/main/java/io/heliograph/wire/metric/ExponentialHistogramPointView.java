@@ -4,7 +4,7 @@ import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
 
 /**
- * Shows a point of an exponential histogram.
+ * A view of a point of an exponential histogram.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -17,7 +17,10 @@ public final class ExponentialHistogramPointView extends BucketedPointView {
   private long zeroCount;
   private double zeroThreshold;
 
-  /** Shows the ExponentialHistogramDataPoint in {@code array[offset, offset + length)}. */
+  /**
+   * Points this view at the ExponentialHistogramDataPoint in {@code array[offset, offset +
+   * length)}.
+   */
   public ExponentialHistogramPointView wrap(byte[] array, int offset, int length) {
     clear(array, offset, length);
     clearTotals();

@@ -5,7 +5,7 @@ import io.heliograph.wire.Longs;
 import io.heliograph.wire.OtlpTag;
 
 /**
- * Shows a point of a histogram with explicit bounds.
+ * A view of a point of a histogram with explicit bounds.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -13,7 +13,7 @@ public final class HistogramPointView extends BucketedPointView {
   private final Longs bucketCounts = new Longs();
   private final Doubles explicitBounds = new Doubles();
 
-  /** Shows the HistogramDataPoint in {@code array[offset, offset + length)}. */
+  /** Points this view at the HistogramDataPoint in {@code array[offset, offset + length)}. */
   public HistogramPointView wrap(byte[] array, int offset, int length) {
     clear(array, offset, length);
     clearTotals();

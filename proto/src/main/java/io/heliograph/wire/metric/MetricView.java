@@ -6,7 +6,7 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
 
 /**
- * Shows a Metric without its points.
+ * A view of a Metric without its points.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -23,7 +23,7 @@ public final class MetricView {
   private int temporality;
   private boolean monotonic;
 
-  /** Shows the Metric in {@code array[offset, offset + length)}. */
+  /** Points this view at the Metric in {@code array[offset, offset + length)}. */
   public MetricView wrap(byte[] array, int offset, int length) {
     clear(array, offset, length);
     cursor.reset(array, offset, length);
@@ -112,22 +112,24 @@ public final class MetricView {
     return data;
   }
 
-  /** Whether data of another kind came first, which by protobuf's rule doesn't count. */
+  /** Whether data of another type came first, which protobuf's oneof rule discards. */
   public boolean isDataReplaced() {
     return dataReplaced;
   }
 
-  /** The AggregationTemporality's number: 0 unspecified (or has none), 1 delta, 2 cumulative. */
+  /**
+   * The AggregationTemporality's number: 0 unspecified (or not applicable), 1 delta, 2 cumulative.
+   */
   public int temporality() {
     return temporality;
   }
 
-  /** Whether a sum never falls; false for other kinds. */
+  /** Whether a sum is monotonic; false for other types. */
   public boolean isMonotonic() {
     return type == MetricType.SUM && monotonic;
   }
 
-  /** The sender's metadata, which is no part of the metric's identity. */
+  /** The client's metadata, which is not part of the metric's identity. */
   public AttributesView metadata() {
     return metadata;
   }

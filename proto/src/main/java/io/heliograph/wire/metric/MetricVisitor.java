@@ -3,23 +3,23 @@ package io.heliograph.wire.metric;
 import io.heliograph.wire.OriginVisitor;
 
 /**
- * Sees a metric request: each resource, below it each scope, below it each metric, below it each
- * point, by the method of its kind.
+ * Visits a metric request: each resource, each of its scopes, each of their metrics, and each data
+ * point, through the method for its type.
  */
 public interface MetricVisitor extends OriginVisitor {
 
-  /** A metric of the resource and scope shown last begins. */
+  /** Starts a metric of the resource and scope visited last. */
   void metric(MetricView metric);
 
-  /** A point of the gauge or sum shown last. */
+  /** A point of the gauge or sum visited last. */
   void numberPoint(NumberPointView point);
 
-  /** A point of the histogram shown last. */
+  /** A point of the histogram visited last. */
   void histogramPoint(HistogramPointView point);
 
-  /** A point of the exponential histogram shown last. */
+  /** A point of the exponential histogram visited last. */
   void exponentialHistogramPoint(ExponentialHistogramPointView point);
 
-  /** A point of the summary shown last. */
+  /** A point of the summary visited last. */
   void summaryPoint(SummaryPointView point);
 }

@@ -3,7 +3,7 @@ package io.heliograph.wire.metric;
 import io.heliograph.wire.OtlpTag;
 
 /**
- * Shows a point of a gauge or a sum.
+ * A view of a point of a gauge or a sum.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -11,7 +11,7 @@ public final class NumberPointView extends PointView {
   private NumberType valueType = NumberType.NONE;
   private long valueBits;
 
-  /** Shows the NumberDataPoint in {@code array[offset, offset + length)}. */
+  /** Points this view at the NumberDataPoint in {@code array[offset, offset + length)}. */
   public NumberPointView wrap(byte[] array, int offset, int length) {
     clear(array, offset, length);
     valueType = NumberType.NONE;

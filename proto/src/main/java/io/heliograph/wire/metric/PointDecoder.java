@@ -4,7 +4,7 @@ import io.heliograph.wire.ResourceView;
 import io.heliograph.wire.ScopeView;
 
 /**
- * Shows points to a {@link MetricVisitor} by their kind.
+ * Passes points to a {@link MetricVisitor} by their kind.
  *
  * <p>Mutable and reusable. Confined to one thread.
  */
@@ -16,7 +16,7 @@ public final class PointDecoder implements PointVisitor {
   private MetricVisitor visitor = Nobody.INSTANCE;
   private MetricType type = MetricType.NONE;
 
-  /** Shows metrics and points to {@code visitor} from now on. */
+  /** Passes metrics and points to {@code visitor} from now on. */
   public PointDecoder into(MetricVisitor visitor) {
     this.visitor = visitor;
     return this;

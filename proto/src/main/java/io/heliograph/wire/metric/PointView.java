@@ -6,7 +6,8 @@ import io.heliograph.wire.SliceList;
 import io.heliograph.wire.WireCursor;
 
 /**
- * Shows what points of all kinds have. Times are unix nanoseconds, unsigned; 0 if not sent.
+ * A view of the fields that all data points share. Times are Unix nanoseconds, unsigned; 0 if not
+ * sent.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -63,12 +64,12 @@ public abstract sealed class PointView
     return exemplars.size();
   }
 
-  /** The exemplar at {@code index}: the same view each time. */
+  /** The exemplar at {@code index}. Each call reuses the same view. */
   public final ExemplarView exemplar(int index) {
     return exemplar.wrap(exemplars.array(), exemplars.offset(index), exemplars.length(index));
   }
 
-  /** Where the Exemplar messages are. */
+  /** The locations of the Exemplar messages. */
   public final SliceList exemplarMessages() {
     return exemplars;
   }

@@ -8,7 +8,7 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
 
 /**
- * Takes the items of a request as metrics and walks the points of each.
+ * Decodes the items of a request as metrics and walks the points of each.
  *
  * <p>Mutable and reusable. Confined to one thread.
  */
@@ -17,7 +17,7 @@ public final class PointWalker implements RequestVisitor {
   private final MetricView metric = new MetricView();
   private final PointVisitor visitor;
 
-  /** Shows metrics and points to {@code visitor}. */
+  /** Creates a walker that passes metrics and points to {@code visitor}. */
   public PointWalker(PointVisitor visitor) {
     this.visitor = visitor;
   }

@@ -5,7 +5,7 @@ import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireCursor;
 
 /**
- * Shows a point of a summary.
+ * A view of a point of a summary.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -16,7 +16,7 @@ public final class SummaryPointView extends PointView {
   private long count;
   private double sum;
 
-  /** Shows the SummaryDataPoint in {@code array[offset, offset + length)}. */
+  /** Points this view at the SummaryDataPoint in {@code array[offset, offset + length)}. */
   public SummaryPointView wrap(byte[] array, int offset, int length) {
     clear(array, offset, length);
     quantiles.clear();

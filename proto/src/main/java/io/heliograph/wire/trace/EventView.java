@@ -5,7 +5,7 @@ import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
 
 /**
- * Shows an event of a span.
+ * A view of an event of a span.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -13,7 +13,7 @@ public final class EventView extends AttributedView {
   private final Slice name = new Slice();
   private long timeUnixNanos;
 
-  /** Shows the Event in {@code array[offset, offset + length)}. */
+  /** Points this view at the Event in {@code array[offset, offset + length)}. */
   public EventView wrap(byte[] array, int offset, int length) {
     begin(array, offset, length);
     name.clear();

@@ -5,7 +5,7 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.SpanContextView;
 
 /**
- * Shows a link of a span to another span.
+ * A view of a link of a span to another span.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -13,7 +13,7 @@ public final class LinkView extends SpanContextView {
   private final Slice traceState = new Slice();
   private int flags;
 
-  /** Shows the Link in {@code array[offset, offset + length)}. */
+  /** Points this view at the Link in {@code array[offset, offset + length)}. */
   public LinkView wrap(byte[] array, int offset, int length) {
     beginWithIds(array, offset, length);
     traceState.clear();
@@ -37,7 +37,10 @@ public final class LinkView extends SpanContextView {
     return traceState;
   }
 
-  /** W3C trace flags in bits 0 to 7; bit 8: bit 9 is known; bit 9: the linked span is remote. */
+  /**
+   * W3C trace flags in bits 0 to 7. Bit 9 is set if the linked span is remote, and bit 8 if that is
+   * known.
+   */
   public int flags() {
     return flags;
   }

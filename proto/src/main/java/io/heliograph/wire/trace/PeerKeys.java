@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The attributes by which a span says whom it talks to, ranked: 0 is the best name. The service
- * graph and the metrics of calls must agree on them.
+ * The attributes that identify a span's remote peer, ranked with 0 as the best. The service graph
+ * and the call metrics must use the same ranking.
  */
 public final class PeerKeys {
 
@@ -37,7 +37,9 @@ public final class PeerKeys {
   private static final int DATABASE = 4;
   private static final int ADDRESS = 6;
 
-  /** By a key's first byte, a bit for each length: most other keys are known by that. */
+  /**
+   * For each first byte, a bit per key length. This rules out most other keys without a comparison.
+   */
   private static final long[] LENGTHS = lengths();
 
   private PeerKeys() {}
@@ -50,7 +52,7 @@ public final class PeerKeys {
     return lengths;
   }
 
-  /** The rank of the attribute at {@code index}. May move the list's view. */
+  /** The rank of the attribute at {@code index}. May repoint the list's reused view. */
   public static int rank(AttributesView attributes, int index) {
     SliceList messages = attributes.messages();
     int offset = messages.offset(index);
@@ -76,7 +78,7 @@ public final class PeerKeys {
     return rank;
   }
 
-  /** Whether the key names a destination of messages, or their system. */
+  /** Whether the key names a messaging destination or system. */
   public static boolean isMessaging(int rank) {
     return rank >= MESSAGING && rank < DATABASE;
   }

@@ -5,7 +5,7 @@ import io.heliograph.wire.ResourceView;
 import io.heliograph.wire.ScopeView;
 
 /**
- * Shows the items of a request to a {@link TraceVisitor} as spans.
+ * Passes the items of a request to a {@link TraceVisitor} as spans.
  *
  * <p>Mutable and reusable. Confined to one thread.
  */
@@ -15,7 +15,7 @@ public final class SpanDecoder implements RequestVisitor {
   private final SpanView span = new SpanView();
   private TraceVisitor visitor = NOBODY;
 
-  /** Shows spans to {@code visitor} from now on. */
+  /** Passes spans to {@code visitor} from now on. */
   public SpanDecoder into(TraceVisitor visitor) {
     this.visitor = visitor;
     return this;

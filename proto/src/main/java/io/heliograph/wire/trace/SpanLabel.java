@@ -4,7 +4,7 @@ package io.heliograph.wire.trace;
  * A value that the server copies from spans into the labels of span metrics and of the service
  * graph. The trace store finds such values; the metric store deletes their series.
  *
- * @param service of an operation or a version; empty for the other kinds
+ * @param service the service of an operation or a version; empty for the other kinds
  */
 public record SpanLabel(Kind kind, String service, String value) {
 

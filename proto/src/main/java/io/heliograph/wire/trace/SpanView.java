@@ -7,10 +7,10 @@ import io.heliograph.wire.SliceList;
 import io.heliograph.wire.SpanContextView;
 
 /**
- * Shows a Span.
+ * A view of a Span.
  *
- * <p>Times are unix nanoseconds, unsigned; what was not sent is 0 or absent. Mutable and reused.
- * Confined to one thread.
+ * <p>Times are Unix nanoseconds, unsigned; fields that were not sent are 0 or absent. Mutable and
+ * reused. Confined to one thread.
  */
 public final class SpanView extends SpanContextView {
   private final Slice traceState = new Slice();
@@ -30,7 +30,7 @@ public final class SpanView extends SpanContextView {
   private long droppedEventsCount;
   private long droppedLinksCount;
 
-  /** Shows the Span in {@code array[offset, offset + length)}. */
+  /** Points this view at the Span in {@code array[offset, offset + length)}. */
   public SpanView wrap(byte[] array, int offset, int length) {
     clear(array, offset, length);
     while (cursor.nextField()) {
@@ -87,7 +87,7 @@ public final class SpanView extends SpanContextView {
     }
   }
 
-  /** The parent's span ID as sent: of any length. */
+  /** The parent's span ID as sent, which may have any length. */
   public Slice parentSpanIdBytes() {
     return parentSpanId;
   }
@@ -102,7 +102,10 @@ public final class SpanView extends SpanContextView {
     return traceState;
   }
 
-  /** W3C trace flags in bits 0 to 7; bit 8: bit 9 is known; bit 9: the parent is remote. */
+  /**
+   * W3C trace flags in bits 0 to 7. Bit 9 is set if the parent is remote, and bit 8 if that is
+   * known.
+   */
   public int flags() {
     return flags;
   }
@@ -128,12 +131,12 @@ public final class SpanView extends SpanContextView {
     return events.size();
   }
 
-  /** The event at {@code index}: the same view each time. */
+  /** The event at {@code index}. Each call reuses the same view. */
   public EventView event(int index) {
     return event.wrap(events.array(), events.offset(index), events.length(index));
   }
 
-  /** How many events the sender left out, 0 to 2^32 - 1. */
+  /** How many events the exporter dropped, 0 to 2^32 - 1. */
   public long droppedEventsCount() {
     return droppedEventsCount;
   }
@@ -142,12 +145,12 @@ public final class SpanView extends SpanContextView {
     return links.size();
   }
 
-  /** The link at {@code index}: the same view each time. */
+  /** The link at {@code index}. Each call reuses the same view. */
   public LinkView link(int index) {
     return link.wrap(links.array(), links.offset(index), links.length(index));
   }
 
-  /** How many links the sender left out, 0 to 2^32 - 1. */
+  /** How many links the exporter dropped, 0 to 2^32 - 1. */
   public long droppedLinksCount() {
     return droppedLinksCount;
   }

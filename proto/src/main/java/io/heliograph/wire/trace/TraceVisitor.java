@@ -2,9 +2,9 @@ package io.heliograph.wire.trace;
 
 import io.heliograph.wire.OriginVisitor;
 
-/** Sees a trace request: each resource, below it each scope, below it each span. */
+/** Visits a trace request: each resource, each of its scopes, and each of their spans. */
 public interface TraceVisitor extends OriginVisitor {
 
-  /** A span of the resource and scope shown last. */
+  /** A span of the resource and scope visited last. */
   void span(SpanView span);
 }

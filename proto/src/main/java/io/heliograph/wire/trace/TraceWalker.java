@@ -3,8 +3,8 @@ package io.heliograph.wire.trace;
 import io.heliograph.wire.RequestWalker;
 
 /**
- * Shows everything in a trace request to a visitor, valid or not; {@code ItemValidator} shows what
- * is valid.
+ * Passes every item of a trace request to a visitor, valid or not; {@code ItemValidator} passes
+ * only the valid items.
  *
  * <p>Mutable and reusable, but not reentrant. Confined to one thread.
  */

@@ -2,7 +2,7 @@ package io.heliograph.wire.validation;
 
 import org.jspecify.annotations.Nullable;
 
-/** The first thing found wrong with something, if anything is. */
+/** Holds the first validation error found in a message, if any. */
 final class Fault {
   private @Nullable Rejection reason;
   private String field = "";
@@ -12,7 +12,7 @@ final class Fault {
     field = "";
   }
 
-  /** Notes that {@code field} is wrong, unless something was before. */
+  /** Records an error in {@code field}, unless one is already recorded. */
   void note(Rejection reason, String field) {
     if (this.reason == null) {
       this.reason = reason;
@@ -20,7 +20,7 @@ final class Fault {
     }
   }
 
-  /** Takes over what {@code outer} has found. */
+  /** Copies the error of {@code outer}. */
   void copy(Fault outer) {
     reason = outer.reason;
     field = outer.field;

@@ -33,7 +33,7 @@ final class ItemValidation extends OriginValidation implements RequestVisitor {
       return;
     }
     place.nextItem();
-    // Also below a faulty scope: malformed bytes fail the request wherever they are.
+    // Check even inside an invalid scope, because malformed bytes anywhere fail the request.
     Fault fault = check.check(array, offset, length);
     if (count(resourceCheck.scopeFault(), fault, check.lostIds())) {
       valid.item(array, offset, length);

@@ -10,34 +10,43 @@ import io.heliograph.wire.trace.SpanDecoder;
 import io.heliograph.wire.trace.TraceVisitor;
 
 /**
- * Decides which spans, log records and points of a request are valid, and shows these to a visitor.
+ * Decides which spans, log records and data points of a request are valid, and passes these to a
+ * visitor.
  *
- * <p>Each item is checked in full depth, and either accepted as it is or rejected for the first
- * {@link Rejection} found in it. A fault in a resource, scope or metric rejects every item below
- * it, and a visitor isn't shown it. Three things are wrong but no reason to reject, and only
- * counted as {@link Validation#lostIds}: a trace or span ID that is zero or of wrong length in a
- * log record, in a link (there also a missing one) or in an exemplar. The item stays as it is; the
- * views' {@code hasTraceId} and {@code hasSpanId} answer false.
+ * <p>Each item is checked in full depth, and either accepted unchanged or rejected for the first
+ * {@link Rejection} found. An invalid resource, scope or metric rejects all its items and is not
+ * passed to the visitor. A trace or span ID that is zero or has the wrong length does not reject
+ * its item if it is in a log record, an exemplar or a link (where a missing ID counts too). It is
+ * only counted in {@link Validation#lostIds}. The item is unchanged, and the views' {@code
+ * hasTraceId} and {@code hasSpanId} return false.
  *
- * <p>Bytes that aren't protobuf throw {@link io.heliograph.wire.MalformedOtlpException}, wherever
- * in the request they are: validate without a visitor before anything is kept.
+ * <p>Malformed protobuf anywhere in the request causes a {@link
+ * io.heliograph.wire.MalformedOtlpException}, so validate without a visitor before storing
+ * anything.
  *
- * <p>The outcome depends on the bytes alone. Reusable, but not reentrant. Confined to one thread.
+ * <p>The result depends only on the bytes. Reusable, but not reentrant. Confined to one thread.
  */
 public final class ItemValidator {
-  /** Deepest nesting of an AnyValue; an attribute's value or a body itself has depth 1. */
+  /**
+   * The maximum nesting depth of an AnyValue; an attribute's value or a body itself has depth 1.
+   */
   public static final int VALUE_DEPTH_MAX = 32;
 
   /**
-   * Most elements of any one repeated field of an item, resource, scope or metric, and of any one
-   * array or map. SDKs stop at 128 attributes, events and links and at 160 buckets.
+   * The maximum number of elements in a repeated field of an item, resource, scope or metric, and
+   * in an array or map. By default, SDKs stop at 128 attributes, events and links and at 160
+   * buckets.
    */
   public static final int ELEMENTS_MAX = 1 << 16;
 
-  /** Least scale of an exponential histogram: one bucket then holds all doubles above 1. */
+  /**
+   * The minimum scale of an exponential histogram, at which one bucket holds all doubles above 1.
+   */
   public static final int SCALE_MIN = -10;
 
-  /** Greatest scale of an exponential histogram: beyond, an index of 32 bits isn't enough. */
+  /**
+   * The maximum scale of an exponential histogram. Higher scales overflow a 32-bit bucket index.
+   */
   public static final int SCALE_MAX = 20;
 
   private final Validation result = new Validation();
@@ -52,9 +61,9 @@ public final class ItemValidator {
   private final PointDecoder pointDecoder = new PointDecoder();
 
   /**
-   * Says whether the requests that follow are known to have valid items only, because they were
-   * validated before: these are counted and shown without being checked. A resource, scope or
-   * metric without items is not shown then: nothing says that it is valid.
+   * Sets whether subsequent requests are known to contain only valid items, because they were
+   * validated before. Their items are then counted and visited without checks. A resource, scope or
+   * metric without items is skipped, because it is not known to be valid.
    */
   public ItemValidator trusting(boolean isKnownValid) {
     spans.trust(isKnownValid);
@@ -69,7 +78,7 @@ public final class ItemValidator {
     return result;
   }
 
-  /** Shows the valid spans of a TracesData or ExportTraceServiceRequest to {@code visitor}. */
+  /** Passes the valid spans of a TracesData or ExportTraceServiceRequest to {@code visitor}. */
   public Validation traces(byte[] array, int offset, int length, TraceVisitor visitor) {
     walker.walk(array, offset, length, spans.start(spanDecoder.into(visitor)));
     return result;
@@ -81,7 +90,7 @@ public final class ItemValidator {
     return result;
   }
 
-  /** Shows the valid log records of a LogsData or ExportLogsServiceRequest to {@code visitor}. */
+  /** Passes the valid log records of a LogsData or ExportLogsServiceRequest to {@code visitor}. */
   public Validation logs(byte[] array, int offset, int length, LogVisitor visitor) {
     walker.walk(array, offset, length, logRecords.start(logRecordDecoder.into(visitor)));
     return result;
@@ -94,7 +103,7 @@ public final class ItemValidator {
     return result;
   }
 
-  /** Shows the valid points of a MetricsData or ExportMetricsServiceRequest to {@code visitor}. */
+  /** Passes the valid points of a MetricsData or ExportMetricsServiceRequest to {@code visitor}. */
   public Validation metrics(byte[] array, int offset, int length, MetricVisitor visitor) {
     points.start(pointDecoder.into(visitor));
     walker.walk(array, offset, length, pointWalker);

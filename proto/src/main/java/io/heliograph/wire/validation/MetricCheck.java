@@ -6,8 +6,8 @@ import io.heliograph.wire.metric.MetricType;
 import io.heliograph.wire.metric.MetricView;
 
 /**
- * Checks metrics, and the points of data that other data replaced: of these only that they are
- * well-formed, as they don't count.
+ * Checks metrics. Points in a data field that a later field overrides are only checked to be
+ * well-formed, because they are discarded.
  *
  * <p>Confined to one thread.
  */

@@ -4,7 +4,7 @@ import io.heliograph.wire.RequestVisitor;
 import io.heliograph.wire.metric.MetricView;
 import io.heliograph.wire.metric.PointVisitor;
 
-/** To whom valid items go when they are only counted. */
+/** A visitor that ignores all items, for when they are only counted. */
 enum Nobody implements RequestVisitor, PointVisitor {
   INSTANCE;
 

@@ -20,7 +20,9 @@ abstract sealed class OriginValidation implements OriginVisitor
   boolean isKnownValid;
   private OriginVisitor valid = Nobody.INSTANCE;
 
-  /* Unchecked and not shown yet: only an item that is known to be valid says that they are. */
+  /*
+   * Unchecked and not yet visited. Only a valid item proves that its resource and scope are valid.
+   */
   private @Nullable ResourceView waitingResource;
   private @Nullable ScopeView waitingScope;
 
@@ -65,7 +67,7 @@ abstract sealed class OriginValidation implements OriginVisitor
     }
   }
 
-  /** Shows the resource and scope of an item that is known to be valid, unless they were shown. */
+  /** Visits the resource and scope of an item that is known to be valid, unless already visited. */
   final void showWaiting() {
     if (waitingResource != null) {
       valid.resource(waitingResource);

@@ -1,6 +1,6 @@
 package io.heliograph.wire.validation;
 
-/** Where in a request something is: indexes from 0 at each level, and the field. */
+/** A location in a request: the zero-based index at each level, and the field. */
 final class Place {
   private static final int NONE = -1;
 

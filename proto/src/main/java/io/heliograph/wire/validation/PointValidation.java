@@ -17,7 +17,7 @@ final class PointValidation extends OriginValidation implements PointVisitor {
   private MetricType type = MetricType.NONE;
   private PointVisitor valid = Nobody.INSTANCE;
 
-  /** Unchecked and not shown yet, as its resource and scope. */
+  /** Unchecked and not yet visited, like its resource and scope. */
   private @Nullable MetricView waitingMetric;
 
   PointValidation(Validation result) {
@@ -60,7 +60,7 @@ final class PointValidation extends OriginValidation implements PointVisitor {
       return;
     }
     place.nextPoint();
-    // Also below a faulty metric: malformed bytes fail the request wherever they are.
+    // Check even inside an invalid metric, because malformed bytes anywhere fail the request.
     Fault fault = pointCheck.check(type, array, offset, length);
     if (count(metricFault, fault, pointCheck.lostIds())) {
       valid.point(array, offset, length);

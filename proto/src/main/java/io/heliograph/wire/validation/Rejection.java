@@ -4,14 +4,14 @@ package io.heliograph.wire.validation;
 public enum Rejection {
   INVALID_TRACE_ID("trace ID is zero or not 16 bytes"),
   INVALID_SPAN_ID("span ID is zero or not 8 bytes"),
-  /** No parent, or a parent of zeros, makes a root span and is fine. */
+  /** An absent or all-zero parent is valid and makes a root span. */
   INVALID_PARENT_SPAN_ID("parent span ID is neither empty nor 8 bytes"),
   /** In any string of the item, its resource, scope or metric. */
   INVALID_UTF8("string is not valid UTF-8"),
   NESTED_TOO_DEEP("value is nested deeper than " + ItemValidator.VALUE_DEPTH_MAX),
   TOO_MANY_ELEMENTS("repeated field has more than " + ItemValidator.ELEMENTS_MAX + " elements"),
   NO_METRIC_NAME("metric has no name"),
-  /** Its points can't be counted: the metric counts as one. */
+  /** Its points cannot be counted, so the metric counts as one rejected item. */
   UNKNOWN_METRIC_DATA("metric has no data of a known type"),
   NO_POINT_TIME("point has no time"),
   NO_POINT_VALUE("number point has neither a value nor the flag that says so"),

@@ -8,7 +8,7 @@ import io.heliograph.wire.Utf8;
 import io.heliograph.wire.WireCursor;
 
 /**
- * Checks resources and scopes: what is wrong with one is wrong with all items below it.
+ * Checks resources and scopes. An error in one applies to all its items.
  *
  * <p>Confined to one thread.
  */

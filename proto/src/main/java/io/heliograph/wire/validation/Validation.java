@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * <p>Reused by its {@link ItemValidator}: valid until that validates again. Confined to one thread.
  */
 public final class Validation {
-  /** Reasons that the error message names; more are only counted. */
+  /** The maximum number of reasons that the error message lists; the rest are only counted. */
   static final int REASONS_MAX = 5;
 
   private final Map<Rejection, Tally> tallies = new EnumMap<>(Rejection.class);
@@ -63,7 +63,8 @@ public final class Validation {
 
   /**
    * Number of trace and span IDs in accepted items that are zero or of wrong length and so count as
-   * absent: of log records, links and exemplars. An empty ID of a log record or exemplar is none.
+   * absent: of log records, links and exemplars. An empty ID of a log record or exemplar is not
+   * counted.
    */
   public long lostIds() {
     return lostIds;

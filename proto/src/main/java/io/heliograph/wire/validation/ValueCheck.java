@@ -6,18 +6,18 @@ import io.heliograph.wire.WireCursor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks strings, KeyValues and AnyValues in full depth, and notes what is wrong in a {@link
- * Fault}. Also checks what a later occurrence of the same field replaces.
+ * Checks strings, KeyValues and AnyValues in full depth, and records errors in a {@link Fault}.
+ * Also checks values that a later occurrence of the same field overrides.
  *
  * <p>Confined to one thread.
  */
 final class ValueCheck {
   /*
-   * Most of a span's bytes are attributes, and nearly all attributes are of one form: a KeyValue of
-   * less than 128 bytes with its key, then a value with one scalar. That form is recognised by
-   * comparing its tags and lengths, without stepping over fields. Key and string are then checked
-   * by one pass over both, lengths between them included, which are below 128 as ASCII is. What has
-   * another form takes the general way, which decides the same.
+   * Most of a span's bytes are attributes, and nearly all attributes have one form: a KeyValue
+   * shorter than 128 bytes with a key followed by a scalar value. The fast path recognises this
+   * form by comparing tags and lengths, without iterating over fields. It then checks the key and
+   * the string in one ASCII pass, which includes the tags and lengths between them because these
+   * are also below 128. Other forms take the general path, with the same result.
    */
   private final Fault fault;
   private final @Nullable Level[] levels = new @Nullable Level[ItemValidator.VALUE_DEPTH_MAX + 1];
@@ -37,7 +37,7 @@ final class ValueCheck {
    * Checks the attribute, a KeyValue, that is the cursor's current field, and the attributes
    * directly after it.
    *
-   * @return how many these are
+   * @return the number of attributes checked
    */
   int attributes(WireCursor cursor, String field) {
     byte[] array = cursor.array();
@@ -56,7 +56,7 @@ final class ValueCheck {
     value(cursor.array(), cursor.offset(), cursor.length(), 1, field);
   }
 
-  /** Notes it if a repeated field has too many elements. */
+  /** Records an error if a repeated field has too many elements. */
   void elements(long count, String field) {
     if (count > ItemValidator.ELEMENTS_MAX) {
       fault.note(Rejection.TOO_MANY_ELEMENTS, field);

@@ -1,13 +1,13 @@
 /**
- * The one rule of which items of an OTLP request are valid.
+ * The single definition of which items of an OTLP request are valid.
  *
- * <p>The receiver counts with it for {@code partial_success}; every store walks with it, so that
- * both leave out the same items without anything being passed between them. Start at {@link
- * io.heliograph.wire.validation.ItemValidator}; the reasons are {@link
- * io.heliograph.wire.validation.Rejection}. It depends on the bytes alone: not on time,
- * configuration, or what came before.
+ * <p>The receiver uses it to compute {@code partial_success} and every store uses it to read
+ * requests, so both drop the same items without exchanging any information. Start at {@link
+ * io.heliograph.wire.validation.ItemValidator}; {@link io.heliograph.wire.validation.Rejection}
+ * lists the reasons. The result depends only on the bytes, not on time, configuration or earlier
+ * requests.
  *
- * <p>A validator belongs to one thread.
+ * <p>A validator is confined to one thread.
  */
 @NullMarked
 package io.heliograph.wire.validation;

@@ -2,12 +2,10 @@ package io.heliograph.wire.zipkin;
 
 import java.util.List;
 
-/**
- * The attributes that a Zipkin span's fields become when it is received, and are read back from.
- */
+/** The attribute keys that store a Zipkin span's fields, for both ingestion and queries. */
 public final class ZipkinKeys {
 
-  /** The prefix of fields that only Zipkin has, and of a key that a tag has taken. */
+  /** The prefix for Zipkin-only fields, and for a field whose usual key is taken by a tag. */
   public static final String OWN = "zipkin.";
 
   public static final String DEBUG = OWN + "debug";
@@ -26,7 +24,7 @@ public final class ZipkinKeys {
   public static final Side REMOTE = Side.of("network.peer.");
   public static final String REMOTE_SERVICE = "peer.service";
 
-  /** Name the called service where that key does not, in OpenTelemetry's ranking for Zipkin. */
+  /** Fallback keys for the called service, in the order of OpenTelemetry's Zipkin mapping. */
   public static final List<String> CALLED_SERVICE =
       List.of("server.address", "net.peer.name", "peer.hostname", "peer.address", "db.name");
 
@@ -35,8 +33,9 @@ public final class ZipkinKeys {
   /**
    * The keys of an endpoint, apart from its service name.
    *
-   * @param address IPv4 if there is one, else IPv6
-   * @param ipv6 if there are both; always with the prefix {@link #OWN}
+   * @param address the key of the IPv4 address, or of the IPv6 address if there is no other
+   * @param ipv6 the key of the IPv6 address if there are both; always used with the prefix {@link
+   *     #OWN}
    */
   public record Side(String address, String port, String ipv6) {
 

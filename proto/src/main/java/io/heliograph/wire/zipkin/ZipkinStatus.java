@@ -8,17 +8,20 @@ import io.heliograph.wire.WireWriter;
 import java.util.Map;
 
 /**
- * The status of OTLP that a span's tags stand for, and the tags that stand for a status.
+ * Maps between a Zipkin span's tags and the OTLP status.
  *
- * @param code of OTLP: 0 if the tags say nothing
- * @param saysAll whether {@link #tags} gives the tags back, so that they need not be attributes
+ * @param code the OTLP status code; 0 if the tags specify none
+ * @param saysAll whether {@link #tags} reproduces the tags, so that they need not be stored as
+ *     attributes
  */
 public record ZipkinStatus(int code, Slice message, boolean saysAll) {
 
   /** The tag that has the code's name, {@link #OK_NAME} or {@link #ERROR_NAME}. */
   public static final String CODE_TAG = "otel.status_code";
 
-  /** The tag that has the message. Zipkin takes a span with it for failed, whatever its value. */
+  /**
+   * The tag that has the message. Zipkin treats a span with this tag as failed, whatever its value.
+   */
   public static final String ERROR_TAG = "error";
 
   public static final String OK_NAME = "OK";
@@ -35,7 +38,7 @@ public record ZipkinStatus(int code, Slice message, boolean saysAll) {
 
   private static final Slice NO_MESSAGE = new Slice();
 
-  /** The status of a span with these values of the two tags: valid as long as they are. */
+  /** Returns the status for these values of the two tags. It is valid as long as the slices are. */
   public static ZipkinStatus ofTags(Slice code, Slice error) {
     if (code.contentEquals(OK_UTF8)) {
       return new ZipkinStatus(OK, NO_MESSAGE, !error.isPresent());
@@ -49,7 +52,7 @@ public record ZipkinStatus(int code, Slice message, boolean saysAll) {
     return new ZipkinStatus(FAILED, error.contentEquals(TRUE) ? NO_MESSAGE : error, false);
   }
 
-  /** The tags of a status of OTLP. */
+  /** The Zipkin tags for an OTLP status. */
   public static Map<String, String> tags(int code, String message) {
     return switch (code) {
       case OK -> Map.of(CODE_TAG, OK_NAME);
@@ -58,7 +61,7 @@ public record ZipkinStatus(int code, Slice message, boolean saysAll) {
     };
   }
 
-  /** Writes the field of an OTLP span. */
+  /** Writes the status field of an OTLP span. */
   public void write(WireWriter out) {
     if (code != UNSET) {
       out.begin(OtlpTag.Span.STATUS)

@@ -1,6 +1,6 @@
 /**
- * The rules by which a Zipkin span becomes a span of OTLP and is read back, each in one place: the
- * receiver writes by them, the gateway reads and searches by them. docs/zipkin.md describes them.
+ * The mapping between Zipkin spans and OTLP spans, defined once for both directions: the receiver
+ * uses it to write, and the gateway to read and search. docs/zipkin.md describes it.
  *
  * <p>Start at {@link io.heliograph.wire.zipkin.ZipkinKeys}.
  */
