@@ -4,7 +4,7 @@ import io.heliograph.metricstore.read.ReadStatistics;
 import io.heliograph.storage.count.AttributeKey;
 import java.util.List;
 
-/** Attribute keys by level and key. */
+/** Attribute keys, sorted by level and key. */
 public record AttributeKeyList(List<AttributeKey> keys, ReadStatistics statistics) {
 
   public AttributeKeyList {

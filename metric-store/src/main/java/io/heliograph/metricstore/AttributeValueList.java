@@ -13,7 +13,7 @@ public record AttributeValueList(List<Entry> values, ReadStatistics statistics) 
 
   /**
    * @param value OTLP bytes of the AnyValue
-   * @param seriesCount series that have it
+   * @param seriesCount number of series with this value
    */
   public record Entry(OtlpBytes value, long seriesCount) {}
 }

@@ -20,7 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts series by metric and by attribute. Confined to the reading thread. */
+/** Counts series by metric and by attribute. Confined to the query thread. */
 final class CardinalityReader {
 
   private static final Comparator<KeyEntry> BY_KEY =
@@ -49,9 +49,9 @@ final class CardinalityReader {
   }
 
   /**
-   * Makes the report.
+   * Builds the report.
    *
-   * @param limit most entries of each list
+   * @param limit maximum number of entries per list
    */
   CardinalityReport read(int limit, List<LimitedMetric> limited) {
     session.untilBudgetEnds(() -> session.forEachSource(this::add));

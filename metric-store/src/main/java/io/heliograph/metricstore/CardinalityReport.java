@@ -7,24 +7,23 @@ import io.heliograph.storage.attribute.Level;
 import java.util.List;
 
 /**
- * How many series a tenant has in a range of time, and what makes them so many. It is made of the
- * indexes alone: a series counts by the range of its points in a block, and once, however many
- * blocks it is in.
+ * A tenant's series count in a time range, broken down by metric and attribute. It is computed from
+ * the indexes only: a series counts if the time range of its points in a block overlaps, and counts
+ * once even if it is in several blocks.
  *
- * <p>Lists begin with the greatest count and end at the limit that was asked for; equal counts are
- * in the order of their names.
+ * <p>Lists are sorted by descending count, then by name, and truncated to the requested limit.
  *
- * @param seriesCount series of the tenant
- * @param chunkCount series of each block and of the head, added up
- * @param attributeCount distinct attributes: level, key and value
+ * @param seriesCount number of distinct series
+ * @param chunkCount sum of the series counts of all blocks and the head
+ * @param attributeCount number of distinct attributes (level, key and value)
  * @param leastTimeUnixNanos time of the oldest point of these series; 0 if there is none
  * @param greatestTimeUnixNanos time of the newest point of these series; 0 if there is none
- * @param metrics by series
- * @param keysByValues attribute keys by distinct values
- * @param keysBySeries attribute keys by series
- * @param attributes by series
- * @param limitedMetrics metrics that came with more series than the limits allow, by points, since
- *     the start, whatever the range
+ * @param metrics metrics by series count
+ * @param keysByValues attribute keys by number of distinct values
+ * @param keysBySeries attribute keys by series count
+ * @param attributes attributes by series count
+ * @param limitedMetrics metrics that exceeded a series limit since startup, by affected points;
+ *     independent of the time range
  */
 public record CardinalityReport(
     long seriesCount,
@@ -53,10 +52,10 @@ public record CardinalityReport(
   /**
    * An attribute key.
    *
-   * @param level RESOURCE, SCOPE or ITEM, which is the data point's
-   * @param valueCount distinct values
-   * @param valueBytes what these take, each once
-   * @param seriesCount series that have the key
+   * @param level RESOURCE, SCOPE or ITEM (the data point)
+   * @param valueCount number of distinct values
+   * @param valueBytes total size of the distinct values
+   * @param seriesCount number of series with this key
    */
   public record KeyEntry(
       Level level, String key, long valueCount, long valueBytes, long seriesCount) {}
@@ -64,9 +63,9 @@ public record CardinalityReport(
   /**
    * An attribute with its value.
    *
-   * @param level RESOURCE, SCOPE or ITEM, which is the data point's
+   * @param level RESOURCE, SCOPE or ITEM (the data point)
    * @param value OTLP bytes of the AnyValue
-   * @param seriesCount series that have it
+   * @param seriesCount number of series with this key and value
    */
   public record AttributeEntry(Level level, String key, OtlpBytes value, long seriesCount) {}
 }

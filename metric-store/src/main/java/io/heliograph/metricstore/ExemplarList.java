@@ -14,8 +14,8 @@ public record ExemplarList(
   }
 
   /**
-   * @param pointTimeUnixNanos time of the point that carries it
-   * @param timeUnixNanos its own time
+   * @param pointTimeUnixNanos timestamp of the exemplar's data point
+   * @param timeUnixNanos timestamp of the exemplar
    * @param exemplar OTLP bytes of the Exemplar
    */
   public record Entry(

@@ -10,15 +10,15 @@ import java.util.Set;
 /**
  * Selects exemplars.
  *
- * @param filter which series; see {@link SeriesQuery}
- * @param series restricts the matching series to these; empty: no restriction
- * @param traceId 16 bytes: only exemplars of this trace; empty: of any or none
- * @param startUnixNanos first time of an exemplar that is wanted; it is looked for on points from
- *     this time on until an hour after the end
- * @param endUnixNanos end of the wanted times, exclusive
- * @param limit most exemplars to answer, at least 1
- * @param isSpread whether they are from all of the time, if there are more; else they are the
- *     newest
+ * @param filter selects the series; see {@link SeriesQuery}
+ * @param series restricts the matching series to these IDs; empty for no restriction
+ * @param traceId 16 bytes to select the exemplars of one trace; empty for no restriction
+ * @param startUnixNanos start of the range of exemplar timestamps, inclusive. Points are searched
+ *     from this time until one hour after the end.
+ * @param endUnixNanos end of the range, exclusive
+ * @param limit maximum number of exemplars to return, at least 1
+ * @param isSpread if more exemplars match than the limit: true to sample across the range, false to
+ *     return the newest
  */
 public record ExemplarQuery(
     Filter filter,
@@ -29,7 +29,7 @@ public record ExemplarQuery(
     int limit,
     boolean isSpread) {
 
-  /** The newest exemplars of some series. */
+  /** Selects the newest exemplars of the given series. */
   public ExemplarQuery(
       Filter filter,
       Set<SeriesId> series,
@@ -40,7 +40,7 @@ public record ExemplarQuery(
     this(filter, series, traceId, startUnixNanos, endUnixNanos, limit, false);
   }
 
-  /** The newest exemplars of all series that match. */
+  /** Selects the newest exemplars of all matching series. */
   public ExemplarQuery(
       Filter filter, OtlpBytes traceId, long startUnixNanos, long endUnixNanos, int limit) {
     this(filter, Set.of(), traceId, startUnixNanos, endUnixNanos, limit);

@@ -17,7 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds exemplars by trace, or by series. Confined to the reading thread. */
+/** Finds exemplars by trace or by series. Confined to the query thread. */
 final class ExemplarReader {
 
   private static final Comparator<ExemplarList.Entry> NEWEST_FIRST =
@@ -26,14 +26,14 @@ final class ExemplarReader {
           .thenComparing(entry -> entry.series().id())
           .thenComparingLong(ExemplarList.Entry::pointTimeUnixNanos);
 
-  /** The memory of one exemplar, besides its bytes. */
+  /** Memory overhead per exemplar, excluding its bytes. */
   private static final int ENTRY_BYTES = 100;
 
   private final ReadSession session;
   private final ExemplarQuery query;
   private final SearchBudget budget;
   private final ExemplarView view = new ExemplarView();
-  // The same point may be in two sources: an exemplar sent twice is shown once.
+  // A point may be in two sources. The set removes the duplicate exemplars.
   private final Set<ExemplarList.Entry> found = new LinkedHashSet<>();
 
   ExemplarReader(ReadSession session, ExemplarQuery query, SearchBudget budget) {

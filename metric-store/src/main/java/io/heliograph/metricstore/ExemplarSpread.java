@@ -9,8 +9,8 @@ import java.util.LongSummaryStatistics;
 import java.util.TreeMap;
 
 /**
- * Chooses exemplars from all of the time that they cover, so that a chart has some everywhere: the
- * greatest of each stretch of time first, as it belongs to what stands out there.
+ * Samples exemplars across their whole time range, so that they cover a chart evenly. Within each
+ * interval the largest values come first, because they belong to the outliers.
  */
 final class ExemplarSpread {
 
@@ -20,7 +20,7 @@ final class ExemplarSpread {
 
   private ExemplarSpread() {}
 
-  /** So many of the entries, in no order. */
+  /** Returns at most {@code limit} entries, in no particular order. */
   static List<ExemplarList.Entry> choose(List<ExemplarList.Entry> entries, int limit) {
     if (entries.size() <= limit) {
       return entries;
@@ -37,7 +37,7 @@ final class ExemplarSpread {
     return chosen;
   }
 
-  /** The entries by time, the greatest of each stretch first. */
+  /** Groups the entries into time intervals, each sorted by descending value. */
   private static Collection<List<Measured>> stretches(List<ExemplarList.Entry> entries) {
     LongSummaryStatistics times =
         entries.stream().mapToLong(ExemplarList.Entry::timeUnixNanos).summaryStatistics();

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs that points are dropped at a series limit, at most once per minute and tenant. Guarded by
- * the apply lock.
+ * Logs a warning when points are dropped at a series limit, at most once per minute per tenant.
+ * Guarded by the apply lock.
  */
 final class LimitWarnings {
 
@@ -27,9 +27,7 @@ final class LimitWarnings {
     this.clock = clock;
   }
 
-  /**
-   * @param points all that the tenant has lost at series limits since the start
-   */
+  /** @param points the tenant's total of points dropped at series limits since startup */
   void dropped(String tenant, long points, SeriesLimits.Kind limit, int serverLimit) {
     Instant now = clock.instant();
     Instant last = lastWarnings.get(tenant);

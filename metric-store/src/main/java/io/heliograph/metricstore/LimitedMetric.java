@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A metric that came with more series than the limits allow.
+ * A metric that exceeded a series limit.
  *
- * @param name as sent; empty for all metrics together that are not counted individually
- * @param overflowPoints points that were added to an overflow series, since the start
- * @param refusedPoints points that were not taken, since the start
+ * @param name the name as sent; empty for the total of all metrics that are not counted
+ *     individually
+ * @param overflowPoints points added to an overflow series since startup
+ * @param refusedPoints points dropped since startup
  */
 public record LimitedMetric(String name, long overflowPoints, long refusedPoints) {
 
@@ -18,12 +19,12 @@ public record LimitedMetric(String name, long overflowPoints, long refusedPoints
       Comparator.comparingLong((LimitedMetric metric) -> -metric.points())
           .thenComparing(LimitedMetric::name);
 
-  /** All points that were beyond the limits. */
+  /** The number of points that exceeded a limit. */
   public long points() {
     return overflowPoints + refusedPoints;
   }
 
-  /** The metrics of the counts, most points first. */
+  /** Converts counts by metric name to a list, sorted by descending point count. */
   static List<LimitedMetric> of(Map<String, LimitedPoints.Count> counts) {
     return counts.entrySet().stream()
         .map(entry ->

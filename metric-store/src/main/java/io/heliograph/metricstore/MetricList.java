@@ -4,7 +4,7 @@ import io.heliograph.metricstore.read.ReadStatistics;
 import io.heliograph.metricstore.series.Metric;
 import java.util.List;
 
-/** Metrics by name, then unit, type, temporality, monotonicity and description. */
+/** Metrics, sorted by name, unit, type, temporality, monotonicity and description. */
 public record MetricList(List<Entry> metrics, ReadStatistics statistics) {
 
   public MetricList {
@@ -14,8 +14,8 @@ public record MetricList(List<Entry> metrics, ReadStatistics statistics) {
   /**
    * One metric, over all resources and scopes.
    *
-   * @param seriesCount series with a block or head entry that overlaps the range
-   * @param lastTimeUnixNanos newest point of those
+   * @param seriesCount number of series with a block or head entry that overlaps the range
+   * @param lastTimeUnixNanos time of the newest point in these entries
    */
   public record Entry(Metric metric, long seriesCount, long lastTimeUnixNanos) {}
 }

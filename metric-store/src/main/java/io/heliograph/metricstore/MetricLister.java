@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Lists metrics, attribute keys and attribute values. Confined to the reading thread. */
+/** Lists metrics, attribute keys and attribute values. Confined to the query thread. */
 final class MetricLister {
 
   private static final Comparator<MetricList.Entry> BY_METRIC =
@@ -46,7 +46,7 @@ final class MetricLister {
     this.session = session;
   }
 
-  /** Series and newest time of a metric. */
+  /** A metric's series count and newest timestamp. */
   private static final class Tally {
     private long series;
     private long lastTime = Long.MIN_VALUE;

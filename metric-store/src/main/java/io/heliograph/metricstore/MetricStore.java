@@ -41,19 +41,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All metrics: {@link #consumer} takes data points from the ingest log, all else finds them, their
- * series and exemplars.
+ * Stores and queries metrics. {@link #consumer} reads data points from the ingest log; the other
+ * methods find series, points and exemplars.
  *
- * <p>Reads see whole frames as soon as they are applied. They run on the calling thread, any number
- * at once. Each takes a budget; when its time or bytes are used up, the answer ends early and says
- * so, and when its memory is, the read fails. A tenant that was never seen has no metrics.
+ * <p>Reads see each frame atomically, as soon as it is applied. They run concurrently, on the
+ * calling thread. Each read takes a budget: at its time or byte limit the result is partial and
+ * flagged, and at its memory limit the read fails. An unknown tenant has no metrics.
  *
- * <p>Of two points of one series and time the one that was applied last counts; one with the same
- * bits changes nothing. Thread-safe.
+ * <p>If two points have the same series and timestamp, the last one applied wins; an identical
+ * point has no effect. Thread-safe.
  */
 public final class MetricStore implements AutoCloseable {
 
-  /** Threads that checkpoints and compaction can use. */
+  /** The number of threads that checkpoints and compaction can use. */
   public static final int BACKGROUND_THREADS = 2;
 
   private static final long EXEMPLAR_DELAY_NANOS = Duration.ofHours(1).toNanos();
@@ -64,7 +64,7 @@ public final class MetricStore implements AutoCloseable {
   private final ReadSession.Environment environment;
   private final Set<String> reportedDamage = ConcurrentHashMap.newKeySet();
 
-  /** Of tenants that have points, which are bounded. */
+  /** Only tenants with points have an entry, which bounds the size. */
   private final Map<String, ReadMetrics> reads = new ConcurrentHashMap<>();
 
   private MetricStore(
@@ -86,7 +86,7 @@ public final class MetricStore implements AutoCloseable {
   /**
    * Opens the store in {@code directory}, which is created if it does not exist.
    *
-   * @param clock for the pace of checkpoints
+   * @param clock schedules checkpoints
    */
   public static MetricStore open(MetricStoreConfig config, Path directory, InstantSource clock) {
     ExecutorService background =
@@ -108,7 +108,7 @@ public final class MetricStore implements AutoCloseable {
   }
 
   /**
-   * Opens the store with threads of its owner.
+   * Opens the store with an executor that the caller owns.
    *
    * @param background runs checkpoints and compaction; with {@link #BACKGROUND_THREADS} threads no
    *     checkpoint waits for compaction
@@ -119,9 +119,9 @@ public final class MetricStore implements AutoCloseable {
   }
 
   /**
-   * The same for a store whose sealed blocks may be evicted. It makes no request.
+   * Opens a store whose sealed blocks may be evicted. Opening makes no object store request.
    *
-   * @param remote is read by reads and by compaction, never for a frame or a checkpoint
+   * @param remote read by queries and compaction, never to apply a frame or write a checkpoint
    */
   public static MetricStore open(
       MetricStoreConfig config,
@@ -132,7 +132,7 @@ public final class MetricStore implements AutoCloseable {
     return open(config, directory, clock, background, remote, RetentionGuard.none());
   }
 
-  /** The same with retention that is guarded against a wrong clock and runs on a full disk. */
+  /** Opens a store whose retention is protected against a wrong clock and runs on a full disk. */
   public static MetricStore open(
       MetricStoreConfig config,
       Path directory,
@@ -166,7 +166,7 @@ public final class MetricStore implements AutoCloseable {
     return catalog.changes();
   }
 
-  /** The sealed blocks, as an object store takes them. */
+  /** The sealed blocks, for upload to an object store. */
   public SealedStore sealedStore() {
     return new SealedBlocks(catalog, this::setAside);
   }
@@ -176,15 +176,15 @@ public final class MetricStore implements AutoCloseable {
     return ingest.checkpointedUnixNanos();
   }
 
-  /** The frames of the log that the store was not given. */
+  /** The gaps: ranges of log frames that the store did not receive. */
   public List<LogEntry.Gap> gaps() {
     return ingest.gaps();
   }
 
   /**
-   * Writes the heads to blocks and publishes them; returns when that is durable.
+   * Writes the heads to blocks, publishes the blocks and waits until they are durable.
    *
-   * @throws StorageUnavailableException if the disk refuses
+   * @throws StorageUnavailableException if the write fails
    */
   public void checkpoint() {
     ingest.checkpoint();
@@ -209,8 +209,8 @@ public final class MetricStore implements AutoCloseable {
   }
 
   /**
-   * Metrics whose name contains {@code contains} and that have a point in {@code [start, end)} or
-   * near it: series are taken by the range of their points in a block.
+   * Lists the metrics whose name contains {@code contains} and that have a point in or near {@code
+   * [start, end)}. A series matches if the time range of its points in a block overlaps.
    */
   public MetricList listMetrics(
       String tenant, String contains, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
@@ -220,7 +220,7 @@ public final class MetricStore implements AutoCloseable {
     }
   }
 
-  /** The attribute keys of the series that the query selects; its limit doesn't count. */
+  /** Lists the attribute keys of the selected series. The query's limit is ignored. */
   public AttributeKeyList attributeKeys(String tenant, SeriesQuery query, SearchBudget budget) {
     try (ReadSession session =
         session(tenant, query.startUnixNanos(), query.endUnixNanos(), budget)) {
@@ -228,7 +228,7 @@ public final class MetricStore implements AutoCloseable {
     }
   }
 
-  /** The values of an attribute in the series that the query selects; the limit is of values. */
+  /** Lists an attribute's values in the selected series. The query's limit applies to values. */
   public AttributeValueList attributeValues(
       String tenant, Level level, String key, SeriesQuery query, SearchBudget budget) {
     try (ReadSession session =
@@ -238,11 +238,11 @@ public final class MetricStore implements AutoCloseable {
   }
 
   /**
-   * Reads the selected series in a fixed order: by metric, resource, scope and attributes.
+   * Reads the selected series, sorted by metric, resource, scope and attributes.
    *
-   * @throws IllegalArgumentException if a regular expression of the filter is wrong
-   * @throws io.heliograph.storage.file.CapacityExceededException if the budget's memory is not
-   *     enough
+   * @throws IllegalArgumentException if the filter has an invalid regular expression
+   * @throws io.heliograph.storage.file.CapacityExceededException if the budget's memory limit is
+   *     exceeded
    */
   public SeriesAnswer readSeries(
       String tenant, SeriesQuery query, SearchBudget budget, SeriesVisitor visitor) {
@@ -259,19 +259,17 @@ public final class MetricStore implements AutoCloseable {
         session(tenant, startUnixNanos, endUnixNanos, budget).noting(readsOf(tenant)));
   }
 
-  /**
-   * The same for a survey of all metrics, which does not count as reading them in {@link #usage}.
-   */
+  /** Begins a scan that {@link #usage} does not count as a read, for surveys of all metrics. */
   public SeriesScan surveySeries(
       String tenant, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
     return new SeriesScan(session(tenant, startUnixNanos, endUnixNanos, budget));
   }
 
   /**
-   * The storage used by a tenant's points in {@code [startUnixNanos, endUnixNanos)}. It looks at
-   * indexes, and at the points in memory.
+   * The storage used by a tenant's points in {@code [startUnixNanos, endUnixNanos)}, computed from
+   * the indexes and the points in memory.
    *
-   * @param serviceOfResource names the service of an OTLP Resource
+   * @param serviceOfResource returns the service name of an OTLP Resource
    */
   public SeriesUsage usage(
       String tenant,
@@ -314,8 +312,8 @@ public final class MetricStore implements AutoCloseable {
   }
 
   /**
-   * The points of a tenant that were dropped since the start, by reason: {@code series_limit},
-   * {@code too_old}, {@code too_new}.
+   * A tenant's dropped points since startup, by reason: {@code series_limit}, {@code too_old},
+   * {@code too_new}.
    */
   public Map<String, Long> droppedPoints(String tenant) {
     return catalog.tenant(tenant).map(known -> known.limited().dropped()).orElse(Map.of());
@@ -326,7 +324,7 @@ public final class MetricStore implements AutoCloseable {
     return catalog.tenant(tenant).map(known -> known.limited().lastDropUnixNanos()).orElse(0L);
   }
 
-  /** Reads series of some resources with their exemplars, in the order of the filters. */
+  /** Reads the series of some resources, without exemplars, in the order of the filters. */
   public ReadStatistics readSeriesOfResources(
       String tenant,
       ResourceSeriesQuery query,
@@ -338,10 +336,10 @@ public final class MetricStore implements AutoCloseable {
     }
   }
 
-  /** Exemplars of a trace, or of series. */
+  /** Lists the exemplars of a trace or of the matching series. */
   public ExemplarList listExemplars(String tenant, ExemplarQuery query, SearchBudget budget) {
     long pointEnd = LongMath.saturatedAdd(query.endUnixNanos(), EXEMPLAR_DELAY_NANOS);
-    // A gap in the hour of later points says nothing about exemplars of the queried time.
+    // A gap in the extra hour of points must not flag the queried range as incomplete.
     ReadSession.Environment ofQuery =
         new ReadSession.Environment(
             environment.cache(),
@@ -356,10 +354,10 @@ public final class MetricStore implements AutoCloseable {
   }
 
   /**
-   * Reports the cardinality of a tenant's series in {@code [startUnixNanos, endUnixNanos)}. It
-   * reads only the indexes, of all blocks in the range.
+   * Reports the cardinality of a tenant's series in {@code [startUnixNanos, endUnixNanos)}. Reads
+   * only the indexes of the blocks in the range.
    *
-   * @param limit most entries of each list, at least 1
+   * @param limit maximum number of entries per list, at least 1
    */
   public CardinalityReport cardinality(
       String tenant, long startUnixNanos, long endUnixNanos, int limit, SearchBudget budget) {
@@ -376,9 +374,8 @@ public final class MetricStore implements AutoCloseable {
   }
 
   /**
-   * Up to when a tenant's spans are in the metrics that are made of them, {@code
-   * traces_spanmetrics_*}: the end of the last step of ten seconds whose series are complete, in
-   * nanoseconds since the epoch; 0 if there is none.
+   * The watermark of a tenant's span metrics, {@code traces_spanmetrics_*}: the end of the last
+   * complete ten-second step, in nanoseconds since the epoch; 0 if there is none.
    */
   public long spanStepsEnd(String tenant) {
     return ingest.spanStepsEnd(tenant);
@@ -390,15 +387,15 @@ public final class MetricStore implements AutoCloseable {
   }
 
   /**
-   * The outcomes of deletions that came as frames of the log. Once one is reported, new reads don't
-   * see the points, not even after a crash; their bytes leave the disk soon after. One that meets
-   * evicted blocks is reported when these could be read.
+   * The outcomes of deletion frames. Once a deletion is reported, new reads no longer see its
+   * points, even after a crash; the bytes are removed from disk soon after. A deletion that affects
+   * evicted blocks is reported only after they have been read.
    */
   public Outcomes<DeletedSeries> deletions() {
     return ingest.deletions();
   }
 
-  /** Of all tenants. */
+  /** Returns the statistics of all tenants. */
   public MetricStoreStatistics statistics() {
     StatisticsCollector collector = new StatisticsCollector();
     catalog.tenants().forEach(collector::add);
@@ -406,8 +403,8 @@ public final class MetricStore implements AutoCloseable {
   }
 
   /**
-   * Blocks, sizes, times and limited metrics of one tenant; other counts since the start cover all
-   * tenants.
+   * Returns one tenant's blocks, sizes, timestamps and limited metrics. The other counters cover
+   * all tenants since startup.
    */
   public MetricStoreStatistics statistics(String tenant) {
     StatisticsCollector collector = new StatisticsCollector();
@@ -415,7 +412,9 @@ public final class MetricStore implements AutoCloseable {
     return ingest.statistics(collector);
   }
 
-  /** Checkpoints and closes. Points that could not be written are replayed from the log. */
+  /**
+   * Checkpoints and closes the store. Points that could not be written are replayed from the log.
+   */
   @Override
   public void close() {
     if (!ingest.close()) {

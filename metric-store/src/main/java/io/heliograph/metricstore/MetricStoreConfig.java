@@ -7,23 +7,24 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Bounds and habits of the metric store.
+ * Configuration of the metric store.
  *
- * @param retention what is kept, by the points' own time; points that are too old are refused, too
- * @param checkpointInterval longest time between two checkpoints of the head
- * @param headBytes size of the head, of all tenants, at which a checkpoint is made earlier
- * @param maxSeriesPerTenant most series in a tenant's head; points of further ones go to overflow
- *     series if they add up, else they are refused
- * @param maxSeriesPerMetric the same for each metric of a tenant
- * @param maxTenants most tenants; points of further ones are refused
- * @param futureTolerance points later than this after they were received are refused
- * @param indexCacheBytes most memory for indexes of blocks kept between reads; cached selections of
- *     series take up to a quarter as much again
- * @param makesSpanMetrics whether metrics are made of the spans in the log
- * @param tenantSeries of single tenants, each instead of {@code maxSeriesPerTenant}; see {@link
- *     TenantValues} for {@code *}
- * @param capacity of this server, for all tenants; the limit applies once a {@link
- *     CapacityAnnouncement} has it in the log
+ * @param retention retention by point timestamp; incoming points that are too old are also rejected
+ * @param checkpointInterval maximum time between checkpoints of the head
+ * @param headBytes total head size of all tenants that triggers an early checkpoint
+ * @param maxSeriesPerTenant maximum number of series in a tenant's head; points of further series
+ *     go to an overflow series if they can be summed, and are rejected otherwise
+ * @param maxSeriesPerMetric the corresponding limit for each metric of a tenant
+ * @param maxTenants maximum number of tenants; points of further tenants are rejected
+ * @param futureTolerance points are rejected if their timestamp is further than this after their
+ *     receive time
+ * @param indexCacheBytes maximum memory for block indexes cached between reads; cached series
+ *     selections use up to 25% in addition
+ * @param makesSpanMetrics whether span metrics are generated from the spans in the log
+ * @param tenantSeries per-tenant overrides of {@code maxSeriesPerTenant}; see {@link TenantValues}
+ *     for {@code *}
+ * @param capacity this server's series capacity for all tenants; the limit applies once a {@link
+ *     CapacityAnnouncement} has written it to the log
  */
 public record MetricStoreConfig(
     Retention retention,
@@ -38,7 +39,7 @@ public record MetricStoreConfig(
     Map<String, Integer> tenantSeries,
     SeriesCapacity capacity) {
 
-  /** As the server starts without a configuration. */
+  /** The server's default configuration. */
   public static final MetricStoreConfig DEFAULT =
       new MetricStoreConfig(
           new Retention(Duration.ofDays(30), 64L << 30),
@@ -50,7 +51,7 @@ public record MetricStoreConfig(
           Duration.ofHours(1),
           64L << 20);
 
-  /** With metrics of spans, the same series limit for each tenant, and no server-wide one. */
+  /** Enables span metrics, with the same series limit for each tenant and no server-wide limit. */
   public MetricStoreConfig(
       Retention retention,
       Duration checkpointInterval,
@@ -89,7 +90,7 @@ public record MetricStoreConfig(
     requirePositive("index cache bytes", indexCacheBytes);
   }
 
-  /** Most series in a tenant's head. */
+  /** The maximum number of series in a tenant's head. */
   public int maxSeriesOf(String tenant) {
     return TenantValues.of(tenantSeries, tenant).orElse(maxSeriesPerTenant);
   }

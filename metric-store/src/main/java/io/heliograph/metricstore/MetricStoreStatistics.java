@@ -4,26 +4,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Counts for self-telemetry and status; since the start where nothing else is said.
+ * Statistics for self-telemetry and status. Counts are since startup unless marked as current.
  *
- * @param points points taken
- * @param refusedPoints points not taken, by reason: {@code series_limit}, {@code too_old}, {@code
- *     too_new}; and spans that are not in the metrics of spans, {@code late_span}, or not in the
- *     metrics of calls, {@code unpaired_call}
- * @param limitedMetrics metrics with points beyond the limits on series, most points first
- * @param series in the heads now
- * @param blockPoints points in block files now; one that was sent twice may count twice
- * @param headPoints points in the heads now that no block holds
- * @param headBytes memory of these points and of the index of series, roughly
- * @param blocks block files now
- * @param blockBytes bytes of block files now
- * @param blockIndexBytes the part of these bytes that holds no points
- * @param damagedBlocks block files set aside
- * @param checkpoints checkpoints made
- * @param compactions merges of blocks made
- * @param oldestUnixNanos time of the oldest point that is kept; 0 if there is none
- * @param newestUnixNanos time of the newest point that is kept; 0 if there is none
- * @param failure why checkpoints or merges fail now; empty while all is well
+ * @param points accepted points
+ * @param refusedPoints rejected points by reason: {@code series_limit}, {@code too_old}, {@code
+ *     too_new}; also spans omitted from span metrics ({@code late_span}) or from call metrics
+ *     ({@code unpaired_call})
+ * @param limitedMetrics metrics that exceeded a series limit, by descending point count
+ * @param series current number of series in the heads
+ * @param blockPoints current number of points in block files; a point sent twice may count twice
+ * @param headPoints current number of points in the heads that are not yet in a block
+ * @param headBytes approximate memory of the head points and the series index
+ * @param blocks current number of block files
+ * @param blockBytes current size of the block files
+ * @param blockIndexBytes the part of that size that holds no points
+ * @param damagedBlocks quarantined block files
+ * @param checkpoints completed checkpoints
+ * @param compactions completed block merges
+ * @param oldestUnixNanos time of the oldest retained point; 0 if there is none
+ * @param newestUnixNanos time of the newest retained point; 0 if there is none
+ * @param failure why checkpoints or merges are currently failing; empty if they are not
  */
 public record MetricStoreStatistics(
     long points,

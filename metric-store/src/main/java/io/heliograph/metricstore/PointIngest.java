@@ -55,21 +55,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The writing half of the store: frames into heads, heads into blocks. Thread-safe; frames are
- * applied one at a time.
+ * The store's write path: applies frames to the heads and writes the heads to blocks. Thread-safe;
+ * frames are applied one at a time.
  */
 final class PointIngest implements LogConsumer {
 
   /*
-   * Frames go into the current generation of their tenant (head). A checkpoint freezes what is in
-   * memory, on the applying thread, and has it written to increments in the background. These are
-   * published together with the log positions up to which frames were applied: that is the one
-   * commit, so that a frame is either in a block or replayed, never both. Compaction follows, but
-   * the next checkpoint doesn't wait for it, nor do frames.
+   * Frames are applied to their tenant's current generation (the head). A checkpoint freezes the
+   * points in memory on the consumer thread, and writes them to increments in the background. The
+   * increments are published together with the applied log positions in a single commit, so a frame
+   * is either in a block or replayed, never both. Compaction follows, but neither frames nor the
+   * next checkpoint wait for it.
    *
-   * Which points are taken, and which frames a generation has, follows from the log alone: all
-   * generations end before the first frame that was received in another window of two hours. A
-   * deletion ends none, but freezes what came before it, so that it hits each increment as a whole.
+   * The log alone determines which points are accepted and which frames belong to a generation: all
+   * generations end before the first frame that was received in another two-hour window. A deletion
+   * does not end a generation, but freezes the earlier points, so that it applies to whole
+   * increments.
    */
 
   private static final Logger LOG = LoggerFactory.getLogger(PointIngest.class);
@@ -87,7 +88,7 @@ final class PointIngest implements LogConsumer {
   private final FrameApplier applier = new FrameApplier(frames, refused);
   private final Outcomes<DeletedSeries> deletions = new Outcomes<>();
 
-  /** Held while a frame is applied and while the heads are frozen. */
+  /** Held while applying a frame and while freezing the heads. */
   private final Object applyLock = new Object();
 
   private final LimitWarnings warnings;
@@ -97,9 +98,7 @@ final class PointIngest implements LogConsumer {
   private boolean isClosed;
   private final AtomicLong points = new AtomicLong();
 
-  /**
-   * @param background runs checkpoints and compaction; both at once if it has two threads
-   */
+  /** @param background runs checkpoints and compaction, concurrently if it has two threads */
   PointIngest(
       MetricStoreConfig config,
       InstantSource clock,
@@ -180,27 +179,27 @@ final class PointIngest implements LogConsumer {
     }
   }
 
-  /** The log's time at the last checkpoint; 0 before the first. Any thread. */
+  /** The log's time at the last checkpoint; 0 before the first. Thread-safe. */
   long checkpointedUnixNanos() {
     return catalog.log().unixNanos();
   }
 
-  /** Tenants of whose spans there are metrics. Any thread. */
+  /** The tenants that have span metrics. Thread-safe. */
   Set<String> spanTenants() {
     return log.spans().tenants();
   }
 
-  /** When the last step of a tenant's spans ended whose points are all there; 0 if none has. */
+  /** The end of a tenant's last complete step of span metrics; 0 if there is none. */
   long spanStepsEnd(String tenant) {
     return log.spans().closedEndUnixNanos(tenant);
   }
 
-  /** The frames that are missing. Any thread. */
+  /** The ranges of missing frames. Thread-safe. */
   List<LogEntry.Gap> gaps() {
     return log.gaps();
   }
 
-  /** Warnings about points of a time range that may be missing, for any tenant. */
+  /** Returns warnings if points in a time range may be missing, for any tenant. */
   List<String> lacks(long startUnixNanos, long endUnixNanos) {
     return log.lacks(startUnixNanos, endUnixNanos);
   }
@@ -255,7 +254,7 @@ final class PointIngest implements LogConsumer {
     }
   }
 
-  /** The server-wide series limit that applies now. Any thread. */
+  /** The server-wide series limit that applies now. Thread-safe. */
   int seriesLimit() {
     return log.series().appliedBy(config.capacity()).limit();
   }
@@ -269,7 +268,7 @@ final class PointIngest implements LogConsumer {
                 tenant, catalog.tenants(), seriesLimit(), log.series().reservedAt(unixNanos)));
   }
 
-  /** Takes the points of steps that close with a frame, as if they had come with it. */
+  /** Returns a sink that ingests the points of closed steps as part of the given frame. */
   private SpanSteps.Sink spanMetrics(IngestFrame with, LogPosition position) {
     return new SpanSteps.Sink() {
       @Override
@@ -295,13 +294,13 @@ final class PointIngest implements LogConsumer {
   }
 
   private void countSpans(IngestFrame frame, LogPosition position) {
-    // The tenant is there before the first span counts: a later failure would count them twice.
+    // Create the tenant first: a failure after counting would count the spans twice.
     if (tenant(frame, position) != null) {
       log.spans().take(frame, position, frames, spanMetrics(frame, position));
     }
   }
 
-  /** Whose frame it is; null if there is no room for another tenant. */
+  /** Returns the frame's tenant, created if necessary; null if the tenant limit is reached. */
   private @Nullable Tenant tenant(IngestFrame frame, LogPosition position) {
     if (!log.admits(frame.tenant(), log.unixNanos(position.partition()))) {
       frames.refuseTenant(frame, position);
@@ -364,7 +363,7 @@ final class PointIngest implements LogConsumer {
     }
   }
 
-  /** Has a deletion published once everything before it is in blocks. */
+  /** Schedules a deletion to be published once all earlier points are in blocks. */
   private void delete(
       Tenant tenant, RowDeletion asked, @Nullable UUID requestId, LogPosition position) {
     LogState behind = log.state().behind(position.partition(), position.offset());
@@ -429,7 +428,7 @@ final class PointIngest implements LogConsumer {
     }
   }
 
-  /** Starts a checkpoint unless one is under way; null then. Apply lock. */
+  /** Starts a checkpoint, or returns null if one is in progress. Requires the apply lock. */
   private @Nullable CompletableFuture<Void> startCheckpoint() {
     CompletableFuture<Void> started = heads.start(log);
     if (started != null) {
@@ -446,14 +445,14 @@ final class PointIngest implements LogConsumer {
   }
 
   /**
-   * Writes the heads to blocks and publishes them; returns when that is durable.
+   * Writes the heads to blocks, publishes the blocks and waits until they are durable.
    *
-   * @throws StorageUnavailableException if the disk refuses
+   * @throws StorageUnavailableException if the write fails
    */
   void checkpoint() {
     CompletableFuture<Void> started = null;
     while (started == null) {
-      // Frames are applied meanwhile.
+      // Wait without the lock, so that frames can still be applied.
       heads.await();
       synchronized (applyLock) {
         requireSound();
@@ -470,7 +469,7 @@ final class PointIngest implements LogConsumer {
     }
   }
 
-  /** Not possible once the background has stopped: what stopped it is not the last frame. */
+  /** Fails if background work has stopped, because the last frame did not cause that failure. */
   @Override
   public void rollBack() {
     synchronized (applyLock) {
@@ -481,12 +480,12 @@ final class PointIngest implements LogConsumer {
     }
   }
 
-  /** Has a block that was found damaged set aside. */
+  /** Schedules a corrupt block to be quarantined. */
   void setAside(CorruptFileException damage) {
     heads.setAside(damage);
   }
 
-  /** Checkpoints and takes no more frames; false if it was closed before. */
+  /** Checkpoints and stops accepting frames. Returns false if already closed. */
   boolean close() {
     synchronized (applyLock) {
       if (isClosed) {

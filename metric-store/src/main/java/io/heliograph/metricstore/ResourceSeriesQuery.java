@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The series of some resources, without exemplars.
+ * Selects the series of some resources, without exemplars.
  *
- * @param resources a filter for each, which sees the resource and nothing else of a series
- * @param first the series that come before others of their resource
- * @param startUnixNanos first time that is wanted
- * @param endUnixNanos end of the wanted times, exclusive
- * @param limit most series to answer of each resource, at least 1
+ * @param resources one filter per resource, applied only to the resource of each series
+ * @param first series to return before the other series of their resource
+ * @param startUnixNanos start of the time range, inclusive
+ * @param endUnixNanos end of the time range, exclusive
+ * @param limit maximum number of series per resource, at least 1
  */
 public record ResourceSeriesQuery(
     List<Filter> resources,

@@ -1,13 +1,13 @@
 package io.heliograph.metricstore;
 
-/** Takes the series of one resource after the other. */
+/** Receives series grouped by resource. */
 public interface ResourceSeriesVisitor extends SeriesVisitor {
 
   /**
-   * The last series of a resource was shown.
+   * Called after the last series of a resource.
    *
-   * @param resource number of its filter in the query
-   * @param seriesLeftOut series that match, beyond the limit
+   * @param resource index of the resource's filter in the query
+   * @param seriesLeftOut number of matching series beyond the limit
    */
   void end(int resource, long seriesLeftOut);
 }

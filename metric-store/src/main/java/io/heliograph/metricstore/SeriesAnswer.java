@@ -3,9 +3,9 @@ package io.heliograph.metricstore;
 import io.heliograph.metricstore.read.ReadStatistics;
 
 /**
- * The end of a streamed answer.
+ * The summary of a streamed result.
  *
- * @param seriesRead series given to the visitor
- * @param seriesLeftOut series that match, beyond the limit
+ * @param seriesRead number of series passed to the visitor
+ * @param seriesLeftOut number of matching series beyond the limit
  */
 public record SeriesAnswer(long seriesRead, long seriesLeftOut, ReadStatistics statistics) {}

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Streams series to a visitor. Confined to the reading thread. */
+/** Streams series to a visitor. Confined to the query thread. */
 final class SeriesReader {
 
   private final ReadSession session;
@@ -34,7 +34,9 @@ final class SeriesReader {
     return new SeriesAnswer(seriesRead, seriesLeftOut, session.statistics());
   }
 
-  /** Each resource is read on its own: one that the budget ends is shown as far as it came. */
+  /**
+   * Reads each resource separately. If the budget runs out, the series read so far are returned.
+   */
   static ReadStatistics read(
       ReadSession session, ResourceSeriesQuery query, ResourceSeriesVisitor visitor) {
     session.untilBudgetEnds(() -> {
@@ -49,7 +51,7 @@ final class SeriesReader {
     return session.statistics();
   }
 
-  /** In their order, but some before all others. */
+  /** Sorts the series, with those in {@code firstOnes} first. */
   private static List<SelectedSeries> inOrder(
       Collection<SelectedSeries> found, Set<SeriesId> firstOnes) {
     List<SelectedSeries> inOrder = found.stream().sorted(SelectedSeries.ORDER).toList();

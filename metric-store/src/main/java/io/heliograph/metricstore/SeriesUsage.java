@@ -4,14 +4,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The storage used by a tenant's points in a time range. It is computed from the indexes of blocks:
- * a series that a bound of the range cuts counts in proportion to its time inside. Immutable.
+ * The storage used by a tenant's points in a time range, computed from the block indexes. A series
+ * that is partly inside the range counts in proportion to the overlap. Immutable.
  *
- * @param services by name
- * @param unread by name, the metrics that were not read since the start
- * @param knowsReads false if too many metrics were read to tell which; none is unread then
- * @param isCut whether a bound of the range cuts a series of a block
- * @param warnings why it is incomplete; empty if it isn't
+ * @param services usage by service name
+ * @param unread usage by metric name, for metrics that were not read since startup
+ * @param knowsReads false if too many metrics were read to track them; no metric is then reported
+ *     as unread
+ * @param isCut whether a series of a block is only partly inside the range
+ * @param warnings why the result is incomplete; empty if it is complete
  */
 public record SeriesUsage(
     Map<String, Amount> services,
@@ -26,6 +27,9 @@ public record SeriesUsage(
     warnings = List.copyOf(warnings);
   }
 
-  /** Some series; {@code sizeBytes} is of block files. A point that came twice may count twice. */
+  /**
+   * The usage of some series. {@code sizeBytes} covers block files only. A point sent twice may
+   * count twice.
+   */
   public record Amount(long series, long points, long sizeBytes) {}
 }

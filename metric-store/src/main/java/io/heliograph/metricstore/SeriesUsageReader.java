@@ -21,13 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Adds up what series take, by service and by metric. Confined to the reading thread. */
+/** Sums storage usage by service and by metric. Confined to the query thread. */
 final class SeriesUsageReader implements ReadSource.Places {
 
-  /** Memory of a service or a metric beside its name. */
+  /** Memory per service or metric, excluding its name. */
   private static final long SUM_BYTES = 150;
 
-  /** Memory of a series of the source that is being read, and of each of its rows. */
+  /** Memory per series, and per row, of the current source. */
   private static final long SERIES_BYTES = 32;
 
   private static final int SERIES_BETWEEN_CHECKS = 4_096;
@@ -51,12 +51,12 @@ final class SeriesUsageReader implements ReadSource.Places {
   private final Map<String, Sum> services = new HashMap<>();
   private final Map<String, Sum> metrics = new HashMap<>();
 
-  /** Of the source that is being read. */
+  /** The row sizes of the current source's blocks. */
   private final IdentityHashMap<PointScan, double[]> rowSizes = new IdentityHashMap<>();
 
   private long sourceBytes;
 
-  /** Of the series that is being read. */
+  /** The totals of the current series. */
   private double points;
 
   private double sizeBytes;
@@ -172,7 +172,7 @@ final class SeriesUsageReader implements ReadSource.Places {
     return RowSizes.of(block);
   }
 
-  /** How much of the time from {@code first} to {@code last} is in the range. */
+  /** The fraction of the time from {@code first} to {@code last} that is inside the range. */
   private double share(long first, long last) {
     long from = Math.max(first, session.startUnixNanos());
     long to = Math.min(last, session.endUnixNanos() - 1);

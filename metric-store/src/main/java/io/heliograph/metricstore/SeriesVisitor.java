@@ -3,15 +3,15 @@ package io.heliograph.metricstore;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.series.SeriesPoints;
 
-/** Takes the series of an answer, one after the other, on the reading thread. */
+/** Receives the series of a result one at a time, on the query thread. */
 @FunctionalInterface
 public interface SeriesVisitor {
 
   /**
-   * One series with at least one point, in time order.
+   * Receives one series with at least one point, in time order.
    *
-   * @param points valid after the call too
-   * @return whether to go on
+   * @param points remain valid after the call
+   * @return whether to continue
    */
   boolean series(Series series, SeriesPoints points);
 }

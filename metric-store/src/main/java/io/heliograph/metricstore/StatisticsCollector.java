@@ -9,7 +9,7 @@ import io.heliograph.metricstore.state.TenantView;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Adds up what tenants have. Confined to one thread. */
+/** Sums the statistics of tenants. Confined to one thread. */
 final class StatisticsCollector {
 
   private final Map<String, LimitedPoints.Count> limited = new HashMap<>();

@@ -1,10 +1,10 @@
 /**
- * The metric store: OTLP data points from the ingest log into compressed blocks, and series, points
- * and exemplars out of them.
+ * The metric store: writes OTLP data points from the ingest log to compressed blocks, and reads
+ * series, points and exemplars from them.
  *
- * <p>Starting points: {@link io.heliograph.metricstore.MetricStore}, {@link
+ * <p>Entry points: {@link io.heliograph.metricstore.MetricStore}, {@link
  * io.heliograph.metricstore.MetricStoreConfig} and {@link io.heliograph.metricstore.SeriesQuery}.
- * Frames are applied by one consumer thread; reads come from any number of threads.
+ * One consumer thread applies frames; any number of threads may read.
  */
 @NullMarked
 package io.heliograph.metricstore;

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 
-/** Header, footer and size of a block: all that it takes to open one. Immutable. */
+/** A block's header, footer and size, which are sufficient to open it. Immutable. */
 final class BlockEnds {
 
   /** The size of the output of {@link #encode}. */
@@ -33,8 +33,8 @@ final class BlockEnds {
   /**
    * Reads the header and footer of a block file.
    *
-   * @throws CorruptFileException if they are damaged
-   * @throws UnknownVersionException if another version of the program wrote them
+   * @throws CorruptFileException if they are corrupt
+   * @throws UnknownVersionException if the format version is not supported
    */
   static BlockEnds read(ReadableFile file) {
     long size = requireSize(file.path(), file.sizeBytes());
@@ -62,7 +62,7 @@ final class BlockEnds {
     return summary;
   }
 
-  /** Where the frame of a section is. */
+  /** The file offset of a section's frame. */
   long offset(Section section) {
     return footer.getLong(BlockLayout.FOOTER_SECTIONS + section.index() * Long.BYTES);
   }

@@ -12,12 +12,12 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * A block's index of series, in memory: where each one's chunk is, its times, and in a sealed block
- * its parts and their terms. Immutable.
+ * A block's in-memory series index: the chunk location and time range of each series, and for a
+ * sealed block also its parts and their terms. Immutable.
  */
 public final class BlockIndex implements SeriesIndex {
 
-  /** The most entries per row that a table of rows by series number may have. */
+  /** Maximum number of entries per row in the dense table of rows by series number. */
   private static final int DENSE_ENTRIES_PER_ROW = 4;
 
   private final byte[][][] parts = new byte[PartKind.COUNT][][];
@@ -26,15 +26,15 @@ public final class BlockIndex implements SeriesIndex {
   private final int[][] ordinals = new int[PartKind.COUNT][];
   private final int[] numbers;
 
-  /** The rows of an increment by series number, -1 for none; empty if it has few of the series. */
+  /** An increment's rows by series number, -1 for none; empty if the numbers are too sparse. */
   private final int[] denseRows;
 
-  /** Otherwise the number of each series, ascending, and in the low half its row. */
+  /** The sparse alternative, sorted: series number in the high 32 bits, row in the low 32 bits. */
   private final long[] rowsByNumber;
 
   final long[] pageOffsets;
 
-  /** Of the summaries of each page, 0 if it has none. */
+  /** The offset of each page's summaries; 0 if the page has none. */
   final long[] summaryOffsets;
 
   final int[] timePages;
@@ -128,7 +128,7 @@ public final class BlockIndex implements SeriesIndex {
     return bytes;
   }
 
-  /** Memory of the index, roughly. */
+  /** The approximate memory of the index. */
   public long sizeBytes() {
     return sizeBytes;
   }
@@ -185,12 +185,12 @@ public final class BlockIndex implements SeriesIndex {
     return ordinals[kind.index()][series];
   }
 
-  /** The row of a series of the generation in an increment; negative if it has none. */
+  /** Returns an increment's row for a series number of its generation; negative if it has none. */
   public int rowOf(int number) {
     if (denseRows.length > 0) {
       return number < denseRows.length ? denseRows[number] : -1;
     }
-    // No row is that great: the place found is where the number would be, or is.
+    // The key never matches, so the insertion point is the number's entry, if there is one.
     int place = -1 - Arrays.binarySearch(rowsByNumber, ((long) number << Integer.SIZE) - 1);
     long found = place < rowsByNumber.length ? rowsByNumber[place] : -1;
     return found >>> Integer.SIZE == number ? (int) found : -1;
@@ -229,7 +229,7 @@ public final class BlockIndex implements SeriesIndex {
     return lastTimes[row];
   }
 
-  /** Whether the times of a row's points reach into {@code [startUnixNanos, endUnixNanos)}. */
+  /** Whether the time range of a row's points overlaps {@code [startUnixNanos, endUnixNanos)}. */
   public boolean overlaps(int row, long startUnixNanos, long endUnixNanos) {
     return firstTimes[row] < endUnixNanos && lastTimes[row] >= startUnixNanos;
   }

@@ -2,11 +2,11 @@ package io.heliograph.metricstore.block;
 
 import io.heliograph.storage.encoding.DamagedBytesException;
 
-/** The kind of a block file, which says what it depends on. The code reaches the disk. */
+/** The kind of a block file, which determines its dependencies. The code is stored on disk. */
 public enum BlockKind {
-  /** On its generation, whose increments together define the series. */
+  /** Depends on its generation, whose increments together define the series. */
   INCREMENT(0),
-  /** On nothing. */
+  /** Self-contained. */
   SEALED(1);
 
   private final int code;

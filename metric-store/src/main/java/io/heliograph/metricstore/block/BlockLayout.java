@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.block;
 
 /**
- * The frame of a block file: header, pages, sections, footer.
+ * The layout of a block file: header, pages, sections, footer.
  *
  * <pre>
  *   header   u32 magic "HGMB" | u16 version | u16 kind | u64 sequence
@@ -15,7 +15,7 @@ final class BlockLayout {
   static final int MAGIC = 0x424D4748;
   static final int VERSION = 2;
 
-  /** The version of a {@link BlockStub}, at which programs stop that know none. */
+  /** The version of a {@link BlockStub}. Releases without stub support reject it. */
   static final int STUB_VERSION = 3;
 
   static final int HEADER_BYTES = 16;
@@ -25,10 +25,10 @@ final class BlockLayout {
 
   static final int FRAME_HEADER_BYTES = 8;
 
-  /** A page is closed when its payload reaches this. */
+  /** A page is closed when its payload reaches this size. */
   static final int PAGE_TARGET_BYTES = 32 << 10;
 
-  /** No frame is longer: a damaged length must not become an allocation. */
+  /** Maximum frame length, so that a corrupt length cannot cause a huge allocation. */
   static final int FRAME_BYTES_MAX = 1 << 30;
 
   static final int SECTION_COUNT = 5;
@@ -48,17 +48,17 @@ final class BlockLayout {
 
   private BlockLayout() {}
 
-  /** The sections, in the order of the file. */
+  /** The sections, in file order. */
   enum Section {
-    /** Parts of identities; in an increment only the new parts, and the new series. */
+    /** The parts of series identities; in an increment, only the new parts and new series. */
     PARTS(0),
-    /** A row a series. */
+    /** One row per series. */
     SERIES(1),
     /** Terms of parts; empty in an increment. */
     TERMS(2),
-    /** Where pages and time columns are. */
+    /** The locations of pages and time columns. */
     PAGES(3),
-    /** A row an exemplar. */
+    /** One row per exemplar. */
     EXEMPLARS(4);
 
     private final int index;

@@ -24,11 +24,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open block, in a file or in an object store. Its index is read when it is first needed and may
- * be dropped at any time.
+ * An open block, in a local file or an object store. Its index is loaded on demand and may be
+ * dropped at any time.
  *
- * <p>The store holds one reference, and each read that uses the block another; the file is closed,
- * and deleted if that was asked for, when the last one is gone. Thread-safe.
+ * <p>Reference-counted: the store holds one reference, and each read of the block holds another.
+ * Releasing the last reference closes the file and, if requested, deletes it. Thread-safe.
  */
 public final class BlockReader {
 
@@ -40,7 +40,7 @@ public final class BlockReader {
   private volatile @Nullable BlockIndex index;
   private volatile @Nullable ExemplarIndex exemplarIndex;
 
-  /** The rows that have exemplars, once these were read. Small, so it outlives their index. */
+  /** The rows that have exemplars, once known. The set is small, so it outlives the index. */
   private volatile @Nullable BitSet exemplarRows;
 
   private volatile boolean isDeletedWhenClosed;
@@ -53,16 +53,16 @@ public final class BlockReader {
   }
 
   /**
-   * Opens a block that has no stub in its place.
+   * Opens a local block that is not a stub.
    *
-   * @throws CorruptFileException if header or footer are not what a writer wrote
-   * @throws UnknownVersionException if another version of the program wrote it
+   * @throws CorruptFileException if the header or footer is corrupt
+   * @throws UnknownVersionException if the format version is not supported
    */
   public static BlockReader open(Path path) {
     return open(path, RemoteObjects.NONE);
   }
 
-  /** The same for a block or its stub, which takes no request and does not stay open. */
+  /** Opens a block or its stub. A stub needs no object store request, and its file is closed. */
   public static BlockReader open(Path path, RemoteObjects objects) {
     try {
       ReadableFile file = ReadableFile.open(path);
@@ -86,7 +86,7 @@ public final class BlockReader {
     return of(stub.get(), file.path(), objects);
   }
 
-  /** The block of the stub that is at {@code path}. */
+  /** Opens the block for the stub at {@code path}. */
   public static BlockReader of(BlockStub stub, Path path, RemoteObjects objects) {
     return new BlockReader(objects.open(stub.object(), path), stub.ends(), stub.object());
   }
@@ -113,30 +113,30 @@ public final class BlockReader {
     return ends;
   }
 
-  /** Where its bytes are, if it is evicted. */
+  /** The block's object in the object store, if the block is evicted. */
   public Optional<RemoteObject> remote() {
     return Optional.ofNullable(remote);
   }
 
-  /** Bytes as they are in the file; see {@link ReadableFile#read}. */
+  /** Reads raw bytes of the file; see {@link ReadableFile#read}. */
   public void read(long position, byte[] target, int targetOffset, int length) {
     file.read(position, target, targetOffset, length);
   }
 
-  /** Bytes of the file that are no points: its sections. */
+  /** The size of the sections, which hold no points. */
   public long sectionBytes() {
     return summary.sizeBytes() - ends.offset(Section.PARTS);
   }
 
-  /** The payload of the frame at {@code offset}, checked. */
+  /** Reads the payload of the frame at {@code offset} and verifies its checksum. */
   byte[] frame(long offset) {
     return frame(offset, byte[]::new).array();
   }
 
   /**
-   * The same in an array that may be longer.
+   * Reads and verifies a frame's payload into an array that may be longer than the payload.
    *
-   * @param arrays returns an array of at least a length
+   * @param arrays returns an array of at least the given length
    */
   ByteBuffer frame(long offset, IntFunction<byte[]> arrays) {
     long end = summary.sizeBytes() - BlockLayout.FOOTER_BYTES;
@@ -158,7 +158,7 @@ public final class BlockReader {
     return ByteBuffer.wrap(payload, 0, length);
   }
 
-  /** The payload of the compressed frame at {@code offset}, checked and decompressed. */
+  /** Reads, verifies and decompresses the payload of the frame at {@code offset}. */
   byte[] compressedFrame(long offset) {
     ByteInput payload = new ByteInput(frame(offset));
     return decode(
@@ -183,7 +183,7 @@ public final class BlockReader {
     return known;
   }
 
-  /** The index for one use: if it has to be read, it does not stay in memory. */
+  /** Returns the index without caching it if it has to be loaded. */
   public BlockIndex uncachedIndex() {
     BlockIndex known = index;
     return known == null ? loadIndex() : known;
@@ -211,9 +211,9 @@ public final class BlockReader {
   }
 
   /**
-   * The exemplars from the file, not kept in memory.
+   * Loads the exemplar index from the file without caching it.
    *
-   * @param withTraces as {@link ExemplarIndex} has it
+   * @param withTraces see {@link ExemplarIndex}
    */
   ExemplarIndex loadExemplarIndex(boolean withTraces) {
     ExemplarIndex loaded =
@@ -243,9 +243,9 @@ public final class BlockReader {
   }
 
   /**
-   * Reads every frame of the file, and what the indexes say.
+   * Reads every frame of the file and decodes the indexes.
    *
-   * @throws CorruptFileException at the first damage
+   * @throws CorruptFileException at the first corruption
    */
   public void verify() {
     BlockEnds.read(file);
@@ -261,7 +261,7 @@ public final class BlockReader {
     }
   }
 
-  /** Memory of the indexes that are held now. */
+  /** The memory of the currently loaded indexes. */
   public long indexBytes() {
     BlockIndex known = index;
     ExemplarIndex exemplars = exemplarIndex;
@@ -269,13 +269,13 @@ public final class BlockReader {
         + (exemplars == null ? 0 : 48L * exemplars.count());
   }
 
-  /** Forgets the indexes; the next read loads them again. */
+  /** Drops the indexes; the next read loads them again. */
   public void dropIndex() {
     index = null;
     exemplarIndex = null;
   }
 
-  /** Takes a reference; false if the last one is gone already. */
+  /** Acquires a reference. Returns false if the block is already closed. */
   public boolean retain() {
     int count = references.get();
     while (count > 0) {
@@ -287,12 +287,12 @@ public final class BlockReader {
     return false;
   }
 
-  /** Whether the last reference is gone. */
+  /** Whether the last reference has been released. */
   public boolean isClosed() {
     return references.get() == 0;
   }
 
-  /** Gives a reference back. */
+  /** Releases a reference. */
   public void release() {
     if (references.decrementAndGet() == 0) {
       file.close();
@@ -302,7 +302,7 @@ public final class BlockReader {
     }
   }
 
-  /** Lets the file be deleted with the last reference. */
+  /** Marks the file for deletion when the last reference is released. */
   public void deleteWhenClosed() {
     isDeletedWhenClosed = true;
   }

@@ -33,7 +33,7 @@ public final class BlockStub {
   private static final int KEY_BYTES_MAX = 1_024;
   private static final int BYTES_MAX = PREFIX_BYTES + SUMMARY_BYTES + KEY_BYTES_MAX;
 
-  /** Version and kind, as they follow the magic. */
+  /** The version and kind, which follow the magic number. */
   private static final int FORM = BlockLayout.STUB_VERSION | BlockKind.SEALED.code() << Short.SIZE;
 
   private final RemoteObject object;
@@ -44,7 +44,7 @@ public final class BlockStub {
     this.ends = ends;
   }
 
-  /** The summary of a block, of which {@link #of} makes a stub. */
+  /** Encodes a block's summary, from which {@link #of} creates a stub. */
   public static byte[] summaryOf(BlockReader block) {
     ByteOutput out = new ByteOutput(SUMMARY_BYTES);
     block.ends().encode(out);
@@ -52,10 +52,11 @@ public final class BlockStub {
   }
 
   /**
-   * The stub of an object.
+   * Creates the stub for an object.
    *
-   * @param path is named in errors
-   * @throws CorruptFileException if the summary is damaged or not the object's, or the key is none
+   * @param path used in error messages
+   * @throws CorruptFileException if the summary is corrupt or does not match the object, or the key
+   *     is invalid
    */
   public static BlockStub of(Path path, RemoteObject object, InputStream summary)
       throws IOException {
@@ -68,9 +69,9 @@ public final class BlockStub {
   }
 
   /**
-   * Reads a stub; empty if the file is anything else.
+   * Reads a stub; empty if the file is not a stub.
    *
-   * @throws CorruptFileException if it is a damaged one
+   * @throws CorruptFileException if the stub is corrupt
    */
   public static Optional<BlockStub> read(ReadableFile file) {
     long size = file.sizeBytes();
@@ -135,7 +136,7 @@ public final class BlockStub {
     return object;
   }
 
-  /** Of the block in the object, whose sequence may be another server's. */
+  /** The summary of the block in the object. Its sequence number may come from another server. */
   public BlockSummary summary() {
     return ends.summary();
   }
@@ -144,14 +145,14 @@ public final class BlockStub {
     return ends;
   }
 
-  /** Takes the place of a file: after a crash there is the one or the other. */
+  /** Atomically replaces a file with this stub. */
   public void write(Path path) throws IOException {
     ByteOutput out = new ByteOutput(BYTES_MAX);
     out.u32(BlockLayout.MAGIC);
     out.u32(FORM);
     ends.encode(out);
     out.bytes(object.key().getBytes(ISO_8859_1));
-    // A temporary file whose force failed must not be forced again: it goes first.
+    // Delete any leftover temporary file: after a failed fsync, it must not be fsynced again.
     Files.deleteIfExists(path.resolveSibling(path.getFileName() + DurableFiles.TEMPORARY_SUFFIX));
     DurableFiles.writeAtomically(path, ByteBuffer.wrap(withChecksum(out)));
   }

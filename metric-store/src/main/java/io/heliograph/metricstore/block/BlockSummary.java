@@ -1,10 +1,10 @@
 package io.heliograph.metricstore.block;
 
 /**
- * The facts about a block that are known without its index.
+ * The properties of a block that are known without its index.
  *
- * @param sequence of the newest checkpoint in it: of two points of a series and time, the one in
- *     the block of the higher sequence counts
+ * @param sequence sequence number of the newest checkpoint in the block; if two points have the
+ *     same series and timestamp, the one in the block with the higher number wins
  * @param leastTimeUnixNanos time of the oldest point
  * @param greatestTimeUnixNanos time of the newest point
  */

@@ -24,9 +24,9 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a block file. Series come by their parts in a sealed block, in any order in an increment;
- * neighbours share pages. The file gets its name when it is whole and durable. Confined to one
- * thread.
+ * Writes a block file. Series must be sorted by their parts for a sealed block, and may be in any
+ * order for an increment. Adjacent series share pages. The file gets its final name once it is
+ * complete and durable. Confined to one thread.
  */
 public final class BlockWriter implements AutoCloseable {
 
@@ -76,7 +76,7 @@ public final class BlockWriter implements AutoCloseable {
     }
   }
 
-  /** Begins a file, under a temporary name beside {@code target}. */
+  /** Creates a file under a temporary name next to {@code target}. */
   public static BlockWriter create(Path target, BlockKind kind, long sequence) {
     Path temporary = target.resolveSibling(target.getFileName() + DurableFiles.TEMPORARY_SUFFIX);
     try {
@@ -99,7 +99,7 @@ public final class BlockWriter implements AutoCloseable {
     file.put(header.array(), BlockLayout.HEADER_BYTES);
   }
 
-  /** The name that the file gets. */
+  /** The file's final path. */
   public Path target() {
     return target;
   }
@@ -107,8 +107,8 @@ public final class BlockWriter implements AutoCloseable {
   /**
    * Appends a series.
    *
-   * @param number of the series in its generation; of no meaning in a sealed block
-   * @param ordinals of its parts, by kind
+   * @param number the series number in its generation; ignored for a sealed block
+   * @param ordinals the ordinals of its parts, by kind
    * @param points at least one, in time order
    */
   public void add(int number, int[] ordinals, SeriesPoints points) {
@@ -138,7 +138,7 @@ public final class BlockWriter implements AutoCloseable {
     }
   }
 
-  /** The hours by which points are summarized; an increment lives too short for it. */
+  /** The hours by which points are summarized. Increments are too short-lived for summaries. */
   private Optional<TimeHours> hours(int timeColumn) {
     return kind == BlockKind.INCREMENT || timeColumn == ChunkEncoder.NO_COLUMN
         ? Optional.empty()
@@ -165,9 +165,9 @@ public final class BlockWriter implements AutoCloseable {
   }
 
   /**
-   * Finishes an increment and publishes it under its name.
+   * Finishes an increment and publishes it under its final name.
    *
-   * @param definitions what its stretch of the generation added to the index
+   * @param definitions the additions to the generation's index since the previous increment
    */
   public BlockSummary finishIncrement(Definitions definitions) {
     return finish(() -> {
@@ -178,9 +178,9 @@ public final class BlockWriter implements AutoCloseable {
   }
 
   /**
-   * Finishes a sealed block and publishes it under its name.
+   * Finishes a sealed block and publishes it under its final name.
    *
-   * @param part gives the bytes of a part by the kind and ordinal that {@link #add} was given
+   * @param part returns the bytes of a part for the kind and ordinal passed to {@link #add}
    */
   public BlockSummary finishSealed(PartSource part) {
     return finish(() -> {
@@ -197,14 +197,14 @@ public final class BlockWriter implements AutoCloseable {
     });
   }
 
-  /** Gives the bytes of parts. */
+  /** Supplies the bytes of parts. */
   @FunctionalInterface
   public interface PartSource {
     byte[] bytes(PartKind kind, int ordinal);
   }
 
   private interface Sections {
-    /** Parts, series and terms. */
+    /** Encodes the parts, series and terms sections. */
     ByteOutput[] encode();
   }
 
@@ -243,7 +243,7 @@ public final class BlockWriter implements AutoCloseable {
         file.position());
   }
 
-  /** Time columns go to pages of their own, behind the chunks. */
+  /** Writes the time columns to separate pages after the chunks, and returns the page section. */
   private ByteOutput pageSection() throws IOException {
     Longs timePages = new Longs();
     Longs timeOffsets = new Longs();
@@ -356,7 +356,7 @@ public final class BlockWriter implements AutoCloseable {
     isPublished = true;
   }
 
-  /** Deletes what was written, unless it was published. */
+  /** Deletes the file unless it was published. */
   @Override
   public void close() {
     if (isPublished) {

@@ -3,10 +3,10 @@ package io.heliograph.metricstore.block;
 import io.heliograph.metricstore.series.PointShape;
 
 /**
- * How elements of lists become columns. Column c has the c-th element of every list that has one.
- * Where lists begin at offsets that move, as in exponential histograms, column c has the bucket of
- * absolute index {@code first + c} instead, if that needs few columns. Encoder and decoder derive
- * it from offsets and lengths.
+ * Maps list elements to columns. Column c holds element c of every list that is long enough. If the
+ * lists start at varying offsets, as in exponential histograms, column c holds the bucket with
+ * absolute index {@code first + c} instead, provided that this needs few columns. The encoder and
+ * decoder both derive the mapping from the offsets and lengths.
  *
  * <p>Immutable.
  */
@@ -48,7 +48,7 @@ final class BucketAlignment {
     return columnCount;
   }
 
-  /** Which element of the point's list is in the column; -1 if none is. */
+  /** The index of the point's list element in the column; -1 if there is none. */
   int element(int point, int column) {
     long element = isAbsolute ? first + column - offsets[point] : column;
     return element >= 0 && element < lengths[point] ? (int) element : -1;

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.IntFunction;
 
-/** Decodes what {@link ChunkEncoder} wrote. Confined to one thread. */
+/** Decodes the output of {@link ChunkEncoder}. Confined to one thread. */
 final class ChunkDecoder {
 
   private final VectorDecoder decoder = new VectorDecoder();
@@ -22,16 +22,16 @@ final class ChunkDecoder {
   private final ConstantColumns constants = new ConstantColumns();
   private boolean withLists = true;
 
-  /** From now on points have empty lists: decoding theirs takes most of the time. */
+  /** Decodes later points with empty lists, because lists dominate the decoding time. */
   void leaveOutLists() {
     withLists = false;
   }
 
   /**
-   * The points of a chunk in {@code [startUnixNanos, endUnixNanos)}. Of numbers only the vectors
-   * that have some of them are decoded.
+   * Decodes a chunk's points in {@code [startUnixNanos, endUnixNanos)}. For number points, only the
+   * vectors that overlap the range are decoded.
    *
-   * @param timeColumns gives the times of a shared column
+   * @param timeColumns returns the timestamps of a shared column
    */
   SeriesPoints decode(
       ByteInput in,
@@ -54,10 +54,10 @@ final class ChunkDecoder {
   }
 
   /**
-   * Appends the numbers of a chunk in {@code [startUnixNanos, endUnixNanos)} to a buffer, if they
-   * have no flags, one kind of value and one start time.
+   * Appends a chunk's numbers in {@code [startUnixNanos, endUnixNanos)} to a buffer, if they have
+   * no flags, one value type and one start time.
    *
-   * @return false for any other chunk, of which nothing was appended
+   * @return false for any other chunk; nothing is appended in that case
    */
   boolean decodeNumbers(
       ByteInput in,
@@ -93,7 +93,7 @@ final class ChunkDecoder {
     return true;
   }
 
-  /** The times of a chunk alone. */
+  /** Decodes only the timestamps of a chunk. */
   long[] times(ByteInput in, IntFunction<long[]> timeColumns) {
     int form = in.u8();
     return times(in, form & ChunkLayout.TIME_MASK, in.size(), timeColumns);
@@ -110,7 +110,7 @@ final class ChunkDecoder {
     return found < 0 ? -found - 1 : found;
   }
 
-  /** Points that all have the same kind of value, or none, and no flags. */
+  /** Decodes points that have no flags and all have the same value type, or no value. */
   private SeriesPoints numbers(ByteInput in, long[] times, long[] starts, int from, int to) {
     int presence = in.u8();
     int size = to - from;
@@ -130,7 +130,9 @@ final class ChunkDecoder {
         new long[0][][]);
   }
 
-  /** Decodes the values {@code [from, to)} of a column of {@code count} to {@code values[at]}. */
+  /**
+   * Decodes the range {@code [from, to)} of {@code count} values, starting at {@code values[at]}.
+   */
   private void decodeRange(
       ByteInput in, boolean isDouble, int count, int from, int to, long[] values, int at) {
     for (int first = 0; first < to; first += VectorEncoder.LENGTH) {
@@ -270,8 +272,8 @@ final class ChunkDecoder {
     return present == count ? values : spread(values, presence, column.presence(), earlier);
   }
 
-  /** Puts values at the points that have them; other points keep what an earlier column gave. */
-  @SuppressWarnings("NullAway") // Columns that no earlier column shares are null.
+  /** Assigns values to the points that have them. Other points keep an earlier column's value. */
+  @SuppressWarnings("NullAway") // The earlier array is null unless a previous column shares it.
   private static long[] spread(long[] values, long[] presence, int wanted, long[] earlier) {
     long[] all = earlier == null ? new long[presence.length] : earlier;
     int next = 0;

@@ -30,7 +30,7 @@ final class ChunkEncoder {
     lists = new ListEncoder(effort);
   }
 
-  /** To be called when the series of another metric follow. */
+  /** Resets the value encoder. Call this before the first series of another metric. */
   void forget() {
     values.forget();
   }
@@ -39,7 +39,7 @@ final class ChunkEncoder {
    * Appends a chunk.
    *
    * @param points at least one, in time order
-   * @return the shared time column that is the points' times, or {@link #NO_COLUMN}
+   * @return the shared time column that equals the points' timestamps, or {@link #NO_COLUMN}
    */
   int encode(SeriesPoints points, int resource, ByteOutput out) {
     int count = points.size();
@@ -155,8 +155,8 @@ final class ChunkEncoder {
   }
 
   /**
-   * A column: its vectors. In a column of numbers, each but the last one has its length before it,
-   * so that the vectors of other times can be skipped.
+   * Writes a column as vectors. For number points, each vector but the last has a length prefix, so
+   * that vectors outside a time range can be skipped.
    */
   private void putColumn(SeriesPoints points, Column column, ByteOutput out) {
     long[] present = scratch(points.size());

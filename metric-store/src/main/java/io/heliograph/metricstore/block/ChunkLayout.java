@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.block;
 
 /**
- * The first byte of a chunk, which is the points of one series in one block.
+ * The first byte of a chunk, which holds the points of one series in one block.
  *
  * <pre>
  *   bits 0-1  time form:  0 own column | 1 whole shared column | 2 range of it | 3 subset of it

@@ -4,9 +4,9 @@ import io.heliograph.storage.encoding.ByteInput;
 import java.util.function.IntConsumer;
 
 /**
- * The two pages of chunks that were read last: series are read in nearly the order of the pages, so
- * the next one may be one page back. Their arrays are reused, since pages would otherwise be most
- * of a query's garbage. Confined to one thread.
+ * Caches the two most recently read chunk pages. Series are read almost in page order, so the next
+ * one may be one page back. The arrays are reused, because pages would otherwise be most of a
+ * query's garbage. Confined to one thread.
  */
 final class ChunkPages {
 
@@ -15,7 +15,7 @@ final class ChunkPages {
     byte[] bytes = new byte[0];
     int length;
 
-    /** Pages differ a little in size, so an array gets some room to spare. */
+    /** Allocates spare capacity, because page sizes vary slightly. */
     byte[] reserve(int capacity) {
       if (bytes.length < capacity) {
         bytes = new byte[capacity + capacity / 8];
@@ -37,7 +37,7 @@ final class ChunkPages {
     this.onRead = onRead;
   }
 
-  /** The bytes of a page from a position on. They are valid until the next call. */
+  /** The bytes of a page, starting at a position. Valid until the next call. */
   ByteInput from(long pageOffset, int position) {
     if (last.offset != pageOffset) {
       Page other = previous;

@@ -5,18 +5,18 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Columns that have one value throughout, as most starts, flags and presences do: made once and
- * shared by all points. Confined to one thread; its columns are read-only.
+ * Caches constant columns, such as most start time, flag and presence columns, so that all points
+ * share them. Confined to one thread; the columns are read-only.
  */
 final class ConstantColumns {
 
-  /** With more values than these, which are few in practice, columns are not kept. */
+  /** Maximum number of cached columns. Few distinct values occur in practice. */
   private static final int MOST_KEPT = 64;
 
   private final Map<Long, long[]> longs = new HashMap<>();
   private int[] flags = new int[0];
 
-  /** At least {@code count} times the value. */
+  /** Returns an array with at least {@code count} copies of the value. */
   long[] longs(long value, int count) {
     long[] known = longs.get(value);
     if (known != null && known.length >= count) {
@@ -30,7 +30,7 @@ final class ConstantColumns {
     return column;
   }
 
-  /** At least {@code count} zeros. */
+  /** Returns an array of at least {@code count} zeros. */
   int[] flags(int count) {
     if (flags.length < count) {
       flags = new int[count];

@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The additions to a generation's index during a stretch of its life: new parts of each kind, and
- * new series as ordinals of their parts. The first new ordinal of each is known, so that a missing
- * stretch leaves a hole and not a shift. Confined to one thread while it grows.
+ * The additions to a generation's index during one interval: new parts of each kind, and new series
+ * as the ordinals of their parts. The first new ordinals are stored, so that a missing interval
+ * leaves a gap and does not shift later ordinals. Confined to one thread while it grows.
  */
 public final class Definitions {
 
@@ -22,9 +22,7 @@ public final class Definitions {
   private final int firstSeries;
   private final List<int[]> series = new ArrayList<>();
 
-  /**
-   * @param firstPart per kind the ordinal of the first new part
-   */
+  /** @param firstPart the ordinal of the first new part, by kind */
   public Definitions(int[] firstPart, int firstSeries) {
     System.arraycopy(firstPart, 0, this.firstPart, 0, PartKind.COUNT);
     this.firstSeries = firstSeries;
@@ -41,9 +39,7 @@ public final class Definitions {
     parts.get(kind.index()).add(part);
   }
 
-  /**
-   * @param ordinals per kind; the array is kept
-   */
+  /** @param ordinals by kind; the array is not copied */
   public void addSeries(int[] ordinals) {
     series.add(ordinals);
   }
@@ -60,15 +56,15 @@ public final class Definitions {
     return firstSeries;
   }
 
-  /** Per series the ordinals of its parts. */
+  /** The part ordinals of each series. */
   public List<int[]> series() {
     return series;
   }
 
   /**
-   * Appends what came right after.
+   * Appends the definitions that immediately follow these.
    *
-   * @return false if something is missing in between; then nothing is appended
+   * @return false if there is a gap; nothing is appended in that case
    */
   public boolean append(Definitions next) {
     for (PartKind kind : PartKind.all()) {

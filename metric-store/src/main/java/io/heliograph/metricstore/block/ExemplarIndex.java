@@ -6,7 +6,7 @@ import io.heliograph.storage.encoding.ByteInput;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/** The exemplars of a block without their bytes. Immutable. */
+/** The index of a block's exemplars, without their bytes. Immutable. */
 public final class ExemplarIndex {
 
   private static final long[] NONE = new long[0];
@@ -22,8 +22,8 @@ public final class ExemplarIndex {
   private final int[] byTrace;
 
   /**
-   * @param withTraces whether exemplars are looked for by trace and asked for their own time; that
-   *     takes half of the memory
+   * @param withTraces whether to load trace IDs and exemplar timestamps, which account for half of
+   *     the memory
    */
   ExemplarIndex(ByteInput in, boolean withTraces) {
     VectorDecoder decoder = new VectorDecoder();
@@ -44,7 +44,7 @@ public final class ExemplarIndex {
     return rows.length;
   }
 
-  /** The row of the series. */
+  /** The row of the exemplar's series. */
   public int row(int exemplar) {
     return rows[exemplar];
   }
@@ -66,7 +66,7 @@ public final class ExemplarIndex {
     return times[exemplar];
   }
 
-  /** The first exemplar of a series' row whose point isn't earlier, or where it would be. */
+  /** Finds a row's first exemplar with a point at or after the time, or the insertion point. */
   public int firstOf(int row, long pointUnixNanos) {
     int low = 0;
     int high = rows.length;

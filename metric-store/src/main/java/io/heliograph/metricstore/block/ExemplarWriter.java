@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The exemplars of a block: their bytes in compressed pages, in the order of series and time, and a
- * row each with an order by trace. Confined to one thread.
+ * Writes a block's exemplars: their bytes in compressed pages, sorted by series and time, and an
+ * index with one row per exemplar and an order by trace ID. Confined to one thread.
  */
 final class ExemplarWriter {
 
-  /** A trace ID has so many digits of 32 bits. */
+  /** The number of 32-bit digits in a trace ID. */
   private static final int TRACE_DIGITS = 4;
 
   private final VectorEncoder encoder = new VectorEncoder(Effort.FULL);
@@ -30,7 +30,7 @@ final class ExemplarWriter {
   private final ColumnWriter pages = new ColumnWriter(encoder);
   private final ColumnWriter offsets = new ColumnWriter(encoder);
 
-  // Whole, as they are sorted in the end.
+  // Not encoded incrementally, because they are needed for the final sort.
   private final Longs traceHighs = new Longs();
   private final Longs traceLows = new Longs();
 
@@ -75,7 +75,7 @@ final class ExemplarWriter {
     }
   }
 
-  /** The section: pages, rows, and the rows with a trace in the order of traces. */
+  /** Encodes the section: pages, rows, and the rows that have a trace ID, sorted by that ID. */
   void encode(ByteOutput out) {
     out.varint(pageOffsets.size());
     VectorColumns.encode(encoder, pageOffsets.array(), pageOffsets.size(), out);
@@ -101,8 +101,8 @@ final class ExemplarWriter {
   }
 
   /**
-   * Sorts exemplars whose trace IDs agree in their first {@code digits} of 32 bits. The next digit
-   * goes above each number, so that numbers are sorted and not objects.
+   * Sorts exemplars whose trace IDs share the first {@code digits} 32-bit digits. The next digit is
+   * packed into the high half of each entry, so that primitives are sorted instead of objects.
    */
   private void sortByTrace(long[] order, int from, int to, int digits) {
     for (int i = from; i < to; i++) {

@@ -16,8 +16,8 @@ final class FrameWriter implements AutoCloseable {
   private static final int BUFFER_BYTES = 256 << 10;
 
   /**
-   * So many bytes are forced at a time, long before the file is whole: while the disk is busy with
-   * them, the ingest log's forces wait, and with them the acknowledgements.
+   * The file is fsynced in increments of this size, because a large fsync would delay the ingest
+   * log's fsyncs and therefore the acknowledgements.
    */
   private static final int FORCED_BYTES = 4 << 20;
 
@@ -73,7 +73,7 @@ final class FrameWriter implements AutoCloseable {
     return putFrame(payload.array(), payload.length());
   }
 
-  /** Makes everything durable. */
+  /** Flushes and fsyncs the file. */
   void force() throws IOException {
     flush();
     channel.force(true);

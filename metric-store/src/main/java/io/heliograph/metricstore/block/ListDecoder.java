@@ -9,10 +9,10 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.DamagedBytesException;
 import java.util.Arrays;
 
-/** Decodes what {@link ListEncoder} wrote. Confined to one thread. */
+/** Decodes the output of {@link ListEncoder}. Confined to one thread. */
 final class ListDecoder {
 
-  /** No request has room for a longer list: a damaged length must not become an allocation. */
+  /** No request can hold a longer list. Keeps a corrupt length from causing a huge allocation. */
   private static final int LENGTH_MAX = 1 << 26;
 
   private final VectorDecoder decoder;

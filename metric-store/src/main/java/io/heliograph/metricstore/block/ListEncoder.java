@@ -11,20 +11,24 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Encodes a list of numbers a point: boundaries as a dictionary of whole lists, the others as a
- * matrix, one column a bucket, so that a bucket's counts are neighbours. Confined to one thread.
+ * Encodes one list of numbers per point. Boundaries become a dictionary of whole lists. Other lists
+ * become a matrix with one column per bucket, so that a bucket's counts are adjacent. Confined to
+ * one thread.
  */
 final class ListEncoder {
 
   /*
-   * Boundaries:  varint number of distinct lists; per list: varint length, the doubles;
-   *              with more than one: which list, a column of one number a point.
-   * Matrix:      a byte; 0: a column of lengths, then the columns of BucketAlignment; 2: for each
-   *              point a varint length, then its elements against the previous point's at the same
-   *              places, or 0, by turns until there are as many: a varint number of equal ones; a
-   *              varint number of others, less one, and their signed distances. That is larger, but
-   *              quickly made of few points, most of whose counts stay as they are.
-   *              1, which is only read: all of them as signed distances.
+   * Boundaries: varint number of distinct lists; per list, a varint length and the doubles. If
+   * there are several lists, a column with each point's list index follows.
+   *
+   * Other lists start with a format byte:
+   *
+   *   0: a column of lengths, then the columns defined by BucketAlignment.
+   *   1: (no longer written) all elements as signed deltas from the previous point's.
+   *   2: per point, a varint length, then its elements relative to the previous point's (or 0) as
+   *      alternating runs: a varint count of unchanged elements; a varint count of changed
+   *      elements minus one, and their signed deltas. This is larger than format 0, but fast to
+   *      encode for a few points whose counts rarely change.
    */
 
   static final int COLUMNS = 0;

@@ -18,14 +18,14 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
- * Reads points and exemplars of one block. Keeps the last pages and the time columns it has
- * decoded, up to a bound: neighbours in a block share them. Confined to one thread.
+ * Reads the points and exemplars of one block. Caches a bounded number of recent pages and decoded
+ * time columns, because adjacent series share them. Confined to one thread.
  */
 public final class PointScan {
 
   private static final int KEPT_TIMES_MAX = 1 << 18;
 
-  /** These are dear to decompress, and a merge comes back to them: its order is another. */
+  /** Exemplar pages are expensive to decompress, and a merge revisits them in another order. */
   private static final int EXEMPLAR_PAGES_MAX = 32;
 
   private final BlockReader block;
@@ -58,18 +58,18 @@ public final class PointScan {
     this.pages = new ChunkPages(block, this::countPage);
   }
 
-  /** Of a merge, which needs a block's indexes once: they do not stay in its memory. */
+  /** Creates a scan for a merge, which needs the block's indexes once and does not cache them. */
   public static PointScan forMerge(BlockReader block) {
     return new PointScan(
         block, block.uncachedIndex(), Suppliers.memoize(() -> block.loadExemplarIndex(false)));
   }
 
-  /** Another scan of the same block, for another thread. */
+  /** Creates a scan of the same block for another thread. */
   public PointScan fork() {
     return new PointScan(block, index, exemplars);
   }
 
-  /** From now on points have no lists. */
+  /** Decodes later points with empty lists. */
   public void leaveOutLists() {
     chunks.leaveOutLists();
   }
@@ -91,18 +91,18 @@ public final class PointScan {
   }
 
   /**
-   * The points of a series' row.
+   * Reads the points of a series' row.
    *
-   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are not what was written
+   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are corrupt
    */
   public SeriesPoints read(int row, PointShape shape, boolean withExemplars) {
     return read(row, shape, withExemplars, Long.MIN_VALUE, Long.MAX_VALUE);
   }
 
   /**
-   * The points of a series' row in {@code [startUnixNanos, endUnixNanos)}.
+   * Reads the points of a series' row in {@code [startUnixNanos, endUnixNanos)}.
    *
-   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are not what was written
+   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are corrupt
    */
   public SeriesPoints read(
       int row, PointShape shape, boolean withExemplars, long startUnixNanos, long endUnixNanos) {
@@ -170,9 +170,9 @@ public final class PointScan {
   }
 
   /**
-   * The times of a series' row, which nobody may write to: series share them.
+   * Reads the timestamps of a series' row. Series share the array, so it must not be modified.
    *
-   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are not what was written
+   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are corrupt
    */
   public long[] times(int row) {
     long offset = index.pageOffsets[index.pages[row]];
@@ -180,10 +180,10 @@ public final class PointScan {
   }
 
   /**
-   * Hourly summaries of the points of a series' row, oldest first; none if the block has none.
-   * Where values fall, {@link PointSummary#fallen} is NaN.
+   * Reads the hourly summaries of a series' row, oldest first; empty if the block has none. If the
+   * values decrease anywhere, {@link PointSummary#fallen} is NaN.
    *
-   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are damaged
+   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are corrupt
    */
   public List<PointSummary> summaries(int row) {
     long offset = index.summaryOffsets[index.pages[row]];
@@ -236,7 +236,7 @@ public final class PointScan {
         offset, () -> new ByteInput(page, exemplars.offsets[exemplar]).byteString());
   }
 
-  /** The frames that were read last. */
+  /** A cache of the most recently read frames. */
   private final class KeptFrames {
 
     private final int most;

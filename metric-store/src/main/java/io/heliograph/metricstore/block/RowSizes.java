@@ -5,13 +5,13 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Divides the bytes of a block file among its rows, by its indexes alone. */
+/** Attributes the bytes of a block file to its rows, using only the indexes. */
 public final class RowSizes {
 
   private final BlockIndex index;
   private final double[] sizes;
 
-  /** Where each page of any kind begins, and where the last one ends; ascending. */
+  /** The start offsets of all pages, and the end offset of the last one, in ascending order. */
   private final long[] frames;
 
   private RowSizes(BlockIndex index, long[] exemplarPages, long pagesEnd) {
@@ -25,8 +25,8 @@ public final class RowSizes {
   }
 
   /**
-   * The bytes of each row; together they are the file's. Rows have equal parts of the sections, and
-   * of the pages by the lengths of their chunks and the numbers of their exemplars.
+   * Returns the size of each row; the sizes sum to the file size. The sections are divided equally,
+   * and the pages by chunk length and exemplar count.
    */
   public static double[] of(PointScan scan) {
     BlockReader block = scan.block();
@@ -62,7 +62,7 @@ public final class RowSizes {
     }
   }
 
-  /** Of a row's chunk in the file. */
+  /** The file offset of a row's chunk. */
   private long place(int row) {
     return index.pageOffsets[index.pages[row]]
         + BlockLayout.FRAME_HEADER_BYTES

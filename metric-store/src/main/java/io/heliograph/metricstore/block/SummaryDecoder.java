@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Decodes what {@link SummaryWriter} wrote. Confined to one thread. */
+/** Decodes the output of {@link SummaryWriter}. Confined to one thread. */
 final class SummaryDecoder {
 
   private final VectorDecoder decoder = new VectorDecoder();
 
   /**
-   * The summaries of a chunk, oldest first; none if it has none. Of a chunk in which values fall,
-   * {@link PointSummary#fallen} is NaN: that isn't known.
+   * Decodes a chunk's summaries, oldest first; empty if it has none. If the values decrease
+   * anywhere in the chunk, {@link PointSummary#fallen} is unknown and therefore NaN.
    *
-   * @param chunk its place in the page
-   * @param timeHours gives the hours of a time column
+   * @param chunk the chunk's index in the page
+   * @param timeHours returns the hours of a time column
    */
   List<PointSummary> decode(ByteInput page, int chunk, IntFunction<TimeHours> timeHours) {
     for (int before = 0; before < chunk; before++) {

@@ -11,19 +11,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes what the points of each chunk come to by the hour, so that long ranges need not decode
- * them. The chunks of a page have one page of summaries. Confined to one thread.
+ * Writes hourly summaries of each chunk, so that long-range queries need not decode the points.
+ * Each page of chunks has one page of summaries. Confined to one thread.
  */
 final class SummaryWriter {
 
   /*
-   * For each chunk of the page: varint length, 0 if it has no summaries; then
+   * For each chunk of the page: a varint length, 0 if it has no summaries; then
    *
-   *   varint time column, whose hours they are
-   *   byte: bit 0 = no value is lower than the one before; bit 1 = a start time follows, as its
-   *         signed distance from the first time
-   *   first and last value of each hour in turn; sums; unless bit 0 is set: least and greatest
-   *         value of each hour in turn; a vector of doubles each
+   *   varint: the time column that defines the hours
+   *   byte: bit 0 = the values never decrease; bit 1 = a start time follows, as a signed offset
+   *         from the first timestamp
+   *   vectors of doubles: the first and last value of each hour, interleaved; the sums; unless
+   *         bit 0 is set, the minimum and maximum of each hour, interleaved
    */
 
   static final int RISES = 1;
@@ -37,7 +37,7 @@ final class SummaryWriter {
   /**
    * Adds the next chunk of the page.
    *
-   * @param column the time column that the chunk has whole, with its hours
+   * @param column the shared time column that equals the chunk's timestamps
    */
   void add(SeriesPoints points, int column, Optional<TimeHours> hours) {
     chunk.clear();
@@ -52,7 +52,7 @@ final class SummaryWriter {
     page.byteString(chunk);
   }
 
-  /** Whether there is one for each hour, of all its points, and all the rest can be left out. */
+  /** Whether each hour has one summary of all its points, with one start time and a finite sum. */
   private static boolean isWhole(List<PointSummary> summaries, TimeHours hours) {
     if (summaries.size() != hours.size()) {
       return false;

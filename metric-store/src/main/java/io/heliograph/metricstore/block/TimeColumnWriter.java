@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The time columns of a block. Series of one resource are exported together and have the same
- * times: the column is written once, and each series names it.
+ * Writes the time columns of a block. Series of one resource are exported together and have the
+ * same timestamps, so a column is written once and each series refers to it.
  *
  * <p>Confined to one thread.
  */
 final class TimeColumnWriter {
 
-  /** Columns of a resource among which one that contains all of a series' times is looked for. */
+  /** The number of a resource's recent columns to search for a superset of a series' timestamps. */
   private static final int CANDIDATES = 4;
 
   /** How a series' times match a column. */
@@ -41,7 +41,7 @@ final class TimeColumnWriter {
     @SuppressWarnings("ArrayRecordComponent")
     record Subset(int column, byte[] bitmap) implements Match {}
 
-    /** No column has all of them, and a new one would serve nobody else yet. */
+    /** No existing column contains all the timestamps. */
     record None() implements Match {}
   }
 
@@ -57,9 +57,7 @@ final class TimeColumnWriter {
   private final ByteOutput scratch = new ByteOutput(1024);
   private final ByteOutput hourScratch = new ByteOutput(256);
 
-  /**
-   * The match of the last series that had a whole column: mostly the next one has the same times.
-   */
+  /** The last match of a whole column. The next series usually has the same timestamps. */
   private Match.Whole last = new Match.Whole(-1);
 
   private int lastResource = -1;
@@ -81,7 +79,7 @@ final class TimeColumnWriter {
     return counts.get(column);
   }
 
-  /** The hours of a column that has enough times for them. */
+  /** The hours of a column; empty if it has too few timestamps for summaries. */
   Optional<TimeHours> hours(int column) {
     return hours.get(column);
   }
@@ -186,7 +184,7 @@ final class TimeColumnWriter {
     }
   }
 
-  /** The times of a shared column, before which are its hours. */
+  /** Decodes the timestamps of a shared column, skipping the hours that precede them. */
   static long[] decodeShared(VectorDecoder decoder, ByteInput in, int count) {
     in.skip(in.size());
     return VectorColumns.decode(decoder, in, count);

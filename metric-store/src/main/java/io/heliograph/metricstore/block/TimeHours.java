@@ -10,23 +10,23 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The hours of a time column, as {@link PointSummary#hourOf} has them: how many of its times each
- * has, and the first and the last of those. Arrays are shared: nobody writes to them.
+ * A time column grouped by {@link PointSummary#hourOf}: the count, first timestamp and last
+ * timestamp of each hour. The arrays are shared and must not be modified.
  */
-// Compared by nobody.
+// Never compared.
 @SuppressWarnings("ArrayRecordComponent")
 record TimeHours(int[] counts, long[] firstTimes, long[] lastTimes) {
 
-  /** With fewer times an hour, summaries would weigh too much beside the points. */
+  /** With fewer points per hour, summaries would be too large relative to the points. */
   private static final int LEAST_TIMES = 100;
 
-  /** Two numbers of each hour are one vector. */
+  /** Two numbers per hour must fit into one vector. */
   private static final int MOST_HOURS = VectorEncoder.LENGTH / 2;
 
   /**
-   * The hours of a column that is worth it.
+   * Groups a column by hour; empty if it is too sparse or too long for summaries.
    *
-   * @param times in order; the first {@code count} matter
+   * @param times sorted; only the first {@code count} are used
    */
   static Optional<TimeHours> of(long[] times, int count) {
     long hours = PointSummary.hourOf(times[count - 1]) - PointSummary.hourOf(times[0]) + 1;

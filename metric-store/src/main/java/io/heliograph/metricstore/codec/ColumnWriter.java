@@ -3,8 +3,8 @@ package io.heliograph.metricstore.codec;
 import io.heliograph.storage.encoding.ByteOutput;
 
 /**
- * A column of integers that is encoded as it grows, so that little of it is in memory. Read by
- * {@link VectorColumns}. Confined to one thread.
+ * Encodes a column of integers incrementally, to limit memory use. Read by {@link VectorColumns}.
+ * Confined to one thread.
  */
 public final class ColumnWriter {
 
@@ -32,7 +32,7 @@ public final class ColumnWriter {
     count = 0;
   }
 
-  /** Writes the whole column; nothing can be added any more. */
+  /** Writes the whole column. No values may be added afterwards. */
   public void finish(ByteOutput out) {
     if (count > 0) {
       encode();

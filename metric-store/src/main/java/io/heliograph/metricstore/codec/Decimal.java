@@ -1,12 +1,13 @@
 package io.heliograph.metricstore.codec;
 
 /**
- * Doubles as integers times a power of ten, and what is left over in units of the last place.
+ * Represents a double as an integer times a power of ten, plus a residual in units in the last
+ * place (ULPs).
  *
- * <p>For a pair (e, f) with f <= e, a double x becomes {@code q = round(x * 10^e * 10^-f)} and
- * {@code r = bits(x) - bits(q * 10^f * 10^-e)}: r is 0 for clean decimals and small for decimals
- * that went through arithmetic. The two multiplications always happen in this order, and Java's
- * arithmetic is IEEE 754 everywhere, so the bits come back on every machine.
+ * <p>For a pair (e, f) with {@code f <= e}, a double x becomes {@code q = round(x * 10^e * 10^-f)}
+ * and {@code r = bits(x) - bits(q * 10^f * 10^-e)}. The residual r is 0 for exact decimals and
+ * small for the results of arithmetic on decimals. The two multiplications always happen in this
+ * order, and Java always uses IEEE 754 arithmetic, so every machine restores the same bits.
  */
 final class Decimal {
 
@@ -15,10 +16,10 @@ final class Decimal {
   /** Pairs are numbered e * (e + 1) / 2 + f; 0 is (0, 0): whole numbers. */
   static final int PAIR_COUNT = (MAX_EXPONENT + 1) * (MAX_EXPONENT + 2) / 2;
 
-  /** Integers of doubles stay below 2^51, so that rounding by adding 1.5 * 2^52 is exact. */
+  /** Scaled values stay below 2^51, so that rounding by adding 1.5 * 2^52 is exact. */
   static final double MAX_QUOTIENT = 0x1p51;
 
-  /** Seconds with a resolution of nanoseconds have so many digits after the point. */
+  /** The number of decimal places in seconds with nanosecond resolution. */
   static final int QUICK_DIGITS_MAX = 9;
 
   /** The double nearest to 10^-14 is unusually close to it, so few values leave a residual. */
@@ -27,8 +28,8 @@ final class Decimal {
   static final double ROUNDER = 0x1.8p52;
 
   /**
-   * Added to an integer below {@link #MAX_QUOTIENT}, these are the bits of {@link #ROUNDER} plus
-   * that integer. Two additions take less than a conversion to double.
+   * Adding these bits to an integer below {@link #MAX_QUOTIENT} gives the bits of {@link #ROUNDER}
+   * plus that integer. Two additions are faster than a conversion to double.
    */
   static final long ROUNDER_BITS = Double.doubleToRawLongBits(ROUNDER);
 
@@ -53,8 +54,8 @@ final class Decimal {
   private Decimal() {}
 
   /**
-   * The fewest digits after the point, and at least {@code least}, with which a finite value is
-   * written exactly; more than {@link #QUICK_DIGITS_MAX} if these are not enough.
+   * The smallest number of decimal places, at least {@code least}, that represents a finite value
+   * exactly; greater than {@link #QUICK_DIGITS_MAX} if that many are not enough.
    */
   static int digits(double value, int least) {
     int digits = least;
@@ -74,22 +75,22 @@ final class Decimal {
     return digits == 0 ? 0 : QUICK_EXPONENT * (QUICK_EXPONENT + 1) / 2 + QUICK_EXPONENT - digits;
   }
 
-  /** Multiplied before rounding. */
+  /** 10^e, the first multiplier when encoding. */
   static double power(int pair) {
     return POWER[EXPONENT_OF_PAIR[pair]];
   }
 
-  /** Multiplied after {@link #power}. */
+  /** 10^-f, applied after {@link #power}. */
   static double inverseFactor(int pair) {
     return INVERSE[FACTOR_OF_PAIR[pair]];
   }
 
-  /** Multiplied with the integer. */
+  /** 10^f, the first multiplier when decoding. */
   static double factor(int pair) {
     return POWER[FACTOR_OF_PAIR[pair]];
   }
 
-  /** Multiplied after {@link #factor}. */
+  /** 10^-e, applied after {@link #factor}. */
   static double inversePower(int pair) {
     return INVERSE[EXPONENT_OF_PAIR[pair]];
   }

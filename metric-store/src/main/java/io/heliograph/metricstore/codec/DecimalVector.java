@@ -11,7 +11,7 @@ import java.util.Objects;
 /** A vector of doubles as integers, residuals and exceptions. Confined to one thread. */
 final class DecimalVector {
 
-  /** A residual of more bits than this costs more than keeping the value as it is. */
+  /** A wider residual costs more than storing the raw value. */
   private static final int MAX_RESIDUAL_BITS = 44;
 
   private static final int SAMPLE = 128;
@@ -39,7 +39,7 @@ final class DecimalVector {
         : size(count, integers.plan(quotients, count, false), miniBlocks);
   }
 
-  /** The same with a pair and an integer scheme that are quickly found. */
+  /** Plans with a pair and an integer scheme that are chosen by fast heuristics. */
   int planQuickly(long[] bits, int count, IntegerVector integers, MiniBlocks miniBlocks) {
     split(bits, count, quickPair(bits, count));
     return exceptionCount > count / 2
@@ -47,7 +47,7 @@ final class DecimalVector {
         : size(count, integers.planQuickly(quotients, count), miniBlocks);
   }
 
-  /** The pair for the digits of a few values; that of whole numbers if they have too many. */
+  /** Picks a pair from the decimal places of a sample; the integer pair if there are too many. */
   private static int quickPair(long[] bits, int count) {
     int digits = 0;
     int step = Math.ceilDiv(count, QUICK_SAMPLE);
@@ -109,7 +109,7 @@ final class DecimalVector {
     fillLeadingExceptions();
   }
 
-  /** Exceptions before the first good value take its integer, so that they cost no difference. */
+  /** Gives leading exceptions the first regular value's integer, so that their deltas are 0. */
   private void fillLeadingExceptions() {
     int leading = 0;
     while (leading < exceptionCount && exceptionPositions[leading] == leading) {
@@ -126,7 +126,7 @@ final class DecimalVector {
     return BitPacking.width(ZigZag.encode(residual)) > MAX_RESIDUAL_BITS;
   }
 
-  /** Writes what the last plan chose, first byte included. */
+  /** Writes the encoding that the last plan chose, including the header byte. */
   void encode(int count, IntegerVector integers, MiniBlocks miniBlocks, ByteOutput out) {
     boolean isConstant = integers.scheme() == Scheme.CONST;
     out.u8(
@@ -151,9 +151,10 @@ final class DecimalVector {
   }
 
   /**
-   * Reads what {@link #encode} wrote after the first byte into {@code values[from, from + count)}.
+   * Decodes the output of {@link #encode}, after the header byte, into {@code values[from, from +
+   * count)}.
    *
-   * @param scratch has room for a mini-block
+   * @param scratch must have room for a mini-block
    */
   static void decode(ByteInput in, int header, long[] values, int from, int count, long[] scratch) {
     int pair = (header & Scheme.DECIMAL_FLAG) != 0 ? in.u8() : 0;
@@ -245,7 +246,7 @@ final class DecimalVector {
     }
   }
 
-  /** Runs of neighbours from all over the vector. */
+  /** Samples runs of adjacent values from across the vector. */
   private int takeSample(long[] bits, int count) {
     if (count <= SAMPLE) {
       System.arraycopy(bits, 0, sample, 0, count);

@@ -5,7 +5,10 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import java.util.Arrays;
 
-/** Few distinct values, in order of first use, and which of them. Confined to one thread. */
+/**
+ * Dictionary encoding: the distinct values in order of first use, and an index per value. Confined
+ * to one thread.
+ */
 final class DictionaryVector {
 
   private static final int MAX_ENTRIES = 256;
@@ -59,7 +62,7 @@ final class DictionaryVector {
     return ByteOutput.varintLength(Long.reverseBytes(value));
   }
 
-  /** The index of the entry, or {@code -slot - 1} of where it belongs. */
+  /** The index of the entry, or {@code -slot - 1} for the slot in which to insert it. */
   private int find(long value) {
     int slot = (int) ((value * 0x9E3779B97F4A7C15L) >>> 54);
     while (slots[slot] != 0) {

@@ -6,8 +6,9 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ZigZag;
 
 /**
- * Mini-blocks of integers straight into the bits of the doubles that they stand for. A pass over
- * the values costs about as much as unpacking them, so the usual blocks take one.
+ * Decodes mini-blocks of integers directly to the bits of the doubles that they represent. An extra
+ * pass over the values costs about as much as unpacking them, so common blocks are decoded in a
+ * single pass.
  *
  * <p>Confined to one thread.
  */
@@ -20,7 +21,7 @@ final class DoubleBlocks {
 
   /**
    * @param bits receives the bits of the doubles
-   * @param pair of {@link Decimal}
+   * @param pair the exponent pair; see {@link Decimal}
    */
   DoubleBlocks(ByteInput in, long[] bits, int pair) {
     this.in = in;
@@ -29,7 +30,7 @@ final class DoubleBlocks {
     inversePower = Decimal.inversePower(pair);
   }
 
-  /** Decodes a stream of numbers n that stand for {@code origin + step * n}. */
+  /** Decodes a stream of numbers n that represent {@code origin + step * n}. */
   void decode(int from, int count, Form form, long origin, long step) {
     for (int i = 0; i < count; i += MiniBlocks.SIZE) {
       int length = Math.min(MiniBlocks.SIZE, count - i);
@@ -49,7 +50,7 @@ final class DoubleBlocks {
     }
   }
 
-  /** Decodes {@code first} and a stream of the differences after it, divided by {@code step}. */
+  /** Decodes {@code first} and a stream of subsequent deltas that were divided by {@code step}. */
   void decodeSums(int from, int count, Form form, long first, long step) {
     bits[from] = toBits(Decimal.ROUNDER_BITS + first);
     long sum = first;
@@ -66,7 +67,7 @@ final class DoubleBlocks {
     }
   }
 
-  /** Makes doubles of numbers n in their place that stand for {@code origin + step * n}. */
+  /** Converts numbers n that represent {@code origin + step * n} to doubles, in place. */
   void convert(int from, int count, long origin, long step) {
     for (int i = from; i < from + count; i++) {
       bits[i] = toBits(Decimal.ROUNDER_BITS + origin + step * bits[i]);
@@ -96,7 +97,7 @@ final class DoubleBlocks {
     }
   }
 
-  /** The few numbers that are wider: their low bits are at {@code packed} with the others. */
+  /** Patches the values that exceed the bit width. Their low bits are at {@code packed}. */
   private void replaceExceptions(int from, int packed, int width, long base) {
     int exceptions = in.u8();
     int positions = in.skip(exceptions);
@@ -181,7 +182,7 @@ final class DoubleBlocks {
     return shifted;
   }
 
-  /** The value of an integer that {@link Decimal#ROUNDER_BITS} was added to. */
+  /** The bits of the double for an integer to which {@link Decimal#ROUNDER_BITS} was added. */
   private long toBits(long shifted) {
     double quotient = Double.longBitsToDouble(shifted) - Decimal.ROUNDER;
     return Double.doubleToRawLongBits(quotient * factor * inversePower);

@@ -1,9 +1,9 @@
 package io.heliograph.metricstore.codec;
 
-/** How hard an encoder looks for the smallest form. Both forms decode the same way. */
+/** The effort that an encoder spends on finding the smallest encoding. Decoding is unaffected. */
 public enum Effort {
   /** For blocks that are merged within hours: cheap tests only. */
   FAST,
-  /** For blocks that stay: every scheme. */
+  /** For long-lived blocks: tries every scheme. */
   FULL
 }

@@ -8,7 +8,7 @@ import java.util.Arrays;
 
 /**
  * Chooses and writes the cheapest integer scheme for a vector. All arithmetic wraps at 64 bits, so
- * any longs come back. Confined to one thread.
+ * every long round-trips. Confined to one thread.
  */
 final class IntegerVector {
 
@@ -31,7 +31,7 @@ final class IntegerVector {
     return factor > 1 && scheme != Scheme.LINEAR && scheme != Scheme.CONST;
   }
 
-  /** Plans a scheme that is quickly found, and returns its size. */
+  /** Chooses a scheme with a fast heuristic and returns its size. */
   int planQuickly(long[] values, int count) {
     differences(values, count);
     int first = signedSize(values[0]);
@@ -45,9 +45,9 @@ final class IntegerVector {
   }
 
   /**
-   * Plans the cheapest scheme and returns its size.
+   * Chooses the cheapest scheme and returns its size.
    *
-   * @param onLine whether the values may lie near a straight line, as times do
+   * @param onLine whether the values may be nearly linear, like timestamps
    */
   int plan(long[] values, int count, boolean onLine) {
     differences(values, count);
@@ -109,7 +109,7 @@ final class IntegerVector {
     return size;
   }
 
-  /** Ties prefer distances: they decode without a running sum. */
+  /** Frame of reference wins ties, because it decodes without a running sum. */
   private int planDistances(long[] values, int count, int shared, int best) {
     if (!distancesFrom(values[0], values, count)) {
       return best;
@@ -122,7 +122,7 @@ final class IntegerVector {
     return size;
   }
 
-  /** Wide values without an order: a base for each mini-block would be of no use. */
+  /** For wide, unordered values, where a base per mini-block would not help. */
   private int planRange(long[] values, int count, int best) {
     long origin = least(values, count);
     if (!distancesFrom(origin, values, count)) {
@@ -147,7 +147,9 @@ final class IntegerVector {
     return least;
   }
 
-  /** Writes what the last plan, made for the same values, chose; the first byte excluded. */
+  /**
+   * Writes the values as last planned, without the header byte. They must be the planned values.
+   */
   void encode(long[] values, int count, ByteOutput out) {
     long origin = scheme == Scheme.RANGE ? least(values, count) : values[0];
     out.zigzag(origin);
@@ -183,7 +185,7 @@ final class IntegerVector {
     }
   }
 
-  /** Reads what {@link #encode} wrote into {@code values[from, from + count)}. */
+  /** Decodes the output of {@link #encode} into {@code values[from, from + count)}. */
   static void decode(
       ByteInput in, Scheme scheme, boolean hasFactor, long[] values, int from, int count) {
     long first = in.zigzag();
@@ -231,9 +233,9 @@ final class IntegerVector {
   }
 
   /**
-   * The same, but leaves the bits of the doubles that the integers stand for.
+   * Decodes integers to the bits of the doubles that they represent.
    *
-   * @param pair of {@link Decimal}
+   * @param pair the exponent pair; see {@link Decimal}
    */
   static void decodeDoubles(
       ByteInput in, Scheme scheme, boolean hasFactor, int pair, long[] bits, int from, int count) {
@@ -295,7 +297,7 @@ final class IntegerVector {
     return a;
   }
 
-  /** False if a distance overflowed and is no multiple of the factor any more. */
+  /** Returns false if a distance overflowed and is no longer a multiple of the factor. */
   private boolean distancesFrom(long origin, long[] values, int count) {
     for (int i = 0; i < count; i++) {
       long distance = values[i] - origin;

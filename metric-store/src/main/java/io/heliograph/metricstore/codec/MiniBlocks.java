@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * A stream of integers in mini-blocks of 128, each with its own width and with exceptions patched
- * in, so that one outlier costs itself only.
+ * Bit-packs integers in mini-blocks of 128. Each mini-block has its own bit width and patched
+ * exceptions, so that an outlier does not widen the other values.
  *
  * <p>Confined to one thread.
  */
@@ -24,15 +24,15 @@ final class MiniBlocks {
    *   packed low bits
    *   [count byte, positions (a byte each), high bits (a varint each)]
    *
-   * The unsigned numbers in it are, by form: the value itself; its zigzag; its distance from the
-   * base. The base is the least value, or the second least when that leaves one low outlier as an
-   * exception (its distance wraps round to a very large number).
+   * Depending on the form, each unsigned number is the value itself, its zigzag encoding or its
+   * offset from the base. The base is the minimum, or the second smallest value if it is cheaper to
+   * store one low outlier as an exception (its offset wraps around to a very large number).
    */
 
-  /** Values in a mini-block; the last of a stream may have fewer. */
+  /** The number of values per mini-block; the last one of a stream may have fewer. */
   static final int SIZE = 128;
 
-  /** Of the header byte. */
+  /** The bits of the header byte that hold the width. */
   static final int WIDTH_MASK = 0x7F;
 
   private static final int EXCEPTIONS_FLAG = 0x80;
@@ -84,7 +84,7 @@ final class MiniBlocks {
   /**
    * Decodes a stream.
    *
-   * @param origin is added to each value
+   * @param origin added to each value
    */
   static void decode(ByteInput in, long[] values, int from, int count, Form form, long origin) {
     for (int i = 0; i < count; i += SIZE) {
@@ -93,9 +93,9 @@ final class MiniBlocks {
   }
 
   /**
-   * Decodes differences into the running sums that go on from {@code values[from - 1]}.
+   * Decodes deltas into running sums that continue from {@code values[from - 1]}.
    *
-   * @param factor that they were divided by
+   * @param factor the factor by which the deltas were divided
    */
   static void decodeSums(ByteInput in, long[] values, int from, int count, Form form, long factor) {
     for (int i = 0; i < count; i += SIZE) {
@@ -121,10 +121,10 @@ final class MiniBlocks {
   }
 
   /**
-   * Adds a stream of zigzag numbers to {@code values[from, from + count)}. Most blocks of residuals
-   * are nothing but zeros.
+   * Adds a stream of zigzag numbers to {@code values[from, from + count)}. Most mini-blocks of
+   * residuals are all zeros.
    *
-   * @param scratch has room for a mini-block
+   * @param scratch must have room for a mini-block
    */
   static void add(ByteInput in, long[] values, int from, int count, long[] scratch) {
     for (int i = 0; i < count; i += SIZE) {
@@ -155,7 +155,7 @@ final class MiniBlocks {
     }
   }
 
-  /** Decodes what follows the header byte: the unsigned numbers, each plus {@code base}. */
+  /** Decodes the unsigned numbers after the header byte, and adds {@code base} to each. */
   static void decodeNumbers(
       ByteInput in, long[] values, int from, int count, int header, long base) {
     int width = header & WIDTH_MASK;
@@ -169,7 +169,7 @@ final class MiniBlocks {
     }
   }
 
-  /** Leaves the numbers, the base and the header of the cheapest form; returns its size. */
+  /** Sets the numbers, base and header for the cheapest encoding, and returns its size. */
   private int plan(long[] values, int from, int count, Form form) {
     return switch (form) {
       case UNSIGNED -> {
@@ -270,7 +270,7 @@ final class MiniBlocks {
     for (int i = bitmap; i < in.position(); i++) {
       nonZero += Integer.bitCount(in.array()[i] & 0xFF);
     }
-    // They wait at the end, from where each only moves towards the beginning.
+    // Unpack the non-zero values at the end, so that each only moves to a lower index.
     int end = from + count;
     int next = end - nonZero;
     Objects.checkFromToIndex(from, next, end);

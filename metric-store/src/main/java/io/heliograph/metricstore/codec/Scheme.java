@@ -4,39 +4,39 @@ import io.heliograph.storage.encoding.DamagedBytesException;
 
 /** How a vector is encoded. The code is in the low four bits of its first byte. */
 enum Scheme {
-  /** Every value has the same bits. */
+  /** All values have the same bits. */
   CONST(0),
-  /** Integers with one difference. */
+  /** Integers with a constant delta. */
   LINEAR(1),
-  /** Integers by distance from the least of their mini-block. */
+  /** Frame of reference: offsets from the minimum of each mini-block. */
   FOR(2),
-  /** Differences of integers, zigzag. */
+  /** Zigzag-encoded deltas. */
   DELTA(3),
-  /** Differences of integers, by distance from the least of their mini-block. */
+  /** Deltas, as offsets from the minimum delta of each mini-block. */
   DELTA_FOR(4),
-  /** Differences of differences of integers, zigzag. */
+  /** Zigzag-encoded deltas of deltas. */
   DELTA2(5),
-  /** Integers by distance from a straight line. */
+  /** Offsets from a straight line. */
   GRID(6),
-  /** Few distinct values, and which of them. */
+  /** A dictionary of distinct values, and an index per value. */
   DICT(7),
-  /** Each value exclusive-or the one before, without common trailing zeros. */
+  /** Each value XORed with the previous one, without the common trailing zeros. */
   XOR(8),
-  /** Eight bytes a value. */
+  /** Eight bytes per value. */
   RAW(9),
-  /** Integers by distance from the least one. */
+  /** Offsets from the minimum of the vector. */
   RANGE(10);
 
   /** The integers were divided by a common factor. */
   static final int FACTOR_FLAG = 0x10;
 
-  /** Residuals in units of the last place follow the integers. */
+  /** Residuals, in units in the last place, follow the integers. */
   static final int RESIDUAL_FLAG = 0x20;
 
-  /** Positions and bits of values outside the integers follow. */
+  /** The positions and bits of values that are not representable as integers follow. */
   static final int EXCEPTIONS_FLAG = 0x40;
 
-  /** The integers are decimals of doubles; the pair's number follows the first byte. */
+  /** The integers are scaled doubles; the number of the exponent pair follows the first byte. */
   static final int DECIMAL_FLAG = 0x80;
 
   private static final Scheme[] BY_CODE = values();

@@ -4,10 +4,10 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import java.util.Arrays;
 
-/** Columns of any length as vectors one after the other. */
+/** Encodes columns of any length as a sequence of vectors. */
 public final class VectorColumns {
 
-  /** Values that there is room for before the first one is decoded. */
+  /** Maximum number of values to allocate before decoding the first one. */
   private static final int AT_ONCE = 1 << 20;
 
   private VectorColumns() {}
@@ -18,7 +18,7 @@ public final class VectorColumns {
     }
   }
 
-  /** Decodes {@code count} values; a damaged count runs out of input. */
+  /** Decodes {@code count} values. A corrupt count exhausts the input, not the memory. */
   public static long[] decode(VectorDecoder decoder, ByteInput in, int count) {
     long[] values = new long[Math.min(count, AT_ONCE)];
     for (int from = 0; from < count; from += VectorEncoder.LENGTH) {

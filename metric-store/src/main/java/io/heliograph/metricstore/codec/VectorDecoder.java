@@ -4,7 +4,7 @@ import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.DamagedBytesException;
 import java.util.Arrays;
 
-/** Decodes what {@link VectorEncoder} wrote. Confined to one thread. */
+/** Decodes the output of {@link VectorEncoder}. Confined to one thread. */
 public final class VectorDecoder {
 
   private final long[] scratch = new long[MiniBlocks.SIZE];

@@ -4,26 +4,26 @@ import io.heliograph.metricstore.codec.MiniBlocks.Form;
 import io.heliograph.storage.encoding.ByteOutput;
 
 /**
- * Encodes vectors of up to 1,024 values, longs or the bits of doubles, each in the cheapest form.
+ * Encodes vectors of up to 1,024 longs or double bits, each with the cheapest scheme.
  *
- * <p>Remembers the decimal pair that the last vector of doubles took: neighbours tend to share it.
- * Confined to one thread.
+ * <p>Remembers the decimal exponent pair of the last vector of doubles, because adjacent vectors
+ * tend to share it. Confined to one thread.
  */
 public final class VectorEncoder {
 
   /*
-   * The form of a vector of doubles is chosen in this order: one value; a pair of the decimal form,
-   * tried as whole numbers, from memory, then by a search over a sample; then a dictionary, the
-   * exclusive-or chain and raw bytes, if they are smaller. Bits are compared, never numbers: NaNs
-   * with different payloads differ, and so do 0.0 and -0.0.
+   * Schemes for doubles are tried in this order: constant; decimal, first as integers, then with
+   * the previous exponent pair, then with pairs found on a sample; dictionary, XOR and raw, if they
+   * are smaller. Values are compared by their bits, so NaNs with different payloads differ, and so
+   * do 0.0 and -0.0.
    */
 
-  /** The most values in a vector. */
+  /** The maximum number of values in a vector. */
   public static final int LENGTH = 1024;
 
   private static final int NO_PAIR = -1;
 
-  /** A remembered pair is taken without a search when it costs at most this much more. */
+  /** The previous pair is reused without a search if its cost grows by at most this factor. */
   private static final double REUSE_TOLERANCE = 1.03;
 
   private final Effort effort;
@@ -46,7 +46,7 @@ public final class VectorEncoder {
     encodeIntegers(values, from, count, false, out);
   }
 
-  /** Encodes {@code values[from, from + count)}, which may lie near a straight line. */
+  /** Encodes {@code values[from, from + count)}, which may be nearly linear. */
   public void encodeTimes(long[] values, int from, int count, ByteOutput out) {
     encodeIntegers(values, from, count, effort == Effort.FULL, out);
   }
@@ -169,7 +169,7 @@ public final class VectorEncoder {
     }
   }
 
-  /** Forgets what was learned from earlier vectors: the next column is another one. */
+  /** Resets the state from earlier vectors before an unrelated column. */
   public void forget() {
     lastPair = NO_PAIR;
   }

@@ -8,7 +8,7 @@ import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.series.SeriesPoints;
 
-/** A sealed block. Confined to one thread. */
+/** A sealed block as a merge source. Confined to one thread. */
 public final class BlockSource implements SeriesSource {
 
   private final PointScan scan;

@@ -6,7 +6,7 @@ import io.heliograph.metricstore.series.SeriesPoints;
 import java.util.BitSet;
 import java.util.List;
 
-/** A generation that has ended: nobody writes to its index any more. Confined to one thread. */
+/** An ended generation as a merge source. Its index no longer changes. Confined to one thread. */
 public final class GenerationSource implements SeriesSource {
 
   private final Generation generation;
@@ -30,7 +30,7 @@ public final class GenerationSource implements SeriesSource {
     this.withPoints = withPoints;
   }
 
-  /** The series in one of so many equal ranges of their numbers. */
+  /** Splits the series numbers into {@code slices} equal ranges, and returns one of them. */
   public GenerationSource slice(int slice, int slices) {
     long count = generation.seriesCount();
     BitSet part = new BitSet();

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 
-/** Merges neighbouring increments of a generation into one. Confined to one thread. */
+/** Merges adjacent increments of a generation into one. Confined to one thread. */
 public final class IncrementMerge {
 
   private IncrementMerge() {}
@@ -52,7 +52,7 @@ public final class IncrementMerge {
     return generation.inOrder(defined(generation, series));
   }
 
-  /** Without the series whose definition was in a damaged increment. */
+  /** Omits the series whose definition was in a corrupt increment. */
   private static int[] defined(Generation generation, BitSet series) {
     return generation.whileLocked(() -> series.stream().filter(generation::isDefined).toArray());
   }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** The points of an increment that are not deleted, by series. Confined to one thread. */
+/** Reads an increment by series, without deleted points. Confined to one thread. */
 final class IncrementScan {
 
   private final Generation generation;
@@ -23,7 +23,7 @@ final class IncrementScan {
     deleted = generation.whileLocked(() -> new DeletedPoints(increment.deletions(), generation));
   }
 
-  /** Adds the numbers of the series that it has, or had before a deletion. */
+  /** Adds the numbers of the increment's series, including those whose points are deleted. */
   void addNumbers(BitSet target) {
     scan.index().addNumbers(target);
   }

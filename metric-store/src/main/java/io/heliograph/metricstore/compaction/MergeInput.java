@@ -5,36 +5,36 @@ import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.series.SeriesPoints;
 import java.util.Arrays;
 
-/** The series of one source, in the order of a merge. Confined to one thread. */
+/** Iterates over the series of one source in merge order. Confined to one thread. */
 final class MergeInput implements Comparable<MergeInput> {
 
   private final int number;
   private final SeriesSource source;
   private final MergedParts parts;
 
-  /** The series in the order of the merge. */
+  /** The series in merge order. */
   private final int[] order;
 
   private int next;
 
-  /** Ordinals of the next series' parts among the merged ones. */
+  /** The merged ordinals of the next series' parts. */
   private int[] key = new int[0];
 
   /**
-   * @param number of the source: of two inputs at the same series the one of the lower number is
+   * @param number the source's number; of two inputs at the same series, the lower number sorts
    *     first
-   * @param series of the source that have points, ascending
+   * @param series the source's series that have points, ascending
    */
   MergeInput(int number, SeriesSource source, int[] series, MergedParts parts) {
     this.number = number;
     this.source = source;
     this.parts = parts;
-    // Merged parts are in the order of their bytes, and so are the parts of a sorted source.
+    // Merged parts are sorted by their bytes, and so are the parts of a sorted source.
     order = source.index().isSorted() ? series : sorted(series);
     findKey();
   }
 
-  /** By metric, then resource, scope and attributes: sorted by each, the last first. */
+  /** Radix-sorts by metric, resource, scope and attributes, least significant key first. */
   private int[] sorted(int[] series) {
     int[] sorted = series;
     for (PartKind kind : PartKind.all().reverse()) {
@@ -60,12 +60,12 @@ final class MergeInput implements Comparable<MergeInput> {
     return next == order.length;
   }
 
-  /** Of the next series; nobody writes to it. */
+  /** The key of the next series. Must not be modified. */
   int[] key() {
     return key;
   }
 
-  /** The points of the next series; goes on to the one behind it. */
+  /** Reads the points of the next series and advances. */
   SeriesPoints read() {
     SeriesPoints points = source.read(order[next]);
     next++;

@@ -8,22 +8,20 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The parts of several indexes, each once, in the order of their bytes; and where each index's
- * ordinals went. Confined to one thread.
+ * The distinct parts of several indexes, sorted by their bytes, and a mapping from each index's
+ * ordinals to the merged ordinals. Confined to one thread.
  */
 final class MergedParts {
 
-  /** A part and where it comes from. */
-  // Lives until all are numbered.
+  /** A part with its source index and ordinal. */
+  // Used only while numbering the parts.
   @SuppressWarnings("ArrayRecordComponent")
   private record Origin(byte[] part, int index, int ordinal) {}
 
   private final byte[][][] parts = new byte[PartKind.COUNT][][];
   private final int[][][] mapped;
 
-  /**
-   * @param used per index and kind, which ordinals matter
-   */
+  /** @param used the ordinals to include, by index and kind */
   MergedParts(List<SeriesIndex> indexes, List<boolean[][]> used) {
     mapped = new int[indexes.size()][PartKind.COUNT][];
     for (PartKind kind : PartKind.all()) {
@@ -42,7 +40,7 @@ final class MergedParts {
     }
   }
 
-  /** Numbers the parts, which are in order, and returns each once. */
+  /** Numbers the sorted parts and returns them without duplicates. */
   private byte[][] number(PartKind kind, List<Origin> origins) {
     byte[][] distinct = new byte[origins.size()][];
     int count = 0;

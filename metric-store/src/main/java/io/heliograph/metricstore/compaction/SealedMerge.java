@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Merges sources into sealed blocks, one a window. Series by series, so that memory holds the
- * indexes and the points of one series. Confined to one thread.
+ * Merges sources into sealed blocks, one per window. Works series by series, so that memory holds
+ * only the indexes and the points of one series. Confined to one thread.
  */
 public final class SealedMerge {
 
@@ -29,10 +29,10 @@ public final class SealedMerge {
   private final Map<Long, BlockWriter> writers = new TreeMap<>();
 
   /**
-   * @param sources oldest first: of two points of a series and time, the one of the later source
-   *     counts
-   * @param sequence of the newest checkpoint among the sources
-   * @param paths gives a new file name for each block
+   * @param sources oldest first; if two points have the same series and timestamp, the later source
+   *     wins
+   * @param sequence sequence number of the newest checkpoint among the sources
+   * @param paths supplies a new file name for each block
    */
   public SealedMerge(
       List<SeriesSource> sources, Windows windows, long sequence, Supplier<Path> paths) {
@@ -42,7 +42,7 @@ public final class SealedMerge {
     this.paths = paths;
   }
 
-  /** Writes and publishes the blocks. Nothing is left behind if it fails. */
+  /** Writes and publishes the blocks. Leaves no files behind on failure. */
   public List<BlockReader> run() {
     List<BlockReader> published = new ArrayList<>();
     try {

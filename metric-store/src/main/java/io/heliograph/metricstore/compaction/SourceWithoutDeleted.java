@@ -18,7 +18,7 @@ public final class SourceWithoutDeleted implements SeriesSource {
     this.deleted = deleted;
   }
 
-  /** The source itself if no deletion hits it. */
+  /** Wraps a source, or returns it unchanged if there are no deletions. */
   public static SeriesSource of(SeriesSource source, List<Deletion> deletions) {
     return deletions.isEmpty()
         ? source

@@ -5,9 +5,9 @@ import io.heliograph.metricstore.deletion.Deletion;
 import java.util.List;
 
 /**
- * An increment that is to be merged.
+ * An increment to be merged.
  *
- * @param deletions that may have hit its points, which are left out then
+ * @param deletions deletions that may apply to its points; the merge drops these points
  */
 public record StoredIncrement(BlockReader block, List<Deletion> deletions) {
 

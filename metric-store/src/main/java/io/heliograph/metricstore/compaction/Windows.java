@@ -2,7 +2,7 @@ package io.heliograph.metricstore.compaction;
 
 import java.time.Duration;
 
-/** The stretches of time that sealed blocks never cross, aligned to the epoch. */
+/** The epoch-aligned time windows whose boundaries sealed blocks never cross. */
 public final class Windows {
 
   public static final long SHORT_NANOS = Duration.ofHours(2).toNanos();
@@ -15,13 +15,14 @@ public final class Windows {
   }
 
   /**
-   * Two hours for today and yesterday, days before that: few old points must not make many files.
+   * Two-hour windows for today and yesterday, and one-day windows before that, so that a few old
+   * points do not create many files.
    */
   public static Windows at(long nowUnixNanos) {
     return new Windows(dayOf(nowUnixNanos) - DAY_NANOS);
   }
 
-  /** Days only. */
+  /** One-day windows only. */
   public static Windows days() {
     return new Windows(Long.MAX_VALUE);
   }
@@ -30,17 +31,17 @@ public final class Windows {
     return Math.floorDiv(unixNanos, DAY_NANOS) * DAY_NANOS;
   }
 
-  /** The number of the window of two hours that has this time. */
+  /** The number of the two-hour window that contains the time. */
   public static long of(long unixNanos) {
     return Math.floorDiv(unixNanos, SHORT_NANOS);
   }
 
-  /** The time at which a window of two hours begins. */
+  /** The start time of a two-hour window. */
   public static long begin(long window) {
     return window * SHORT_NANOS;
   }
 
-  /** The end, exclusive, of the window that has this time. */
+  /** The exclusive end of the window that contains the time. */
   long endOf(long unixNanos) {
     long length = unixNanos >= shortFrom ? SHORT_NANOS : DAY_NANOS;
     return Math.floorDiv(unixNanos, length) * length + length;

@@ -1,8 +1,8 @@
 /**
- * Compaction: neighbouring increments into larger increments, an ended generation into sealed
- * blocks of two hours, sealed blocks into blocks of a day.
+ * Compaction: merges adjacent increments into larger increments, an ended generation into two-hour
+ * sealed blocks, and sealed blocks into one-day blocks.
  *
- * <p>Starting points: {@link io.heliograph.metricstore.compaction.SealedMerge} and {@link
+ * <p>Entry points: {@link io.heliograph.metricstore.compaction.SealedMerge} and {@link
  * io.heliograph.metricstore.compaction.IncrementMerge}. Confined to the compaction thread.
  */
 @NullMarked

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The points that deletions hit in a block. Immutable; as thread-safe as the index, which may have
- * got more series since.
+ * The deleted points of a block. Immutable, and as thread-safe as the index, which may gain series
+ * later.
  */
 public final class DeletedPoints {
 
@@ -16,9 +16,7 @@ public final class DeletedPoints {
 
   private final List<Part> parts;
 
-  /**
-   * @param deletions that hit the points behind the index, whatever their times
-   */
+  /** @param deletions the deletions that apply to the index's points, regardless of time range */
   public DeletedPoints(List<Deletion> deletions, SeriesIndex index) {
     parts =
         deletions.stream()
@@ -31,7 +29,7 @@ public final class DeletedPoints {
     return parts.isEmpty();
   }
 
-  /** Whether a series between two times, both inclusive, may have lost points. */
+  /** Whether a series may have deleted points between two times, both inclusive. */
   public boolean hits(int series, long leastUnixNanos, long greatestUnixNanos) {
     for (Part part : parts) {
       if (part.deletion.meets(leastUnixNanos, greatestUnixNanos) && part.series.matches(series)) {
@@ -41,7 +39,7 @@ public final class DeletedPoints {
     return false;
   }
 
-  /** Whether one deletion has taken all points of a series between two times, both inclusive. */
+  /** Whether a single deletion covers all points of a series between two times, both inclusive. */
   public boolean hasAll(int series, long leastUnixNanos, long greatestUnixNanos) {
     for (Part part : parts) {
       if (part.deletion.contains(leastUnixNanos)
@@ -58,17 +56,17 @@ public final class DeletedPoints {
     return hasAll(series, unixNanos, unixNanos);
   }
 
-  /** The deletions that hit a series. */
+  /** The deletions that match a series. */
   public List<Deletion> of(int series) {
     return parts.stream().filter(part -> part.series.matches(series)).map(Part::deletion).toList();
   }
 
-  /** Shows the points of a series that are left, in pieces, each with at least one. */
+  /** Passes the remaining points of a series to the sink, in non-empty runs. */
   public void forEachLeft(int series, SeriesPoints points, Consumer<SeriesPoints> sink) {
     forEachLeft(of(series), points, sink);
   }
 
-  /** Shows the points that deletions of their series leave, in pieces, each with at least one. */
+  /** Passes the points that remain after the given deletions to the sink, in non-empty runs. */
   public static void forEachLeft(
       List<Deletion> hitting, SeriesPoints points, Consumer<SeriesPoints> sink) {
     int from = 0;

@@ -3,14 +3,15 @@ package io.heliograph.metricstore.deletion;
 import io.heliograph.storage.filter.Filter;
 
 /**
- * A deletion of the points of matching series in {@code [startUnixNanos, endUnixNanos)}, as far as
- * they came before it. Immutable.
+ * Deletes the points of matching series in {@code [startUnixNanos, endUnixNanos)} that were
+ * ingested before the deletion. Immutable.
  *
- * @param tenant whose points they are
- * @param sequence number among the stretches of points: stretches with higher numbers stay
- * @param filter which series
+ * @param tenant the owner of the points
+ * @param sequence sequence number, shared with batches of points; batches with higher numbers are
+ *     not affected
+ * @param filter selects the series
  * @param endUnixNanos {@link Long#MAX_VALUE} for no end
- * @param logUnixNanos the log's time when it came
+ * @param logUnixNanos the log's time at the deletion
  */
 public record Deletion(
     String tenant,

@@ -1,9 +1,9 @@
 /**
- * Deletions that are in effect while the bytes of their points are still in blocks.
+ * Deletions that are in effect while their points are still stored in blocks.
  *
- * <p>A {@link io.heliograph.metricstore.deletion.Deletion} is in the manifest. Reads leave out the
- * {@link io.heliograph.metricstore.deletion.DeletedPoints}, and compaction writes blocks anew
- * without them.
+ * <p>The manifest records each {@link io.heliograph.metricstore.deletion.Deletion}. Reads skip the
+ * {@link io.heliograph.metricstore.deletion.DeletedPoints}, and compaction rewrites blocks without
+ * them.
  */
 @NullMarked
 package io.heliograph.metricstore.deletion;

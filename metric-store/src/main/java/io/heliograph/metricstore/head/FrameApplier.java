@@ -25,16 +25,16 @@ import io.heliograph.wire.validation.ItemValidator;
 /**
  * Adds the valid points of a metrics request to a generation.
  *
- * <p>Points of series beyond the limits are added to the overflow series of their metric, if they
- * add up; others are not taken. Confined to one thread at a time.
+ * <p>Points of series beyond the limits go to their metric's overflow series if they can be summed,
+ * and are dropped otherwise. Confined to one thread at a time.
  */
 public final class FrameApplier {
 
   /**
-   * Which points are taken.
+   * The conditions for accepting a point.
    *
-   * @param leastTime points before it are too old
-   * @param greatestTime points after it are too new
+   * @param leastTime earlier points are too old
+   * @param greatestTime later points are too new
    */
   public record Bounds(long leastTime, long greatestTime, SeriesLimits limits) {}
 
@@ -50,9 +50,7 @@ public final class FrameApplier {
   private final Visitor visitor = new Visitor();
   private final WrittenTimes written = new WrittenTimes();
 
-  /**
-   * @param refused counts points that are not taken, by reason
-   */
+  /** @param refused counts dropped points by reason */
   public FrameApplier(FrameReader frames, AtomicLongMap<String> refused) {
     this.frames = frames;
     this.refused = refused;
@@ -61,7 +59,7 @@ public final class FrameApplier {
   /**
    * Adds the points of a frame.
    *
-   * @param limited is told of points beyond the limits
+   * @param limited counts the points that exceed a limit
    */
   public Applied apply(
       IngestFrame frame,
@@ -85,7 +83,7 @@ public final class FrameApplier {
     return written;
   }
 
-  /** Sees what the validator lets through. */
+  /** Receives the items that pass validation. */
   private final class Visitor implements MetricVisitor {
 
     private final SeriesFinder finder = new SeriesFinder();
@@ -101,12 +99,12 @@ public final class FrameApplier {
     private long tooNew;
     private long beyondLimits;
 
-    /** Of the metric shown last. */
+    /** The counts of the current metric. */
     private long overflowed;
 
     private long refusedOfMetric;
 
-    /** The flag of the last point that was taken: {@link Presence#SHARE} or 0. */
+    /** The flag of the last accepted point: {@link Presence#SHARE} or 0. */
     private int share;
 
     void begin(Generation into, Bounds within, LimitedPoints toTell) {
@@ -204,7 +202,7 @@ public final class FrameApplier {
       }
     }
 
-    /** Adds a point as its OTLP bytes, but without attributes: those are its series'. */
+    /** Adds a point as OTLP bytes without its attributes, which are stored with the series. */
     private void addEncoded(int series, PointView point, int attributesTag) {
       Slice message = point.message();
       byte[] array = message.array();
@@ -214,7 +212,7 @@ public final class FrameApplier {
       for (int i = 0; i < attributes.size(); i++) {
         int offset = attributes.offset(i);
         int length = attributes.length(i);
-        // Tag and length take a byte each, but for long attributes, which stay where they are.
+        // Strip only attributes with a one-byte tag and length. Longer ones stay in place.
         if (array[offset - 2] == attributesTag && array[offset - 1] == length) {
           encoded.raw(array, from, offset - 2 - from);
           from = offset + length;
@@ -229,7 +227,7 @@ public final class FrameApplier {
           point.exemplarCount() > 0);
     }
 
-    /** The series of a point that is taken, else NONE. */
+    /** Returns the point's series, or NONE if the point is dropped. */
     private int seriesOf(PointView point) {
       long time = point.timeUnixNanos();
       if (time < bounds.leastTime()) {

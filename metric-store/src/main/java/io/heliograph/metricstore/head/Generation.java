@@ -27,24 +27,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The index of the series that had points in a range of frames (some two hours), and the points of
- * it that are in no block yet.
+ * The index of the series that had points in a range of frames (about two hours), and their points
+ * that are not yet in a block.
  *
- * <p>Guarded by its lock: a frame is applied under the write lock as a whole, so that readers see
- * all of it or nothing; reads hold the read lock for the selection of series and for each series'
- * points. The methods say which lock they need.
+ * <p>Guarded by a read-write lock. A whole frame is applied under the write lock, so readers see it
+ * atomically. Readers hold the read lock while selecting series and while reading each series'
+ * points. Each method states the lock that it requires.
  */
 public final class Generation implements SeriesIndex {
 
   /*
-   * A generation begins empty: a series enters it with its first point there, whatever earlier
-   * generations knew. So there is nothing to evict: when a generation ends it is merged into sealed
-   * blocks and dropped as a whole. Its series have numbers, by which its increments refer to them;
-   * each increment holds the definitions that are new since the one before. After a restart it goes
-   * on with what its increments define.
+   * A generation starts empty: a series is added with its first point, regardless of earlier
+   * generations. Series therefore never need eviction: an ended generation is merged into sealed
+   * blocks and dropped as a whole. Increments refer to series by number, and each holds the
+   * definitions added since the previous one. After a restart, the generation resumes from the
+   * definitions in its increments.
    */
 
-  /** The memory for labels that one series of the server-wide limit stands for. */
+  /** The label memory that counts as one series towards the server-wide limit. */
   private static final int LABEL_BYTES_PER_SERIES = 256;
 
   static final byte[] OVERFLOW_ATTRIBUTES = CanonicalOtlp.overflowAttributes();
@@ -63,7 +63,7 @@ public final class Generation implements SeriesIndex {
   private long partBytes;
   private volatile int weight;
 
-  /** By the metric's ordinal. */
+  /** Series counts by metric ordinal. */
   private int[] seriesOfMetric = new int[16];
 
   private Definitions undefined;
@@ -78,7 +78,7 @@ public final class Generation implements SeriesIndex {
     undefined = Definitions.none();
   }
 
-  /** Generations of a tenant are numbered upwards. */
+  /** The generation's number. A tenant's generations have increasing numbers. */
   public long number() {
     return number;
   }
@@ -87,7 +87,7 @@ public final class Generation implements SeriesIndex {
     return lock.readLock();
   }
 
-  /** Computes something under the {@link #readLock}. */
+  /** Calls the supplier under the {@link #readLock}. */
   public <T> T whileLocked(Supplier<T> reading) {
     readLock().lock();
     try {
@@ -105,17 +105,17 @@ public final class Generation implements SeriesIndex {
     return dictionaries[kind.index()];
   }
 
-  /** The buffer that takes points now. Read lock. */
+  /** The buffer that currently receives points. Requires the read lock. */
   public PointBuffer buffer() {
     return buffer;
   }
 
-  /** Points in a buffer now. Read lock. */
+  /** The current number of points in a buffer. Requires the read lock. */
   public int count(PointBuffer ofThis) {
     return ofThis.count();
   }
 
-  /** Memory of the points that are in no block, roughly. */
+  /** The approximate memory of the points in the current buffer. */
   public long bufferBytes() {
     lock.readLock().lock();
     try {
@@ -125,7 +125,7 @@ public final class Generation implements SeriesIndex {
     }
   }
 
-  /** Memory of the index, roughly. */
+  /** The approximate memory of the index. */
   public long indexBytes() {
     lock.readLock().lock();
     try {
@@ -140,10 +140,10 @@ public final class Generation implements SeriesIndex {
   }
 
   /**
-   * The number of the series, or -1. Write lock.
+   * Returns the number of the series, or -1. Requires the write lock.
    *
    * @param parts ordinals by kind
-   * @param expected a series that it may well be
+   * @param expected a likely match, which is checked first
    */
   int find(int[] parts, int expected) {
     if (isDefined(expected) && consistsOf(expected, parts)) {
@@ -176,16 +176,16 @@ public final class Generation implements SeriesIndex {
     return true;
   }
 
-  /** Adds a part that is not there and returns its ordinal. Write lock. */
+  /** Adds a new part and returns its ordinal. Requires the write lock. */
   int define(PartKind kind, byte[] part) {
     undefined.addPart(kind, part);
     return dictionary(kind).add(part);
   }
 
   /**
-   * Adds a series that is not there. Write lock.
+   * Adds a new series. Requires the write lock.
    *
-   * @param parts ordinals by kind; the array is kept
+   * @param parts ordinals by kind; the array is not copied
    */
   int define(MetricType type, int[] parts) {
     undefined.addSeries(parts);
@@ -227,29 +227,32 @@ public final class Generation implements SeriesIndex {
   }
 
   /**
-   * The series that the generation counts as in the server-wide limit: its series, or more if their
-   * labels are long. It follows from the definitions alone. Needs no lock.
+   * The generation's usage of the server-wide limit: its series count, or more if the labels are
+   * long. Depends only on the definitions. Requires no lock.
    */
   public int weight() {
     return weight;
   }
 
-  /** The weight, less the overflow series' part of it. Not while a frame is applied. */
+  /** The weight without the overflow series. Must not be called while a frame is applied. */
   public int weightWithoutOverflow() {
     return (int) ((long) weight * (seriesCount - overflowSeriesCount) / Math.max(1, seriesCount));
   }
 
-  /** About the weight with one more series, whose new parts are also new terms. Write lock. */
+  /**
+   * Estimates the weight with one more series, whose new parts also add terms. Requires the write
+   * lock.
+   */
   long weightWith(long newPartBytes) {
     return Math.max(seriesCount + 1L, (labelBytes + 2 * newPartBytes) / LABEL_BYTES_PER_SERIES);
   }
 
-  /** The memory of all parts. Write lock. */
+  /** The memory of all parts. Requires the write lock. */
   long partBytes() {
     return partBytes;
   }
 
-  /** Number of series of a metric. Write lock. */
+  /** The number of series of a metric. Requires the write lock. */
   int seriesOfMetric(int metric) {
     return seriesOfMetric[metric];
   }
@@ -263,18 +266,18 @@ public final class Generation implements SeriesIndex {
     greatestTimes = Arrays.copyOf(greatestTimes, capacity);
   }
 
-  /** Widens the times of a series. Write lock. */
+  /** Extends the time range of a series. Requires the write lock. */
   void observe(int series, long leastTime, long greatestTime) {
     leastTimes[series] = Math.min(leastTimes[series], leastTime);
     greatestTimes[series] = Math.max(greatestTimes[series], greatestTime);
   }
 
-  /** Whether no point was ever taken. Not to be called while a frame is applied. */
+  /** Whether no point was ever accepted. Must not be called while a frame is applied. */
   public boolean isEmpty() {
     return seriesCount == 0;
   }
 
-  /** Takes the definitions of an increment after a restart, oldest increment first. */
+  /** Restores the definitions of an increment after a restart. Call it oldest increment first. */
   public void restore(Definitions definitions) {
     lock.writeLock().lock();
     try {
@@ -292,7 +295,7 @@ public final class Generation implements SeriesIndex {
         }
         series++;
       }
-      // A number whose series is lost must not be given to another.
+      // The number of a lost series must not be reused.
       if (series > shapes.length) {
         grow(series);
       }
@@ -314,13 +317,13 @@ public final class Generation implements SeriesIndex {
     return PartKind.all().stream().allMatch(kind -> hasPart(kind, parts[kind.index()]));
   }
 
-  /** Read lock. */
+  /** Requires the read lock. */
   @Override
   public boolean hasPart(PartKind kind, int ordinal) {
     return dictionary(kind).has(ordinal);
   }
 
-  /** Widens the time range of a series by its range in an increment, after a restart. */
+  /** Extends the time range of a series by its range in an increment, after a restart. */
   public void restoreTimes(int series, long leastTime, long greatestTime) {
     lock.writeLock().lock();
     try {
@@ -333,13 +336,13 @@ public final class Generation implements SeriesIndex {
   }
 
   /**
-   * Points to which none are added any more, on their way into an increment. Immutable.
+   * A closed batch of points that is waiting to be written to an increment. Immutable.
    *
-   * @param sequence number among the stretches of points and the deletions
+   * @param sequence sequence number, shared by batches of points and deletions
    */
   public record Frozen(PointBuffer buffer, int count, Definitions definitions, long sequence) {}
 
-  /** Ends the current buffer and begins another; null if it is empty. */
+  /** Freezes the current buffer and starts a new one. Returns null if the buffer is empty. */
   public @Nullable Frozen freeze(long sequence) {
     lock.writeLock().lock();
     try {
@@ -357,12 +360,12 @@ public final class Generation implements SeriesIndex {
   }
 
   /**
-   * Gives series other times, because points were deleted; those in memory count in any case.
+   * Resets the time ranges of series after a deletion. Points in memory are always included.
    *
-   * @param series that lost points
-   * @param leastTimes by series, of their points in increments
-   * @param greatestTimes the same
-   * @param inMemory all buffers that have points; asked for under the lock
+   * @param series the series that lost points
+   * @param leastTimes by series, the oldest timestamp in the increments
+   * @param greatestTimes by series, the newest timestamp in the increments
+   * @param inMemory supplies all buffers that have points; called under the lock
    */
   public void retime(
       BitSet series,
@@ -394,7 +397,7 @@ public final class Generation implements SeriesIndex {
     }
   }
 
-  /** The points of a frozen buffer leave memory: an increment that is served has them. */
+  /** Frees the points of a frozen buffer, because a published increment now contains them. */
   public void moved(Frozen frozen, BlockReader increment) {
     lock.writeLock().lock();
     try {
@@ -404,52 +407,52 @@ public final class Generation implements SeriesIndex {
     }
   }
 
-  /** Read lock. */
+  /** Requires the read lock. */
   @Override
   public boolean isDefined(int series) {
     return series < seriesCount && shapes[series] != null;
   }
 
-  /** Read lock. */
+  /** Requires the read lock. */
   public PointShape shape(int series) {
     return shapes[series];
   }
 
-  /** Read lock. */
+  /** Requires the read lock. */
   public long leastTime(int series) {
     return leastTimes[series];
   }
 
-  /** Read lock. */
+  /** Requires the read lock. */
   public long greatestTime(int series) {
     return greatestTimes[series];
   }
 
-  /** Read lock. */
+  /** Requires the read lock. */
   @Override
   public int partCount(PartKind kind) {
     return dictionary(kind).size();
   }
 
-  /** Read lock. */
+  /** Requires the read lock. */
   @Override
   public byte[] part(PartKind kind, int ordinal) {
     return dictionary(kind).part(ordinal);
   }
 
-  /** Read lock. */
+  /** Requires the read lock. */
   @Override
   public long[] partHash(PartKind kind, int ordinal) {
     return dictionary(kind).hash(ordinal);
   }
 
-  /** Read lock. */
+  /** Requires the read lock. */
   @Override
   public TermLookup terms(PartKind kind) {
     return dictionary(kind).terms();
   }
 
-  /** Read lock. */
+  /** Requires the read lock. */
   @Override
   public int seriesCount() {
     return seriesCount;
@@ -460,19 +463,20 @@ public final class Generation implements SeriesIndex {
     return false;
   }
 
-  /** Read lock. */
+  /** Requires the read lock. */
   @Override
   public int ordinal(PartKind kind, int series) {
     return ordinals[kind.index()][series];
   }
 
-  /** The series that are defined now. Takes the read lock. */
+  /** A snapshot of the defined series. Acquires the read lock. */
   public KnownSeries knownSeries() {
     return whileLocked(() -> new KnownSeries(shapes, ordinals));
   }
 
   /**
-   * Appends a series' points among the first {@code count} of a buffer, as they came. Read lock.
+   * Appends a series' points among the first {@code count} of a buffer, in arrival order. Requires
+   * the read lock.
    */
   public void read(
       PointBuffer from, int count, int series, PointReader reader, SeriesPoints.Builder into) {
@@ -497,8 +501,8 @@ public final class Generation implements SeriesIndex {
   }
 
   /**
-   * Shows, with its series, the OTLP bytes of each point among the first {@code count} of a buffer
-   * that has exemplars. Read lock.
+   * Visits the OTLP bytes and series number of each point with exemplars among the first {@code
+   * count} of a buffer. Requires the read lock.
    */
   public void forEachExemplarPoint(PointBuffer from, int count, ObjIntConsumer<Slice> visitor) {
     Slice bytes = new Slice();
@@ -506,7 +510,7 @@ public final class Generation implements SeriesIndex {
         count, point -> visitor.accept(from.encoded(point, bytes), from.series(point)));
   }
 
-  /** Shows the points of a frozen buffer by series, in the order of an increment. */
+  /** Visits the points of a frozen buffer by series, in the order of an increment. */
   public void forEachSeries(
       Frozen frozen, PointReader reader, ObjIntConsumer<SeriesPoints> visitor) {
     KnownSeries known = knownSeries();
@@ -529,8 +533,8 @@ public final class Generation implements SeriesIndex {
   }
 
   /**
-   * All points of a frozen buffer, grouped by series. Sorting them is faster than following each
-   * series from point to point, as each step waits for memory.
+   * All points of a frozen buffer, grouped by series. Sorting is faster than following each series'
+   * chain of points, where every step is a cache miss.
    */
   private int[] inOrder(PointBuffer frozen) {
     int[] series = inOrder(frozen.series());
@@ -543,10 +547,10 @@ public final class Generation implements SeriesIndex {
   }
 
   /**
-   * Sorts series as an increment has them: by metric, then by the bytes of their resource. This is
-   * near the order in which they are read later, so that neighbours share pages.
+   * Sorts series for an increment: by metric, then by the bytes of their resource. This is close to
+   * the order of later reads, so that consecutive series share pages.
    *
-   * @param series numbers, ascending; they stay so within a metric and resource
+   * @param series ascending numbers; the order is preserved within a metric and resource
    */
   public int[] inOrder(int[] series) {
     int[] metrics;
@@ -554,7 +558,7 @@ public final class Generation implements SeriesIndex {
     byte[] @Nullable [] resourceParts;
     lock.readLock().lock();
     try {
-      // The entries of known series do not change. Not sorted under the lock: frames wait.
+      // Entries of known series never change. Sort outside the lock to avoid blocking frames.
       metrics = ordinals[PartKind.METRIC.index()];
       resources = ordinals[PartKind.RESOURCE.index()];
       resourceParts = dictionary(PartKind.RESOURCE).parts();
@@ -567,7 +571,7 @@ public final class Generation implements SeriesIndex {
     return CountingSort.sort(byResource, each -> metrics[each], metricCount);
   }
 
-  /** The place of each part in the order of their bytes. */
+  /** The rank of each part in byte order. */
   private static int[] ranks(byte[] @Nullable [] parts) {
     int[] order =
         IntStream.range(0, parts.length)

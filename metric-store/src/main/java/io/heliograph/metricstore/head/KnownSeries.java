@@ -4,8 +4,8 @@ import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.series.PointShape;
 
 /**
- * The series that a generation had at one moment. Their entries never change, so checkpoints and
- * merges read them without the lock that applying a frame holds. Immutable.
+ * A snapshot of a generation's series. Their entries never change, so checkpoints and merges can
+ * read them without the generation's lock. Immutable.
  */
 public final class KnownSeries {
 

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Points of a tenant that came for more series than its limits allow, by the name of their metric,
- * and all its dropped points by reason. Guarded by its own monitor.
+ * Counts a tenant's points that exceeded a series limit, by metric name, and all its dropped
+ * points, by reason. Guarded by its own monitor.
  */
 public final class LimitedPoints {
 
@@ -13,12 +13,12 @@ public final class LimitedPoints {
   static final String TOO_OLD = "too_old";
   static final String TOO_NEW = "too_new";
 
-  /** Names of further metrics, and longer ones, are not kept: senders choose them. */
+  /** Limits the number and length of tracked metric names, because exporters control them. */
   private static final int NAMES_MAX = 1_000;
 
   private static final int NAME_LENGTH_MAX = 255;
 
-  /** Points of one metric. */
+  /** The point counts of one metric. */
   public record Count(long overflowed, long refused) {
 
     /** The sum of both. */
@@ -42,13 +42,16 @@ public final class LimitedPoints {
     return Map.copyOf(dropped);
   }
 
-  /** Notes that a frame of this time lost points at a series limit, and returns all so lost. */
+  /**
+   * Records the receive time of a frame that hit a series limit, and returns the total of points
+   * dropped at series limits.
+   */
   public synchronized long droppedAtLimit(long receivedUnixNanos) {
     lastDropUnixNanos = receivedUnixNanos;
     return dropped.getOrDefault(SERIES_LIMIT, 0L);
   }
 
-  /** When the last frame was received that lost points at a series limit; 0 if none did. */
+  /** The receive time of the last frame that lost points at a series limit; 0 if there is none. */
   public synchronized long lastDropUnixNanos() {
     return lastDropUnixNanos;
   }
@@ -60,7 +63,7 @@ public final class LimitedPoints {
     counts.merge(isNamed ? metric : "", points, Count::plus);
   }
 
-  /** By metric; metrics whose names are not kept are together under the empty one. */
+  /** Counts by metric name. Untracked metrics are combined under the empty name. */
   public synchronized Map<String, Count> counts() {
     return Map.copyOf(counts);
   }

@@ -10,15 +10,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parts of one kind, by their canonical bytes, with their terms. Aliases lead from bytes as they
- * were sent to the part, where these are others, so that what was seen before needs no canonical
- * form.
+ * A dictionary of the parts of one kind, keyed by canonical bytes, with their terms. Aliases map
+ * non-canonical bytes, as sent, to a part, so that repeated input need not be canonicalized again.
  *
  * <p>Guarded by its generation's lock.
  */
 final class PartDictionary {
 
-  /** Senders that shuffle attributes must not grow the table without end. */
+  /** Bounds the alias table against exporters that shuffle their attributes. */
   private static final int ALIASES_PER_PART_MAX = 8;
 
   private static final int ALIASES_FREE = 1024;
@@ -28,7 +27,7 @@ final class PartDictionary {
   /** Memory of a part's hash and slot. */
   private static final int ENTRY_BYTES = 24;
 
-  /** Memory of a part beside its bytes and its hash: header of the array, reference. */
+  /** Memory per part in addition to its bytes and hash: the array header and a reference. */
   private static final int PART_BYTES = 24;
 
   private final PartKind kind;
@@ -38,7 +37,7 @@ final class PartDictionary {
   private final TermExtractor extractor = new TermExtractor();
   private byte[] @Nullable [] parts = new byte[16][];
 
-  /** Two longs a part. */
+  /** Two longs per part. */
   private long[] hashes = new long[32];
 
   private int size;
@@ -65,7 +64,7 @@ final class PartDictionary {
     return partBytes;
   }
 
-  /** An estimate of the memory that depends on the parts alone: a restart finds the same. */
+  /** A memory estimate that depends only on the parts, so it is the same after a restart. */
   long nominalBytes() {
     return partBytes + (long) ENTRY_BYTES * size + terms.nominalBytes();
   }
@@ -75,7 +74,7 @@ final class PartDictionary {
   }
 
   /**
-   * The part that is, or was once sent as, these bytes; or -1.
+   * Returns the ordinal of the part that has these canonical bytes or this alias, or -1.
    *
    * @param hash see {@link ByteKeys#hash}
    */
@@ -97,7 +96,7 @@ final class PartDictionary {
     return find(ByteKeys.hash(part, 0, part.length), part, 0, part.length);
   }
 
-  /** From now on the bytes lead to the part, too. */
+  /** Registers the bytes as an alias of a part, unless the alias table is full. */
   void addAlias(int hash, byte[] array, int offset, int length, int ordinal) {
     if (aliases.size() < ALIASES_FREE + ALIASES_PER_PART_MAX * size
         && aliases.sizeBytes() + length < ALIAS_BYTES_FREE + 2 * partBytes) {
@@ -105,14 +104,14 @@ final class PartDictionary {
     }
   }
 
-  /** Adds a part that is not there and returns its ordinal. */
+  /** Adds a new part and returns its ordinal. */
   int add(byte[] part) {
     int ordinal = size;
     put(ordinal, part);
     return ordinal;
   }
 
-  /** Puts a part at an ordinal at or beyond the end; ordinals in between stay without a part. */
+  /** Stores a part at an ordinal at or beyond the end. Skipped ordinals remain empty. */
   void put(int ordinal, byte[] part) {
     if (ordinal >= parts.length) {
       int capacity = Math.max(ordinal + 1, parts.length + (parts.length >> 1));
@@ -141,7 +140,7 @@ final class PartDictionary {
     return part;
   }
 
-  /** The parts by ordinal, as they are now; null where there is none. */
+  /** A snapshot of the parts by ordinal; null for missing parts. */
   byte[] @Nullable [] parts() {
     return Arrays.copyOf(parts, size);
   }

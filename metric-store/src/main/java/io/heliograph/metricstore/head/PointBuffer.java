@@ -10,38 +10,38 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Points in the order in which they came; each knows the one before it of the same series. Nothing
- * is ever changed, so a count is a snapshot: a reader skips what came after it.
+ * An append-only buffer of points in arrival order. Each point links to the previous point of its
+ * series. A point count is therefore a snapshot: a reader ignores later points.
  *
- * <p>The store holds one reference, and each read that uses the points another. Once a checkpoint
- * has written the points they leave memory, however long those reads take: from then on they find
- * them in the increment.
+ * <p>Reference-counted: the store holds one reference, and each read of the points holds another.
+ * Once a checkpoint has written the points, their memory is freed, and reads in progress continue
+ * in the increment.
  *
- * <p>Guarded by its generation's lock; immutable from when it is frozen until it is written.
+ * <p>Guarded by its generation's lock; immutable between being frozen and being written.
  */
 public final class PointBuffer {
 
-  /** Points that are in one array. */
+  /** The number of points per array. */
   static final int CHUNK = 1 << 12;
 
   private static final int CHUNK_SHIFT = 12;
 
   /*
-   * A point is four longs side by side, as a series' points are far from each other and each cache
-   * line counts: its time; its value; its series, and in the low half the point before it; the index
-   * of its start, and in the low half its presence.
+   * A point is four adjacent longs, because the points of a series are far apart and each cache
+   * line counts: the timestamp; the value; the series (high half) and its previous point (low
+   * half); the index of the start time (high half) and the presence bits (low half).
    */
   static final int POINT_LONGS = 4;
   private static final int VALUE = 1;
   private static final int SERIES = 2;
   private static final int START = 3;
 
-  /** Of encoded points, unless one is longer. */
+  /** The size of a slab of encoded points. A larger point gets its own slab. */
   static final int SLAB_BYTES = 1 << 16;
 
   /**
-   * Beside the presence: the point is there as OTLP bytes. Its value says where, the slab and the
-   * offset in it, and in place of its start there is how many they are.
+   * A presence flag: the point is stored as OTLP bytes. Its value field then holds the slab and
+   * offset, and its start field holds the length.
    */
   private static final int ENCODED = 1 << 5;
 
@@ -51,12 +51,12 @@ public final class PointBuffer {
   private int exemplarPointCount;
   private int count;
 
-  /** The first is 0. Points of a request mostly have the same start, or none. */
+  /** Start times; the first is 0. The points of a request usually share one, or have none. */
   private long[] starts = new long[16];
 
   private int startCount = 1;
 
-  /** The bytes of encoded points: few arrays, for the garbage collector looks at each. */
+  /** The bytes of encoded points, in a few large arrays to reduce garbage collection work. */
   private byte[][] slabs = new byte[4][];
 
   private int slabCount;
@@ -67,9 +67,7 @@ public final class PointBuffer {
   private final AtomicInteger references = new AtomicInteger(1);
   private @Nullable BlockReader increment;
 
-  /**
-   * @param spares arrays of earlier buffers of the generation
-   */
+  /** @param spares reusable arrays from the generation's earlier buffers */
   PointBuffer(SpareArrays spares) {
     this.spares = spares;
   }
@@ -100,9 +98,9 @@ public final class PointBuffer {
   }
 
   /**
-   * Appends a point as its OTLP bytes: any that is not a number, or one that has exemplars.
+   * Appends a point as OTLP bytes. Used for points that are not numbers or that have exemplars.
    *
-   * @param presence beside what the bytes say themselves
+   * @param presence presence flags in addition to those that the bytes imply
    */
   void addEncoded(int series, long time, Slice bytes, int presence, boolean hasExemplars) {
     if (hasExemplars) {
@@ -166,24 +164,24 @@ public final class PointBuffer {
     return chunk;
   }
 
-  /** Takes a reference; false if the last one is gone already. Needs no lock. */
+  /** Acquires a reference. Returns false if the last one was already released. Requires no lock. */
   public boolean retain() {
     return references.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
   }
 
-  /** Gives a reference back. Needs no lock. */
+  /** Releases a reference. Requires no lock. */
   public void release() {
     if (references.decrementAndGet() == 0 && increment != null) {
       increment.release();
     }
   }
 
-  /** The increment that has the points now, if they are no longer here. */
+  /** The increment that contains the points, once they have left memory. */
   public Optional<BlockReader> increment() {
     return Optional.ofNullable(increment);
   }
 
-  /** Forgets the points, which are in an increment now, and gives the store's reference back. */
+  /** Frees the points, which are now in an increment, and releases the store's reference. */
   void moveTo(BlockReader written) {
     written.retain();
     increment = written;
@@ -193,7 +191,7 @@ public final class PointBuffer {
     for (int i = 0; i < slabCount; i++) {
       spares.add(slabs[i]);
     }
-    // Only what was full counts: there may be many tenants with few points.
+    // Keep only as many arrays as were full: there may be many tenants with few points.
     spares.trim(count >>> CHUNK_SHIFT, Math.max(0, slabCount - 1));
     chunks = new Chunk[0];
     lastOfSeries = new int[0];
@@ -208,7 +206,7 @@ public final class PointBuffer {
     return count;
   }
 
-  /** Memory of the points, roughly. */
+  /** The approximate memory of the points. */
   long sizeBytes() {
     return (long) count * POINT_LONGS * Long.BYTES
         + slabBytes
@@ -216,7 +214,7 @@ public final class PointBuffer {
         + 4L * lastOfSeries.length;
   }
 
-  /** The points of a series among the first {@code limit}, in the order in which they came. */
+  /** The points of a series among the first {@code limit}, in arrival order. */
   int[] pointsOf(int series, int limit) {
     int point = series < lastOfSeries.length ? lastOfSeries[series] - 1 : -1;
     while (point >= limit) {
@@ -237,12 +235,12 @@ public final class PointBuffer {
     return inOrder;
   }
 
-  /** The point before one of the same series; -1 if there is none. */
+  /** The previous point of the same series; -1 if there is none. */
   private int previous(int point) {
     return (int) longAt(point, SERIES) - 1;
   }
 
-  /** Shows the points among the first {@code limit} that have exemplars. */
+  /** Visits the points with exemplars among the first {@code limit}. */
   void forEachExemplarPoint(int limit, IntConsumer visitor) {
     for (int i = 0; i < exemplarPointCount && exemplarPoints[i] < limit; i++) {
       visitor.accept(exemplarPoints[i]);
@@ -298,7 +296,7 @@ public final class PointBuffer {
     return (int) longAt(point, START) & ~ENCODED;
   }
 
-  /** Whether a point is there as OTLP bytes. */
+  /** Whether a point is stored as OTLP bytes. */
   boolean isEncoded(int point) {
     return (longAt(point, START) & ENCODED) != 0;
   }

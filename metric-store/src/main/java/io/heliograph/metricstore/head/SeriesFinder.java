@@ -15,11 +15,11 @@ import io.heliograph.wire.metric.MetricView;
 import java.util.Arrays;
 
 /**
- * Finds the series of points in a generation, and adds new series while there is room.
+ * Looks up the series of points in a generation, and adds new series within the limits.
  *
- * <p>Senders repeat their series in the same order, so the one behind the last is tried first. Any
- * other that is known costs two look-ups, of its point's attribute bytes and of four ordinals.
- * Nothing becomes a String. Used under the generation's write lock.
+ * <p>Exporters repeat their series in the same order, so the successor of the last series is tried
+ * first. Any other known series costs two lookups: the point's attribute bytes, and the four
+ * ordinals. No strings are allocated. Requires the generation's write lock.
  */
 final class SeriesFinder {
 
@@ -30,7 +30,7 @@ final class SeriesFinder {
 
   private final CanonicalOtlp canonical = new CanonicalOtlp();
 
-  /** A part as it was sent, in the form of a canonical one. */
+  /** A part as it was sent, in the same message layout as a canonical part. */
   private final WireWriter sent = new WireWriter();
 
   private Generation generation = new Generation(0);
@@ -41,10 +41,10 @@ final class SeriesFinder {
   /** The series that is expected next. */
   private int expected;
 
-  /** Ordinals of the parts shown last, by kind; NONE for a new part. */
+  /** The ordinals of the current parts, by kind; NONE for a new part. */
   private final int[] ordinals = new int[PartKind.COUNT];
 
-  /** By kind the canonical bytes of a new part. */
+  /** The canonical bytes of new parts, by kind. */
   private final byte[][] parts = new byte[PartKind.COUNT][];
 
   void begin(Generation into, SeriesLimits within) {
@@ -94,7 +94,7 @@ final class SeriesFinder {
     return ordinals[kind.index()] != NONE;
   }
 
-  /** The part that is, or was once sent as, the first bytes of an array; or NONE. */
+  /** The part whose canonical bytes or alias equal the start of the array, or NONE. */
   private int ordinal(PartKind kind, byte[] array, int length) {
     PartDictionary dictionary = generation.dictionary(kind);
     if (generation.isDefined(expected)) {
@@ -107,7 +107,7 @@ final class SeriesFinder {
     return dictionary.find(ByteKeys.hash(array, 0, length), array, 0, length);
   }
 
-  /** Looks up a part whose canonical bytes may be others than were sent. */
+  /** Looks up a part by its canonical bytes, if they differ from the sent bytes. */
   private void find(PartKind kind, byte[] part) {
     parts[kind.index()] = part;
     if (!isAsSent(part)) {
@@ -129,7 +129,7 @@ final class SeriesFinder {
     dictionary.addAlias(hash, sent.array(), 0, sent.size(), ordinal);
   }
 
-  /** The series of a point of the metric shown last; NONE if it is new and there is no room. */
+  /** The series of a point of the current metric; NONE if it is new and a limit is reached. */
   int series(AttributesView attributes) {
     sent.reset();
     putSent(OtlpTag.Values.VALUES, attributes);
@@ -145,8 +145,8 @@ final class SeriesFinder {
   }
 
   /**
-   * The series for points of the metric shown last that {@link #series} has no room for; NONE if
-   * their values don't add up, or there is no room for it either.
+   * The current metric's overflow series, for points that {@link #series} rejected; NONE if the
+   * values cannot be summed or the overflow series also exceeds the limits.
    */
   int overflow() {
     if (!addsUp) {

@@ -3,8 +3,8 @@ package io.heliograph.metricstore.head;
 import java.util.function.IntSupplier;
 
 /**
- * How many series a generation may have. Overflow series may pass each limit by a tenth, so that
- * there is room for them when it is reached. Made for one frame; confined to the applying thread.
+ * The series limits of a generation. Overflow series may exceed each limit by 10%, so that they can
+ * still be created once a limit is reached. Created per frame; confined to the consumer thread.
  */
 public final class SeriesLimits {
 
@@ -27,9 +27,9 @@ public final class SeriesLimits {
   private Kind reached = Kind.METRIC;
 
   /**
-   * @param ofTenant most series in all
-   * @param ofMetric most series of one metric
-   * @param allowance the tenant's part of the server-wide limit, as a {@link Generation#weight};
+   * @param ofTenant maximum number of series in total
+   * @param ofMetric maximum number of series per metric
+   * @param allowance the tenant's share of the server-wide limit, as a {@link Generation#weight};
    *     called only if the frame has a new series
    */
   public SeriesLimits(int ofTenant, int ofMetric, IntSupplier allowance) {
@@ -38,7 +38,7 @@ public final class SeriesLimits {
     this.allowance = allowance;
   }
 
-  /** The limit that rejected a series last. */
+  /** The limit that most recently rejected a series. */
   public Kind reached() {
     return reached;
   }

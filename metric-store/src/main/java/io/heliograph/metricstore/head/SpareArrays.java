@@ -3,9 +3,9 @@ package io.heliograph.metricstore.head;
 import java.util.ArrayDeque;
 
 /**
- * The arrays of point buffers that were written, for the next ones. They live long enough to get
- * among the old objects of the heap: if each buffer left new ones there, the garbage collector
- * would soon have to stop everything to look through all of them.
+ * A pool of arrays from written point buffers, for reuse by later buffers. The arrays live long
+ * enough to be promoted to the JVM's old generation, so allocating new ones for each buffer would
+ * soon cause a full garbage collection.
  *
  * <p>Guarded by its generation's lock.
  */
@@ -14,13 +14,13 @@ final class SpareArrays {
   private final ArrayDeque<long[]> points = new ArrayDeque<>();
   private final ArrayDeque<byte[]> slabs = new ArrayDeque<>();
 
-  /** An array for {@link PointBuffer#CHUNK} points, with anything in it. */
+  /** An array for {@link PointBuffer#CHUNK} points, with undefined contents. */
   long[] points() {
     long[] spare = points.poll();
     return spare == null ? new long[PointBuffer.CHUNK * PointBuffer.POINT_LONGS] : spare;
   }
 
-  /** An array of {@link PointBuffer#SLAB_BYTES}, with anything in it. */
+  /** An array of {@link PointBuffer#SLAB_BYTES} bytes, with undefined contents. */
   byte[] slab() {
     byte[] spare = slabs.poll();
     return spare == null ? new byte[PointBuffer.SLAB_BYTES] : spare;
@@ -36,7 +36,7 @@ final class SpareArrays {
     }
   }
 
-  /** Keeps what the next buffer needs if it is like one that had so many arrays. */
+  /** Shrinks the pool to at most the given numbers of arrays. */
   void trim(int chunkCount, int slabCount) {
     while (points.size() > chunkCount) {
       points.remove();

@@ -17,27 +17,27 @@ public final class AttributeCounts {
       List.of(PartKind.RESOURCE, PartKind.SCOPE, PartKind.ATTRIBUTES);
 
   /**
-   * An attribute, or a key, of one kind of part.
+   * An attribute key of one kind of part.
    *
-   * @param kind whose attribute it is
+   * @param kind the kind of part that has the attribute
    */
   public record Key(PartKind kind, String name) {}
 
   /**
-   * The series of an attribute.
+   * The series count of an attribute.
    *
    * @param anyValue OTLP bytes of its value
    */
-  // Goes into an answer as it is.
+  // Passed to the response without a copy.
   @SuppressWarnings("ArrayRecordComponent")
   public record OfAttribute(Key key, byte[] anyValue, int series) {}
 
   /**
-   * The values of a key.
+   * The counts of a key.
    *
-   * @param values distinct ones
-   * @param valueBytes what these take, each once
-   * @param series that have the key
+   * @param values number of distinct values
+   * @param valueBytes total size of the distinct values
+   * @param series number of series with this key
    */
   public record OfKey(Key key, int values, long valueBytes, int series) {
 
@@ -47,25 +47,25 @@ public final class AttributeCounts {
     }
   }
 
-  /** By the index of the kind in one byte and the term, the number of series. */
+  /** Series counts, keyed by the kind's index (one byte) followed by the term. */
   private final ByteKeys series = new ByteKeys();
 
   private final ByteOutput scratch = new ByteOutput(128);
 
-  /** Memory, roughly. */
+  /** The approximate memory used. */
   public long sizeBytes() {
     return series.sizeBytes();
   }
 
-  /** Distinct attributes. */
+  /** The number of distinct attributes. */
   public int size() {
     return series.size();
   }
 
   /**
-   * Adds series of an index.
+   * Adds the series of an index.
    *
-   * @param seriesOfPart how many of them have a part, by kind and ordinal
+   * @param seriesOfPart the number of series that have each part, by kind and ordinal
    */
   public void add(SeriesIndex index, int[][] seriesOfPart) {
     byte[] attributes = {Term.ATTRIBUTE};
@@ -98,7 +98,7 @@ public final class AttributeCounts {
     }
   }
 
-  /** The attributes that most series have, those first. */
+  /** The attributes with the most series, in descending order. */
   public List<OfAttribute> greatest(int limit) {
     Comparator<Integer> mostSeriesFirst =
         Comparator.comparingInt((Integer number) -> -series.value(number))

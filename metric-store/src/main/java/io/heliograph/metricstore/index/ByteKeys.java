@@ -6,12 +6,12 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 
 /**
- * A table from byte strings to ints, with open addressing. Keys lie one after the other in slabs
- * and have numbers in the order in which they came. Guarded by its owner's lock.
+ * An open-addressing hash table from byte strings to ints. Keys are stored consecutively in slabs
+ * and numbered in insertion order. Guarded by its owner's lock.
  */
 public final class ByteKeys {
 
-  /** Of the process: nobody can choose keys that collide. */
+  /** Random per process, so that clients cannot choose colliding keys. */
   private static final long SEED = new SecureRandom().nextLong();
 
   private static final int SLAB_SHIFT = 16;
@@ -34,12 +34,12 @@ public final class ByteKeys {
     return size;
   }
 
-  /** Memory, roughly. */
+  /** The approximate memory used. */
   public long sizeBytes() {
     return slabBytes + slots.sizeBytes() + 12L * starts.length;
   }
 
-  /** The hash that the other methods take with a key. */
+  /** Computes the key hash that the other methods require. */
   public static int hash(byte[] key, int offset, int length) {
     return (int) ByteHash.hash(key, offset, length, SEED);
   }
@@ -61,12 +61,12 @@ public final class ByteKeys {
         && Arrays.equals(array(number), start, start + length, key, offset, offset + length);
   }
 
-  /** The array that has the key of this number. */
+  /** The array that contains the key with this number. */
   byte[] array(int number) {
     return slabs[starts[number] >>> SLAB_SHIFT];
   }
 
-  /** Where the key of this number begins in {@link #array}. */
+  /** The key's offset in {@link #array}. */
   int offset(int number) {
     return starts[number] & (SLAB_BYTES - 1);
   }
@@ -84,7 +84,7 @@ public final class ByteKeys {
     values[number] = value;
   }
 
-  /** Adds a key that is not there; its bytes are copied. */
+  /** Adds a new key. Its bytes are copied. */
   public void add(int hash, byte[] key, int offset, int length, int value) {
     if (size == starts.length) {
       starts = Arrays.copyOf(starts, grown(size));
@@ -103,7 +103,7 @@ public final class ByteKeys {
     size++;
   }
 
-  /** By half: at a million keys, doubling would waste more. */
+  /** Grows by 50%, because doubling wastes too much memory at a million keys. */
   private static int grown(int capacity) {
     return capacity + (capacity >> 1);
   }

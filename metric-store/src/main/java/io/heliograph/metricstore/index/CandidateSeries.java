@@ -5,9 +5,9 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The series of an index that a condition's sets of parts don't rule out. Where series are in the
- * order of their parts, the series of other metrics, and mostly of other resources, are skipped.
- * Confined to one thread.
+ * Enumerates the series of an index that a condition's required parts do not exclude. A sorted
+ * index is binary-searched to skip other metrics and, usually, other resources. Confined to one
+ * thread.
  */
 final class CandidateSeries {
 
@@ -30,7 +30,7 @@ final class CandidateSeries {
     this.resourceCount = resources == null ? 0 : resources.count();
   }
 
-  /** Shows the series, in the order of their numbers. */
+  /** Visits the series in ascending order of number. */
   void forEach(IntConsumer visitor) {
     boolean isNarrow = metrics != null || resources != null;
     if (!isNarrow || !index.isSorted()) {
@@ -55,7 +55,7 @@ final class CandidateSeries {
     return wanted != null ? wanted.next(from) : from < index.partCount(PartKind.METRIC) ? from : -1;
   }
 
-  /** The series {@code [from, to)} of one metric, which are in the order of their resources. */
+  /** Visits the series {@code [from, to)} of one metric, which are sorted by resource. */
   private void ofMetric(int from, int to, IntConsumer visitor) {
     RowSet wanted = resources;
     if (wanted == null || (long) resourceCount * SEARCH_COST >= to - from) {
@@ -89,7 +89,7 @@ final class CandidateSeries {
     return wanted == null || wanted.contains(index.ordinal(kind, series));
   }
 
-  /** The first series in {@code [from, to)} whose part is this one or a later one; else the end. */
+  /** The first series in {@code [from, to)} with at least this part ordinal, or {@code to}. */
   private int firstFrom(PartKind kind, int ordinal, int from, int to) {
     int low = from;
     int high = to;

@@ -2,13 +2,13 @@ package io.heliograph.metricstore.index;
 
 import java.util.function.IntUnaryOperator;
 
-/** A stable sort of numbers by a key of few values. */
+/** A stable counting sort, for keys with few distinct values. */
 public final class CountingSort {
 
   private CountingSort() {}
 
   /**
-   * Returns the numbers by their keys.
+   * Returns the numbers sorted by key.
    *
    * @param key from 0 to {@code keyCount}, exclusive
    */

@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Makes conditions on the parts of an index of filters. A comparison with one value is a look-up;
- * for anything else the values of its key are tested, each once. Confined to one thread.
+ * Compiles filters to conditions on the parts of an index. An equality test is a term lookup; any
+ * other filter tests each distinct value of its key once. Confined to one thread.
  */
 final class FilterCompiler {
 
   private static final Field SERVICE_NAME = Field.attribute(Level.RESOURCE, "service.name");
 
-  /** So many texts that a regular expression stands for are looked up one by one. */
+  /** A regular expression that matches at most this many strings becomes term lookups. */
   private static final int TEXTS_MAX = 1_000;
 
   private final SeriesIndex index;
@@ -35,7 +35,7 @@ final class FilterCompiler {
   /**
    * Compiles a filter.
    *
-   * @throws IllegalArgumentException if a regular expression is wrong
+   * @throws IllegalArgumentException if a regular expression is invalid
    */
   SeriesCondition compile(Filter filter) {
     return switch (filter) {
@@ -71,7 +71,7 @@ final class FilterCompiler {
   }
 
   private SeriesCondition regex(Filter.Regex filter) {
-    // A dot is any character in PromQL, line feeds included.
+    // In PromQL, a dot matches any character, including a line feed.
     Filter.Regex anyDot = new Filter.Regex(filter.field(), "(?s)" + filter.pattern());
     Regex regex = Regex.compile(anyDot.pattern());
     Optional<List<String>> texts = regex.texts(TEXTS_MAX);
@@ -84,7 +84,7 @@ final class FilterCompiler {
     return scan(filter.field(), begin, anyDot);
   }
 
-  /** Series that have one of the values, each as a term has it. */
+  /** Matches series that have one of the values, which are in term encoding. */
   private SeriesCondition find(Field field, List<byte[]> values) {
     byte[] prefix = prefix(field);
     SeriesCondition.HasPart found = new SeriesCondition.HasPart();
@@ -98,7 +98,7 @@ final class FilterCompiler {
     return found;
   }
 
-  /** Series that have a value which begins so and is what a filter of the field wants. */
+  /** Matches series with a value that starts with {@code begin} and satisfies the filter. */
   private SeriesCondition scan(Field field, byte[] begin, Filter filter) {
     ValuePredicate wanted = PageFilter.valuePredicate(filter);
     byte[] prefix = prefix(field);

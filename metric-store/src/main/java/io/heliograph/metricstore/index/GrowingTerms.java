@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.IntConsumer;
 
 /**
- * Terms in memory to which parts are added, in the order of their ordinals. Guarded by its owner's
+ * A mutable in-memory term dictionary. Parts are added in ordinal order. Guarded by its owner's
  * lock.
  */
 public final class GrowingTerms implements TermLookup {
@@ -15,7 +15,7 @@ public final class GrowingTerms implements TermLookup {
   private static final int LIST_BYTES = 60;
   private static final int POSTING_BYTES = 3;
 
-  /** By term the ordinal of its only part, or else the complement of its place in the lists. */
+  /** Maps a term to the ordinal of its only part, or to the complement of its list's index. */
   private final ByteKeys terms = new ByteKeys();
 
   private final List<PartList> lists = new ArrayList<>();
@@ -27,7 +27,7 @@ public final class GrowingTerms implements TermLookup {
     return nominalBytes;
   }
 
-  /** Memory, roughly. */
+  /** The approximate memory used. */
   public long sizeBytes() {
     return terms.sizeBytes() + 100L * lists.size();
   }
@@ -67,7 +67,7 @@ public final class GrowingTerms implements TermLookup {
     return value < 0 ? lists.get(~value) : visitor -> visitor.accept(value);
   }
 
-  /** In the order in which they came. */
+  /** Visits terms in insertion order. */
   @Override
   public void scan(byte[] prefix, TermVisitor visitor) {
     for (int number = 0; number < terms.size(); number++) {
@@ -80,7 +80,7 @@ public final class GrowingTerms implements TermLookup {
     }
   }
 
-  /** The terms in the form of {@link SortedTerms}. */
+  /** Encodes the terms in the format of {@link SortedTerms}. */
   public byte[] toSortedTerms() {
     Integer[] order = new Integer[terms.size()];
     Arrays.setAll(order, number -> number);

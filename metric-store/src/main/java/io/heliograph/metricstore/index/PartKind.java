@@ -20,7 +20,7 @@ public enum PartKind {
     this.index = index;
   }
 
-  /** The place in that order, from 0. */
+  /** The zero-based position in the sort order. */
   public int index() {
     return index;
   }

@@ -5,9 +5,7 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.RoaringBitmap;
 
-/**
- * Ordinals of parts in ascending order, to which greater ones are added. Confined to one thread.
- */
+/** An append-only list of ascending part ordinals. Confined to one thread. */
 final class PartList implements TermLookup.Parts {
 
   private static final int FEW = 64;
@@ -15,7 +13,7 @@ final class PartList implements TermLookup.Parts {
   private int[] few = new int[4];
   private int size;
 
-  /** All ordinals, if they are many. */
+  /** Replaces the array once the list is long. */
   private @Nullable RoaringBitmap many;
 
   static PartList of(int part) {
@@ -28,7 +26,7 @@ final class PartList implements TermLookup.Parts {
     return size;
   }
 
-  /** Adds an ordinal, which may be the last one again. */
+  /** Appends an ordinal, unless it repeats the last one. */
   void add(int part) {
     if (size > 0 && last() == part) {
       return;
@@ -66,7 +64,7 @@ final class PartList implements TermLookup.Parts {
     }
   }
 
-  /** The ordinals as a bitmap, which may be the list's own. */
+  /** The ordinals as a bitmap, which may be shared with this list. */
   RoaringBitmap toBitmap() {
     RoaringBitmap bitmap = many;
     return bitmap != null ? bitmap : RoaringBitmap.bitmapOf(Arrays.copyOf(few, size));

@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.function.IntConsumer;
 
 /**
- * Filters that see nothing of a series but its resource, made ready for one index. All series of a
- * resource match the same ones, so each resource is tested once. Confined to one thread; valid as
- * long as a {@link SeriesFilter}.
+ * Resource filters compiled for one index. All series of a resource match the same filters, so each
+ * resource is tested once. Confined to one thread; valid for as long as a {@link SeriesFilter}.
  */
 public final class ResourceFilters {
 
@@ -41,13 +40,13 @@ public final class ResourceFilters {
     }
   }
 
-  /** Shows the series that match a filter, in the order of their numbers. */
+  /** Visits the series that match any filter, in ascending order of number. */
   public void forEach(IntConsumer visitor) {
     new CandidateSeries(index, new SeriesCondition.HasPart().or(PartKind.RESOURCE, resources))
         .forEach(visitor);
   }
 
-  /** Numbers of the filters that match one of the series shown. */
+  /** The numbers of the filters that match a visited series. */
   public int[] matching(int series) {
     return matching[index.ordinal(PartKind.RESOURCE, series)];
   }

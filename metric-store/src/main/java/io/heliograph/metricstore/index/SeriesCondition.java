@@ -6,18 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A condition on the four parts of a series, which are given as ordinals. Made by {@link #allOf},
- * {@link #anyOf} and {@link #not}, which merge conditions where they can and take ownership of
- * their arguments. Immutable from then on.
+ * A condition on the ordinals of the four parts of a series. Created by {@link #allOf}, {@link
+ * #anyOf} and {@link #not}, which merge conditions where possible and take ownership of their
+ * arguments. Immutable after creation.
  */
 sealed interface SeriesCondition {
 
   boolean matches(int metric, int resource, int scope, int attributes);
 
-  /** The parts of a kind of which every series that matches has one; null if that isn't known. */
+  /** A set that contains this kind's part of every matching series; null if none is known. */
   @Nullable RowSet necessary(PartKind kind);
 
-  /** All of the conditions; without one, every series matches. */
+  /** A conjunction. An empty one matches every series. */
   record All(List<SeriesCondition> parts) implements SeriesCondition {
 
     @Override
@@ -42,7 +42,7 @@ sealed interface SeriesCondition {
     }
   }
 
-  /** One of the conditions. */
+  /** A disjunction. */
   record Any(List<SeriesCondition> parts) implements SeriesCondition {
 
     @Override
@@ -61,7 +61,7 @@ sealed interface SeriesCondition {
     }
   }
 
-  /** The opposite. */
+  /** A negation. */
   record Not(SeriesCondition part) implements SeriesCondition {
 
     @Override
@@ -75,7 +75,9 @@ sealed interface SeriesCondition {
     }
   }
 
-  /** A part of the series is in the set of its kind; without a set, no series matches. */
+  /**
+   * Matches if any part of the series is in the set for its kind. Without sets, nothing matches.
+   */
   final class HasPart implements SeriesCondition {
 
     private static final int SEVERAL = -1;
@@ -83,7 +85,7 @@ sealed interface SeriesCondition {
     /** By kind; null is the empty set. */
     private final @Nullable RowSet[] sets = new @Nullable RowSet[PartKind.COUNT];
 
-    /** Lets the parts in another set count, too; not to be called once the condition is shared. */
+    /** Adds a set of parts. Must not be called once the condition is shared. */
     HasPart or(PartKind kind, RowSet added) {
       RowSet known = sets[kind.index()];
       if (known == null) {
@@ -145,7 +147,7 @@ sealed interface SeriesCondition {
     return all.size() == 1 ? all.getFirst() : new All(List.copyOf(all));
   }
 
-  /** Makes one condition, the first, of those on this kind of part alone. */
+  /** Merges the conditions that test only this kind of part, and puts the result first. */
   private static void intersect(List<SeriesCondition> conditions, PartKind kind) {
     RowSet common = null;
     for (SeriesCondition condition : conditions) {

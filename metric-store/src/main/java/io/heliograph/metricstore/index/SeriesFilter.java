@@ -4,8 +4,8 @@ import io.heliograph.storage.filter.Filter;
 import java.util.function.IntConsumer;
 
 /**
- * A filter made ready for one index: a test of the series that have the parts which the index had
- * when it was made. Immutable; as thread-safe as the index.
+ * A filter compiled for one index. It can test only series whose parts were in the index at compile
+ * time. Immutable; as thread-safe as the index.
  */
 public final class SeriesFilter {
 
@@ -18,9 +18,9 @@ public final class SeriesFilter {
   }
 
   /**
-   * Looks up what the filter asks for.
+   * Compiles a filter against an index.
    *
-   * @throws IllegalArgumentException if a regular expression is wrong
+   * @throws IllegalArgumentException if a regular expression is invalid
    */
   public static SeriesFilter of(Filter filter, SeriesIndex index) {
     return new SeriesFilter(index, new FilterCompiler(index).compile(filter));
@@ -35,7 +35,7 @@ public final class SeriesFilter {
         index.ordinal(PartKind.ATTRIBUTES, series));
   }
 
-  /** Shows the series that match, in the order of their numbers. */
+  /** Visits the matching series in ascending order of number. */
   public void forEach(IntConsumer visitor) {
     new CandidateSeries(index, condition)
         .forEach(series -> {

@@ -5,7 +5,7 @@ public interface SeriesIndex {
 
   int partCount(PartKind kind);
 
-  /** Whether a part is known: after damage some are not. */
+  /** Whether a part is known. Corruption can leave parts missing. */
   boolean hasPart(PartKind kind, int ordinal);
 
   /** A part's bytes, see {@link io.heliograph.metricstore.series.CanonicalOtlp}. */
@@ -18,10 +18,10 @@ public interface SeriesIndex {
 
   int seriesCount();
 
-  /** Whether series are in the order of the ordinals of their parts, the metric's first. */
+  /** Whether series are sorted by the ordinals of their parts, metric first. */
   boolean isSorted();
 
-  /** Whether the parts of a series are known: after damage some are not. */
+  /** Whether the parts of a series are known. Corruption can leave series undefined. */
   boolean isDefined(int series);
 
   /** The ordinal of a part of a series. */

@@ -10,8 +10,8 @@ import java.util.function.IntConsumer;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
- * Terms of a block, in one array of bytes: front-coded in groups of 16, with their ordinals behind
- * each. Immutable.
+ * A block's term dictionary in one byte array. Terms are front-coded in groups of 16, and each is
+ * followed by its part ordinals. Immutable.
  */
 public final class SortedTerms implements TermLookup {
 
@@ -34,7 +34,7 @@ public final class SortedTerms implements TermLookup {
     this.groups = groups;
   }
 
-  /** Reads what {@link Builder#build} wrote. */
+  /** Reads the output of {@link Builder#build}. */
   public static SortedTerms of(byte[] bytes) {
     ByteInput in = new ByteInput(bytes);
     int[] groups = new int[in.count()];
@@ -69,7 +69,7 @@ public final class SortedTerms implements TermLookup {
     }
   }
 
-  /** In order. */
+  /** Visits terms in sorted order. */
   @Override
   public void scan(byte[] prefix, TermVisitor visitor) {
     Cursor cursor = new Cursor(groupOf(prefix));
@@ -105,14 +105,14 @@ public final class SortedTerms implements TermLookup {
     return low;
   }
 
-  /** Goes from term to term; shows the parts of the present one. */
+  /** Iterates over terms, and exposes the parts of the current term. */
   private final class Cursor implements Parts {
 
     private final ByteInput in;
     private byte[] term = new byte[64];
     private int length;
 
-    /** Whether the parts of the present term are still ahead. */
+    /** Whether the parts of the current term are still unread. */
     private boolean hasParts;
 
     Cursor(int group) {
@@ -176,7 +176,7 @@ public final class SortedTerms implements TermLookup {
     }
   }
 
-  /** Takes terms in order. Confined to one thread. */
+  /** Builds the dictionary from sorted terms. Confined to one thread. */
   static final class Builder {
 
     private final ByteOutput body = new ByteOutput(4096);
@@ -185,7 +185,7 @@ public final class SortedTerms implements TermLookup {
     private int count;
     private int lastStart;
 
-    /** Appends a term, greater than the one before. */
+    /** Appends a term, which must be greater than the previous one. */
     void add(byte[] term, PartList parts) {
       int shared = 0;
       if (count % GROUP == 0) {

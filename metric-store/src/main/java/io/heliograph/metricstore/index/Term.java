@@ -17,8 +17,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The bytes of a term: whether it is an attribute or a field, the key's length and the key, the
- * type and the value. All values of a key are neighbours.
+ * The encoding of a term: an attribute or field marker, the key length, the key, the value type and
+ * the value. All values of a key sort next to each other.
  */
 public final class Term {
 
@@ -57,17 +57,17 @@ public final class Term {
     return term;
   }
 
-  /** Type and value as a term has them. */
+  /** Encodes the type and value of a term. */
   static byte[] value(ValueType type, byte[] content) {
     return join(new byte[] {(byte) type.code()}, content);
   }
 
-  /** Big-endian, so that terms are in the order of their bits. */
+  /** Big-endian, so that terms sort by their bits. */
   private static byte[] number(long bits) {
     return ByteBuffer.allocate(Long.BYTES).putLong(bits).array();
   }
 
-  /** All types and values that equal a constant: numbers do so by their value. */
+  /** All encoded values that equal a constant. Integers and doubles are compared numerically. */
   static List<byte[]> valuesEqualTo(Value constant) {
     return switch (constant) {
       case Value.Text text -> List.of(value(ValueType.STRING, text.utf8().toArray()));
@@ -109,9 +109,9 @@ public final class Term {
   }
 
   /**
-   * Whether the value of a term is wanted.
+   * Whether a term's value satisfies the predicate.
    *
-   * @param at where its type is, behind which it goes on to {@code end}
+   * @param at the offset of the type byte; the value follows it and ends at {@code end}
    */
   static boolean hasValue(ValuePredicate wanted, byte[] term, int at, int end) {
     int start = at + 1;
@@ -137,7 +137,7 @@ public final class Term {
     return in.string();
   }
 
-  /** OTLP bytes of the AnyValue that an attribute's term was made of. */
+  /** Converts an attribute term's value back to the OTLP bytes of an AnyValue. */
   static byte[] anyValue(byte[] term) {
     int at = prefixLength(term);
     byte[] content = Arrays.copyOfRange(term, at + 1, term.length);
@@ -155,7 +155,7 @@ public final class Term {
     return out.toByteArray();
   }
 
-  /** Writes type and value as a term has them. */
+  /** Writes the type and value of a term. */
   static void putValue(ByteOutput out, AnyValueView value) {
     switch (value.type()) {
       case STRING -> putContent(out, ValueType.STRING, value.content());

@@ -14,7 +14,7 @@ import io.heliograph.wire.Slice;
 import io.heliograph.wire.metric.MetricView;
 import java.util.Locale;
 
-/** Finds the terms of a part of a series' identity. Confined to one thread. */
+/** Extracts the terms from a part of a series' identity. Confined to one thread. */
 public final class TermExtractor {
 
   private static final String[] TEMPORALITIES = {"unspecified", "delta", "cumulative"};
@@ -27,15 +27,15 @@ public final class TermExtractor {
   private final AttributesView attributes = new AttributesView();
   private final ByteOutput term = new ByteOutput(128);
 
-  /** Takes terms. */
+  /** Receives terms. */
   @FunctionalInterface
   public interface TermSink {
 
-    /** Sees the term in the first {@code length} bytes, which are valid during the call. */
+    /** Receives a term in the first {@code length} bytes, which are valid only during the call. */
     void term(byte[] bytes, int length);
   }
 
-  /** Shows each term of {@code part}; a term may come twice. */
+  /** Passes each term of {@code part} to the sink, possibly with duplicates. */
   public void extract(PartKind kind, byte[] part, TermSink sink) {
     if (kind == PartKind.METRIC) {
       metric(part, sink);
@@ -49,7 +49,7 @@ public final class TermExtractor {
     attributes(list, sink);
   }
 
-  /** The attributes in a part that is no metric; valid until the next call. */
+  /** The attributes of a part other than a metric; valid until the next call. */
   public AttributesView attributes(PartKind kind, byte[] part) {
     if (kind == PartKind.ATTRIBUTES) {
       return attributes.wrapValues(message.wrap(part, 0, part.length));

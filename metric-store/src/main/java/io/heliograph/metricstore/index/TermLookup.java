@@ -5,17 +5,20 @@ import java.util.function.IntConsumer;
 /** The terms of one dictionary of parts, each with the ordinals of the parts that have it. */
 public interface TermLookup {
 
-  /** Shows the parts that have exactly this term. */
+  /** Visits the parts that have exactly this term. */
   void find(byte[] term, IntConsumer parts);
 
-  /** Shows the terms that begin with {@code prefix}. */
+  /** Visits the terms that start with {@code prefix}. */
   void scan(byte[] prefix, TermVisitor visitor);
 
-  /** Takes terms. */
+  /** Receives terms. */
   @FunctionalInterface
   interface TermVisitor {
 
-    /** Sees the term in {@code array[offset, offset + length)}; all is valid during the call. */
+    /**
+     * Receives the term in {@code array[offset, offset + length)}. The arguments are valid only
+     * during the call.
+     */
     void term(byte[] array, int offset, int length, Parts parts);
   }
 
@@ -23,7 +26,7 @@ public interface TermLookup {
   @FunctionalInterface
   interface Parts {
 
-    /** Shows their ordinals, ascending. To be called once at most. */
+    /** Visits the part ordinals in ascending order. Must be called at most once. */
     void forEach(IntConsumer visitor);
   }
 }

@@ -1,10 +1,10 @@
 /**
- * The series index: which series match a filter.
+ * The series index, which finds the series that match a filter.
  *
- * <p>A series is four ordinals, one into each dictionary of parts. Terms lead to the parts that
- * have them, as bitmaps of ordinals, so that what thousands of series share is indexed once; a
- * filter becomes a test of the four ordinals of a series. Starting points: {@link
- * io.heliograph.metricstore.index.SeriesFilter} and {@link
+ * <p>A series is four ordinals, one into each dictionary of parts: metric, resource, scope and
+ * attributes. Each term maps to a bitmap of the parts that contain it, so a part that thousands of
+ * series share is indexed once. A filter compiles to a test of a series' four ordinals. Entry
+ * points: {@link io.heliograph.metricstore.index.SeriesFilter} and {@link
  * io.heliograph.metricstore.index.TermLookup}.
  */
 @NullMarked

@@ -6,15 +6,15 @@ import io.heliograph.metricstore.block.BlockSummary;
 /**
  * A block file in the manifest.
  *
- * @param tenant whose points it has
- * @param file number of the file in the tenant's directory; never used twice
- * @param generation whose increment it is; of no meaning for a sealed block
- * @param rank of an increment: how often its points were merged with neighbours. Of a sealed block:
- *     n + i if it has slice i of the n slices of a generation, else 0
- * @param frames from which its points come; for an increment, its generation's
- * @param cleanSequence of the newest deletion that needs not be looked for in it: it came before
- *     the points, or they were written without the deleted ones
- * @param isDamaged whether it was found damaged and set aside
+ * @param tenant the owner of the points
+ * @param file the file's number in the tenant's directory; never reused
+ * @param generation the generation of an increment; unused for a sealed block
+ * @param rank for an increment, the number of times that its points were merged. For a sealed
+ *     block, n + i if it holds slice i of a generation's n slices, otherwise 0
+ * @param frames the frames that its points come from; for an increment, those of its generation
+ * @param cleanSequence sequence number of the newest deletion that need not be applied to the
+ *     block, because it preceded the points or the block was written without the deleted points
+ * @param isDamaged whether the block is corrupt and quarantined
  */
 public record BlockEntry(
     String tenant,
@@ -43,7 +43,7 @@ public record BlockEntry(
     return String.format("%016x%s", file, SUFFIX);
   }
 
-  /** Whether a file of this name is a block's. */
+  /** Whether the name is that of a block file. */
   public static boolean isBlockFile(String fileName) {
     return fileName.endsWith(SUFFIX);
   }
@@ -52,22 +52,22 @@ public record BlockEntry(
     return with(generation, rank, frames, cleanSequence, true);
   }
 
-  /** The same block, in which deletions up to this one needn't be looked for. */
+  /** Returns a copy to which deletions up to this sequence number need not be applied. */
   public BlockEntry clean(long sequenceOfDeletion) {
     return with(generation, rank, frames, Math.max(cleanSequence, sequenceOfDeletion), isDamaged);
   }
 
-  /** The same block as an increment of a generation. */
+  /** Returns a copy with another generation and rank. */
   public BlockEntry of(long otherGeneration, int otherRank) {
     return with(otherGeneration, otherRank, frames, cleanSequence, isDamaged);
   }
 
-  /** The same block, with points from these frames. */
+  /** Returns a copy with another frame range. */
   public BlockEntry of(FrameRange other) {
     return with(generation, rank, other, cleanSequence, isDamaged);
   }
 
-  /** The same file, which has come to stand for a copy with fewer points. */
+  /** Returns an entry for the same file after its block was replaced by one with fewer points. */
   public BlockEntry of(BlockSummary copy) {
     return new BlockEntry(
         tenant,
@@ -85,7 +85,7 @@ public record BlockEntry(
         isDamaged);
   }
 
-  /** The same file and points; the block's changeable fields are given. */
+  /** Returns a copy for the same file and points, with new metadata. */
   private BlockEntry with(
       long newGeneration, int newRank, FrameRange newFrames, long newClean, boolean newDamaged) {
     return new BlockEntry(

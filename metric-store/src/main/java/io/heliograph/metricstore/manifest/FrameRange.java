@@ -1,17 +1,17 @@
 package io.heliograph.metricstore.manifest;
 
 /**
- * Frames of a log partition, {@code [from, to)}, from which points come.
+ * The frames {@code [from, to)} of a log partition that some points come from.
  *
- * @param partition of the log
+ * @param partition the log partition
  * @param from offset of the first frame with points
- * @param to offset after the last one; {@link Long#MAX_VALUE} while more may come
- * @param timeUnixNanos the log's time at the first one: the greatest at which a frame had been
- *     received
+ * @param to offset after the last frame; {@link Long#MAX_VALUE} while the range is open
+ * @param timeUnixNanos the log's time at the first frame, which is the latest receive time up to
+ *     that frame
  */
 public record FrameRange(int partition, long from, long to, long timeUnixNanos) {
 
-  /** The open range of frames from one on. */
+  /** An open range that starts at an offset. */
   public static FrameRange from(int partition, long offset, long timeUnixNanos) {
     return new FrameRange(partition, offset, Long.MAX_VALUE, timeUnixNanos);
   }
@@ -20,12 +20,12 @@ public record FrameRange(int partition, long from, long to, long timeUnixNanos) 
     return to == Long.MAX_VALUE;
   }
 
-  /** The same frames, of which there are none from an offset on. */
+  /** Returns a copy that ends at an offset, exclusive. */
   public FrameRange endingAt(long offset) {
     return new FrameRange(partition, from, offset, timeUnixNanos);
   }
 
-  /** The least range that has both. */
+  /** The smallest range that contains both. */
   public FrameRange and(FrameRange other) {
     return new FrameRange(
         partition,

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How far the store has taken the log, and what it knows from there. Immutable.
+ * The store's position in the log, and the state derived from the log up to there. Immutable.
  *
- * @param positions per log partition the offset of the first frame that was not taken
- * @param tenants by name the log's time at the begin of the window of their last frame
- * @param log what was noted of it; nobody changes it any more
- * @param spans the steps in which spans are still counted, see {@link
+ * @param positions by log partition, the offset of the first frame that was not applied
+ * @param tenants by tenant, the log's time at the start of the window of its last frame
+ * @param log the recorded state of the log; must not be modified
+ * @param spans the open steps of span metrics; see {@link
  *     io.heliograph.metricstore.span.SpanSteps#encode}
  * @param series the server-wide series limit
  */
@@ -39,21 +39,21 @@ public record LogState(
     this(positions, tenants, log, spans, SeriesBudget.NONE);
   }
 
-  /** A copy of a log state that others go on changing. */
+  /** Returns a snapshot of a mutable log state. */
   public static FollowedLog copy(FollowedLog log) {
     ByteOutput bytes = new ByteOutput(64);
     log.encode(bytes);
     return FollowedLog.decode(new ByteInput(bytes.toByteArray()));
   }
 
-  /** The same state when one more frame was taken, of which only its position is to be kept. */
+  /** Returns a copy whose position is after the given frame, with no other change. */
   public LogState behind(int partition, long offset) {
     Map<Integer, Long> next = new TreeMap<>(positions);
     next.merge(partition, offset + 1, Math::max);
     return new LogState(next, tenants, log, spans, series);
   }
 
-  /** The time that has passed in all partitions; 0 before the first frame. */
+  /** The minimum of the log's time over all partitions; 0 before the first frame. */
   public long unixNanos() {
     return positions.keySet().stream().mapToLong(log::unixNanos).min().orElse(0);
   }

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One state of the store. Immutable.
+ * A committed state of the store. Immutable.
  *
- * @param log up to which frames are in blocks
- * @param numbers that are free
- * @param settledWindow the last two hours of the log's time by whose end all merges were made; 0 if
- *     none were
+ * @param log the log position up to which frames are in blocks
+ * @param numbers the next unused numbers
+ * @param settledWindow the last two-hour window of the log's time for which all due merges are
+ *     complete; 0 if there is none
  * @param blocks all blocks of all tenants
- * @param deletions that some of these blocks don't know yet
- * @param postponed days that wait for an evicted block, each with the first window whose begin is
- *     not settled for it
+ * @param deletions deletions that are not yet applied to all blocks
+ * @param postponed days whose merge is waiting for an evicted block, each with the first window
+ *     whose start is not settled for it
  */
 public record Manifest(
     LogState log,
@@ -29,11 +29,11 @@ public record Manifest(
       new Manifest(LogState.EMPTY, new Numbers(1, 1, 1), 0, List.of(), List.of());
 
   /**
-   * The next numbers to be given.
+   * The next numbers to assign.
    *
-   * @param file of a block file
-   * @param sequence of a stretch of points, or a deletion
-   * @param generation of a generation
+   * @param file for a block file
+   * @param sequence for a batch of points or a deletion
+   * @param generation for a generation
    */
   public record Numbers(long file, long sequence, long generation) {}
 
@@ -43,7 +43,7 @@ public record Manifest(
     postponed = ImmutableMap.copyOf(postponed);
   }
 
-  /** Without postponed days. */
+  /** Creates a manifest without postponed days. */
   public Manifest(
       LogState log,
       Numbers numbers,

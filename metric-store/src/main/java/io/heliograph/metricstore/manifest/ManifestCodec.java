@@ -17,19 +17,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The payload of the manifest; {@code docs/format/metric-manifest.md} has the fields. */
+/** Encodes the manifest's payload; {@code docs/format/metric-manifest.md} describes the fields. */
 final class ManifestCodec {
 
-  /** The newest version. It has the series budget, and is written once the log has set one. */
+  /** The newest version. It adds the series budget, and is written once the log has set one. */
   static final int VERSION = 6;
 
-  /** From this one on it has postponed days. */
+  /** The first version with postponed days. */
   private static final int WITH_POSTPONED = 5;
 
-  /** The oldest that is read: it has neither ranges of frames nor the log's time. */
+  /** The oldest readable version. It has neither frame ranges nor the log's time. */
   static final int OLDEST_VERSION = 2;
 
-  /** From this one on it has the steps in which spans are still counted. */
+  /** The first version with the open steps of span metrics. */
   private static final int WITH_SPANS = 4;
 
   private static final int DAMAGED = 0x80;
@@ -120,7 +120,7 @@ final class ManifestCodec {
       positions.put(partition, in.varint());
     }
     Manifest.Numbers numbers = new Manifest.Numbers(in.varint(), in.varint(), in.varint());
-    // The process that wrote version 2 has ended every range.
+    // Version 2 has no frame ranges, so treat all of them as ended.
     FrameRange before = new FrameRange(0, 0, positions.getOrDefault(0, 0L), 0);
     List<BlockEntry> blocks = new ArrayList<>();
     for (int i = in.size(); i > 0; i--) {

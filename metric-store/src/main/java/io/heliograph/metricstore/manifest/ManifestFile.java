@@ -30,16 +30,16 @@ public final class ManifestFile {
     path = directory.resolve(NAME);
   }
 
-  /** Where it is, or would be. */
+  /** The file's path, whether or not it exists. */
   public Path path() {
     return path;
   }
 
   /**
-   * The published manifest; the empty one if none was ever published.
+   * Reads the published manifest, or returns the empty one if none was ever published.
    *
-   * @throws CorruptFileException if the file is not what was written
-   * @throws UnknownVersionException if another version of the program wrote it
+   * @throws CorruptFileException if the file is corrupt
+   * @throws UnknownVersionException if the format version is not supported
    */
   public Manifest read() {
     try {
@@ -56,8 +56,8 @@ public final class ManifestFile {
   /**
    * Publishes a manifest.
    *
-   * @throws StorageUnavailableException if it is not known to be durable; the file is then the old
-   *     or the new one
+   * @throws StorageUnavailableException if it may not be durable; the file then holds either the
+   *     old or the new manifest
    */
   public void publish(Manifest manifest) {
     ByteOutput payload = new ByteOutput(1 << 12);
@@ -69,7 +69,7 @@ public final class ManifestFile {
     out.u32(Checksum.of(payload.array(), 0, payload.length()));
     out.bytes(payload);
     try {
-      // A temporary file whose force failed must not be forced again: it goes first.
+      // Delete any leftover temporary file: after a failed fsync, it must not be fsynced again.
       Files.deleteIfExists(path.resolveSibling(NAME + DurableFiles.TEMPORARY_SUFFIX));
       DurableFiles.writeAtomically(path, ByteBuffer.wrap(out.array(), 0, out.length()));
     } catch (IOException e) {
@@ -87,7 +87,7 @@ public final class ManifestFile {
     int checksum = Checksum.of(bytes, HEADER_BYTES, bytes.length - HEADER_BYTES);
     require(12, "checksum", in.u32(), checksum);
     Manifest manifest = ManifestCodec.decode(version, in);
-    // No checksum covers the version, and one is the other with more behind it.
+    // The version has no checksum, and newer versions only append fields, so check the length.
     require(4, "bytes behind the payload", in.remaining(), 0);
     return manifest;
   }

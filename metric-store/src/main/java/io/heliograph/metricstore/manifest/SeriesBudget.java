@@ -10,11 +10,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The server-wide series limit as the log has set it, and the tenants' reservations. It follows
- * from the log alone and is committed with the log position. Immutable.
+ * The server-wide series limit as set through the log, and the tenants' reservations. It depends
+ * only on the log and is committed with the log position. Immutable.
  *
  * @param servers the last announcement of each server, by its ID
- * @param reserved by tenant, the series that it had when the last generations ended
+ * @param reserved each tenant's series count when the last generations ended
  * @param reservedUnixNanos the log's time when they ended
  */
 public record SeriesBudget(
@@ -50,7 +50,7 @@ public record SeriesBudget(
     return new SeriesBudget(next, reserved, reservedUnixNanos);
   }
 
-  /** The budget after generations with so many series have ended. */
+  /** The budget after generations have ended with the given series counts per tenant. */
   public SeriesBudget reserve(Map<String, Integer> series, long unixNanos) {
     return servers.isEmpty() ? this : new SeriesBudget(servers, series, unixNanos);
   }
@@ -68,9 +68,9 @@ public record SeriesBudget(
   }
 
   /**
-   * The capacity that a server applies. It is the announced one, except for frames that were
-   * written without a limit or for a much larger heap: replaying these in full would run out of
-   * memory at every start, so twice the server's own capacity is the most.
+   * The capacity that a server applies: the announced one, capped at twice the server's own. The
+   * cap matters for frames that were written without a limit or for a much larger heap, whose full
+   * replay would run out of memory at every start.
    */
   public SeriesCapacity appliedBy(SeriesCapacity own) {
     int most = Math.clamp(2L * Math.max(own.limit(), own.ofHeap()), 1, Integer.MAX_VALUE);

@@ -3,10 +3,10 @@ package io.heliograph.metricstore.manifest;
 import static com.google.common.base.Preconditions.checkArgument;
 
 /**
- * The number of series that a server holds, for all tenants together.
+ * The number of series that a server can hold, for all tenants together.
  *
  * @param limit the server-wide series limit
- * @param ofHeap the series that fit its heap; it sizes merges, whatever the limit is set to
+ * @param ofHeap the number of series that fit into the heap; sizes merges, regardless of the limit
  */
 public record SeriesCapacity(int limit, int ofHeap) {
 
@@ -24,7 +24,7 @@ public record SeriesCapacity(int limit, int ofHeap) {
     checkArgument(ofHeap > 0, "series that fit the heap: %s (expected: > 0)", ofHeap);
   }
 
-  /** The capacity of a heap, with the limit at the series that fit it. */
+  /** The capacity of a heap, with the limit set to the number of series that fit. */
   public static SeriesCapacity of(long heapBytes) {
     long fitting = (heapBytes - HEAP_BYTES_WITHOUT_SERIES) / HEAP_BYTES_PER_SERIES;
     int series = Math.clamp(fitting, LEAST_SERIES, Integer.MAX_VALUE);

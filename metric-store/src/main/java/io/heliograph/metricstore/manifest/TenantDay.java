@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.manifest;
 
 /**
- * A day of a tenant's points. Its sealed blocks are merged with each other, and with no others.
+ * One day of a tenant's points. Its sealed blocks are merged only with each other.
  *
  * @param beginUnixNanos midnight, UTC
  */

@@ -8,14 +8,14 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A built {@link SeriesView}, with where its series are in the indexes. Thread-safe. */
+/** A built {@link SeriesView}, with the locations of its series in the indexes. Thread-safe. */
 final class CachedSelection<T> {
 
   private static final int ENTRY_BYTES = 1024;
   private static final int SERIES_BYTES = 112;
   private static final int PLACE_BYTES = 16;
 
-  /** With more new series than this, and than are selected, selecting again is faster. */
+  /** Selecting again is faster if new series outnumber both this limit and the selection. */
   private static final int ADDED_SERIES_MAX = 1024;
 
   private final T value;
@@ -40,7 +40,7 @@ final class CachedSelection<T> {
 
   static <T> CachedSelection<T> build(
       SeriesView<T> view, ReadSession session, List<IndexKey> indexes) {
-    // Counted first: a series that is added meanwhile is checked by the next read.
+    // Count first, so that the next read checks any series that is added concurrently.
     int[] seriesCounts = seriesCounts(session.sources());
     return new CachedSelection<>(
         view.build(filter -> session.selectCovered(filter, indexes)), seriesCounts);
@@ -74,7 +74,7 @@ final class CachedSelection<T> {
     return sizeBytes;
   }
 
-  /** Whether none of the series that the sources have gained since belongs to the view. */
+  /** Whether no series added to the sources since the last check belongs to the view. */
   boolean isCurrent(SeriesView<T> view, List<ReadSource> sources) {
     int[] known = seriesCounts;
     int[] now = seriesCounts(sources);

@@ -8,8 +8,8 @@ import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.table.LongMap;
 
 /**
- * Tells which series of several indexes were seen before. It knows them by 64 bits: of a million
- * series it takes one for another once in thirty million times. Confined to one thread.
+ * Detects duplicate series across indexes by a 64-bit hash. With a million series, the chance of
+ * any collision is about one in thirty million. Confined to one thread.
  */
 public final class DistinctSeries {
 
@@ -26,7 +26,7 @@ public final class DistinctSeries {
     return hashes.size();
   }
 
-  /** Adds a series; false if it was there. */
+  /** Adds a series. Returns false if it was already present. */
   public boolean add(SeriesIndex index, int series) {
     long hash = SEED;
     for (PartKind kind : PartKind.all()) {

@@ -23,25 +23,25 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A generation in a read: its increments, and the points that were in memory when the read began.
- * Confined to the reading thread; takes the generation's read lock for each call.
+ * Reads a generation: its increments, and the points that were in memory when the read began.
+ * Confined to the query thread; acquires the generation's read lock for each call.
  *
- * <p>Points that a checkpoint writes during the read are read from the increment from then on,
- * together with the points that came between the start of the read and the checkpoint.
+ * <p>If a checkpoint writes these points during the read, the read continues in the increment. It
+ * then also sees the points that arrived between the start of the read and the checkpoint.
  */
 final class GenerationReadSource implements ReadSource {
 
   /**
    * An increment in a read.
    *
-   * @param deleted what is left out of it; deletions hit no points that are in memory
+   * @param deleted the points to skip; deletions never apply to points in memory
    */
   record Increment(PointScan scan, DeletedPoints deleted) {}
 
   private final ReadSession session;
   private final Generation generation;
 
-  /** Oldest first, as {@link #inMemory}, whose points are all newer. */
+  /** Oldest first, like {@link #inMemory}, whose points are all newer. */
   private final List<Increment> increments;
 
   private final List<Frozen> inMemory;
@@ -155,7 +155,7 @@ final class GenerationReadSource implements ReadSource {
         : generation.whileLocked(() -> increment.deleted.of(series));
   }
 
-  /** The points that are in memory still; the increments have all others from then on. */
+  /** Reads the points that are still in memory. Afterwards, the increments cover all others. */
   private SeriesPoints inMemory(int series) {
     SeriesPoints.Builder recent = new SeriesPoints.Builder(shape(series), 8);
     fromMemory(points -> generation.read(points.buffer(), points.count(), series, reader, recent));
@@ -163,7 +163,7 @@ final class GenerationReadSource implements ReadSource {
   }
 
   /**
-   * Shows the points in memory, oldest first, after adding any that were written meanwhile to the
+   * Visits the buffers in memory, oldest first, after replacing any written ones with their
    * increments.
    */
   private void fromMemory(Consumer<Frozen> reading) {
@@ -172,7 +172,7 @@ final class GenerationReadSource implements ReadSource {
     }
   }
 
-  /** Shows what is in memory, unless some of it is in an increment by now. */
+  /** Visits the buffers in memory, or returns false if one has been written to an increment. */
   private boolean isShown(Consumer<Frozen> reading) {
     generation.readLock().lock();
     try {
@@ -186,7 +186,7 @@ final class GenerationReadSource implements ReadSource {
     }
   }
 
-  /** Not under the lock: the index of an increment is dear, and nobody is to wait for it. */
+  /** Runs without the lock, because loading an increment's index is slow and would block others. */
   private void followWritten() {
     BlockReader increment = inMemory.removeFirst().buffer().increment().orElseThrow();
     session

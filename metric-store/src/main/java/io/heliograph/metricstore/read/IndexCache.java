@@ -4,7 +4,7 @@ import io.heliograph.metricstore.block.BlockReader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Keeps the indexes of the blocks that were read last, up to a number of bytes. Thread-safe. */
+/** An LRU cache of block indexes, bounded in bytes. Thread-safe. */
 public final class IndexCache {
 
   private final long limitBytes;
@@ -19,7 +19,7 @@ public final class IndexCache {
     return limitBytes;
   }
 
-  /** To be called when a read has used a block's index. */
+  /** Records that a read has used a block's index. */
   void used(BlockReader block) {
     synchronized (lock) {
       recent.remove(block);

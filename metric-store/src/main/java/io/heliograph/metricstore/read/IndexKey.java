@@ -6,8 +6,8 @@ import java.lang.ref.WeakReference;
 import java.time.Duration;
 
 /**
- * The index of a sealed block or of a generation, with a time range of its series. It does not keep
- * either in memory. Immutable.
+ * Identifies the index of a sealed block or generation, and a time range of its series. It holds
+ * only a weak reference. Immutable.
  *
  * @param firstUnixNanos series whose points all lie before this are not covered
  * @param lastUnixNanos series whose points all lie after this are not covered

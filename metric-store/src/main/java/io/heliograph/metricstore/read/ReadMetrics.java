@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The names of a tenant's metrics that were read since the start, as hashes: a long name takes no
- * more than a short one. Thread-safe.
+ * The names of a tenant's metrics that were read since startup, stored as hashes so that long names
+ * need no extra memory. Thread-safe.
  */
 public final class ReadMetrics {
 
@@ -26,12 +26,12 @@ public final class ReadMetrics {
     }
   }
 
-  /** Whether too many were read to tell which. */
+  /** Whether too many metrics were read to track them. */
   public boolean isFull() {
     return isFull;
   }
 
-  /** True if in doubt. */
+  /** Whether the metric may have been read. False positives are possible. */
   public boolean contains(String name) {
     return hashes.contains(hash(name)) || isFull;
   }

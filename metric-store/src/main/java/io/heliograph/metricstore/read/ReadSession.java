@@ -40,12 +40,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One read: the blocks that it holds, its statistics and its warnings. Confined to the reading
+ * The state of one read: its block references, statistics and warnings. Confined to the query
  * thread.
  */
 public final class ReadSession implements AutoCloseable {
 
-  /** Memory of a selected series, beside the parts, which belong to indexes. */
+  /** Memory per selected series, excluding its parts, which the indexes own. */
   private static final long SERIES_BYTES = 200;
 
   /** Memory of the references to the parts of a series. */
@@ -54,14 +54,14 @@ public final class ReadSession implements AutoCloseable {
   /** The decoded size of a number, as {@link SeriesPoints#sizeBytes} counts it. */
   private static final long NUMBER_BYTES = 36;
 
-  /** Numbers are charged to the budget, which threads share, once there are so many. */
+  /** Numbers are charged to the budget in batches of this size, because threads share it. */
   private static final int UNCHARGED_NUMBERS_MAX = 1 << 14;
 
   /**
-   * Shared by all reads.
+   * State shared by all reads.
    *
-   * @param damage is told of damaged blocks
-   * @param lacks why points of any tenant may be missing
+   * @param damage notified of corrupt blocks
+   * @param lacks reports why points of any tenant may be missing
    */
   public record Environment(
       IndexCache cache,
@@ -69,7 +69,7 @@ public final class ReadSession implements AutoCloseable {
       Consumer<CorruptFileException> damage,
       Lacks lacks) {}
 
-  /** Tells what answers about points of {@code [startUnixNanos, endUnixNanos)} may lack. */
+  /** Reports why results for {@code [startUnixNanos, endUnixNanos)} may be incomplete. */
   @FunctionalInterface
   public interface Lacks {
     List<String> in(long startUnixNanos, long endUnixNanos);
@@ -85,7 +85,7 @@ public final class ReadSession implements AutoCloseable {
   private final List<ReadSource> sources = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
 
-  /** Evicted blocks that could not be had: no thread of this read waits for them again. */
+  /** Evicted blocks that could not be fetched. No thread of this read retries them. */
   private Set<BlockReader> unreachable = ConcurrentHashMap.newKeySet();
 
   private boolean withLists = true;
@@ -94,13 +94,13 @@ public final class ReadSession implements AutoCloseable {
   /** Memory of the block indexes that this read holds. */
   private long indexBytes;
 
-  /** The part of it that exceeds the index cache, and so counts as query memory. */
+  /** The index memory that exceeds the index cache and therefore counts as query memory. */
   private final Reservation uncachedIndexes;
 
-  /** Is told which metrics are read; null for a survey. */
+  /** Records which metrics are read; null for a survey. */
   private @Nullable ReadMetrics reads;
 
-  /** The metric parts that were reported. */
+  /** The metric parts that are already recorded. */
   private final Set<byte[]> notedMetrics = Collections.newSetFromMap(new IdentityHashMap<>(4));
 
   private int unchargedNumbers;
@@ -118,7 +118,7 @@ public final class ReadSession implements AutoCloseable {
     uncachedIndexes = new Reservation(budget);
   }
 
-  /** Begins a read of the tenant's present data. */
+  /** Begins a read of the tenant's current data. */
   public static ReadSession open(
       Optional<Tenant> tenant,
       long startUnixNanos,
@@ -151,7 +151,7 @@ public final class ReadSession implements AutoCloseable {
     }
   }
 
-  /** Takes a reference to everything that may have points in the range. */
+  /** Acquires references to all blocks and buffers that may have points in the range. */
   private TenantView hold(Tenant tenant) {
     while (true) {
       TenantView view = tenant.view();
@@ -163,7 +163,7 @@ public final class ReadSession implements AutoCloseable {
       if (isHeld) {
         return view;
       }
-      // Something went between the look at the view and now: there is a newer view without it.
+      // A block or buffer was released concurrently. Retry with the newer view.
       release();
     }
   }
@@ -215,7 +215,7 @@ public final class ReadSession implements AutoCloseable {
     }
   }
 
-  /** The indexes of many evicted blocks may take longer to fetch than the read has. */
+  /** Fetching the indexes of many evicted blocks may exceed the read's time limit. */
   private boolean hasTimeFor(HeldBlock block) {
     try {
       if (block.isEvicted()) {
@@ -228,7 +228,7 @@ public final class ReadSession implements AutoCloseable {
     }
   }
 
-  /** Opens a block that this session, or something that it holds, has a reference to. */
+  /** Opens a block that this session references, directly or through a buffer. */
   Optional<PointScan> openScan(BlockReader block) {
     try {
       PointScan scan = add(new PointScan(block));
@@ -242,13 +242,13 @@ public final class ReadSession implements AutoCloseable {
     }
   }
 
-  /** From now on the metrics whose points are read count as used. */
+  /** Enables recording of the metrics whose points are read. */
   public ReadSession noting(ReadMetrics used) {
     reads = used;
     return this;
   }
 
-  /** A metric counts as used, whether points of it are read or not. */
+  /** Records a metric as used, whether or not its points are read. */
   void note(String metricName) {
     if (reads != null) {
       reads.add(metricName);
@@ -269,7 +269,7 @@ public final class ReadSession implements AutoCloseable {
     return endUnixNanos;
   }
 
-  /** Shows the places to look at, oldest first, while the budget lasts. */
+  /** Visits the sources, oldest first, until the budget runs out. */
   public void forEachSource(Consumer<ReadSource> visitor) {
     for (ReadSource source : sources) {
       try {
@@ -281,7 +281,7 @@ public final class ReadSession implements AutoCloseable {
     }
   }
 
-  /** The answer will not be whole, for this reason. */
+  /** Flags the result as incomplete. */
   void warn(String reason) {
     failures++;
     warnings.add(reason);
@@ -310,8 +310,7 @@ public final class ReadSession implements AutoCloseable {
   }
 
   /**
-   * The series that match and that the keys of the sources cover, in order; none if the budget
-   * ends.
+   * The sorted series that match and that the sources' keys cover; empty if the budget runs out.
    */
   List<SelectedSeries> selectCovered(Filter filter, List<IndexKey> keys) {
     List<SelectedSeries> inOrder = new ArrayList<>();
@@ -339,7 +338,7 @@ public final class ReadSession implements AutoCloseable {
             }));
   }
 
-  /** The series that match, each once, in the order of the places that have them. */
+  /** The distinct matching series, in source order. */
   public Collection<SelectedSeries> select(Filter filter) {
     Map<SeriesId, SelectedSeries> selected = new LinkedHashMap<>();
     for (int i = 0; i < sources.size(); i++) {
@@ -350,7 +349,7 @@ public final class ReadSession implements AutoCloseable {
     return selected.values();
   }
 
-  /** Shows the parts of the series that match, for each place that has them. */
+  /** Visits the parts of the matching series, once per source that contains them. */
   void forEachParts(Filter filter, Consumer<SeriesParts> visitor) {
     forEachSource(source -> {
       List<SeriesParts> parts = new ArrayList<>();
@@ -364,7 +363,7 @@ public final class ReadSession implements AutoCloseable {
     });
   }
 
-  /** Shows the parts of the series that match but their attributes, once for each place. */
+  /** Visits the distinct origins (metric, resource, scope) of the matching series, per source. */
   void forEachOrigin(Filter filter, Consumer<SeriesParts> visitor) {
     forEachSource(source -> {
       Map<SeriesOrigin, SeriesParts> origins = new LinkedHashMap<>();
@@ -391,7 +390,7 @@ public final class ReadSession implements AutoCloseable {
     return distinct.count();
   }
 
-  /** For each filter the series whose resource matches, in one pass and the same order. */
+  /** Selects the series for each resource filter in one pass, and returns them in filter order. */
   public List<Collection<SelectedSeries>> selectOfResources(List<Filter> resources) {
     List<Map<SeriesId, SelectedSeries>> selected = new ArrayList<>();
     resources.forEach(resource -> selected.add(new LinkedHashMap<>()));
@@ -425,12 +424,12 @@ public final class ReadSession implements AutoCloseable {
     known.add(source, series);
   }
 
-  /** The time of the newest point of a series in one place. */
+  /** The time of the newest point of a series in one source. */
   public long lastTime(SelectedSeries.Place place) {
     return sources.get(place.source()).lastTime(place.series());
   }
 
-  /** The points of a series in the range, in time order; perhaps none. */
+  /** The points of a series in the range, in time order; possibly empty. */
   public SeriesPoints read(SelectedSeries series, boolean withExemplars) {
     List<SeriesPoints> pieces = new ArrayList<>();
     read(series, withExemplars, pieces::add);
@@ -438,8 +437,8 @@ public final class ReadSession implements AutoCloseable {
   }
 
   /**
-   * Shows the points of a series in the range as they are stored, each piece in time order; of
-   * equal times the one that is shown last counts.
+   * Passes a series' points in the range to the sink in stored runs, each in time order. For equal
+   * timestamps, the last point wins.
    */
   void read(SelectedSeries series, boolean withExemplars, Consumer<SeriesPoints> sink) {
     budget.checkTime();
@@ -455,7 +454,7 @@ public final class ReadSession implements AutoCloseable {
     }
   }
 
-  /** Appends the points of a series of numbers in the range to a buffer, as they are stored. */
+  /** Appends a number series' points in the range to a buffer, in storage order. */
   void readNumbers(SelectedSeries series, NumberBuffer into) {
     if (series.isOverflow()) {
       read(series, false, into::add);
@@ -487,7 +486,7 @@ public final class ReadSession implements AutoCloseable {
     unchargedNumbers += to - from;
   }
 
-  /** Charges the budget for the numbers that were appended to buffers since the last time. */
+  /** Charges the budget for the numbers appended to buffers since the last charge. */
   void chargeNumbers() {
     int count = unchargedNumbers;
     unchargedNumbers = 0;
@@ -510,7 +509,7 @@ public final class ReadSession implements AutoCloseable {
       sources.get(place.source()).summaries(place.series(), need, found::add);
     }
     found.sort(Comparator.comparingLong(PointSummary::firstTimeUnixNanos));
-    // Points that were sent again late are in two places: only the points tell which of them count.
+    // Points that were resent late are in two sources. Only the points can resolve duplicates.
     return areApart(found)
         ? found
         : PointSummary.between(read(series, false), need.cutsUnixNanos());
@@ -525,7 +524,7 @@ public final class ReadSession implements AutoCloseable {
     return true;
   }
 
-  /** Shows the times of a series' points, and perhaps others beyond the range. */
+  /** Passes a series' timestamps to the sink, possibly including some outside the range. */
   void times(SelectedSeries series, Consumer<long[]> sink) {
     budget.checkTime();
     note(series);
@@ -534,7 +533,7 @@ public final class ReadSession implements AutoCloseable {
     }
   }
 
-  /** Shows the points of a block's row that are in the range, if there are any. */
+  /** Passes the points of a block's row in the range to the sink, if there are any. */
   void read(
       PointScan scan,
       int row,
@@ -548,7 +547,7 @@ public final class ReadSession implements AutoCloseable {
     }
   }
 
-  /** Shows the numbers of a block's row that are in a part of the range, if there are any. */
+  /** Passes the numbers of a block's row in a subrange to the sink, if there are any. */
   void read(
       PointScan scan, int row, long partUnixNanos, long partEnd, Consumer<SeriesPoints> sink) {
     long from = Math.max(partUnixNanos, startUnixNanos);
@@ -563,19 +562,19 @@ public final class ReadSession implements AutoCloseable {
     }
   }
 
-  /** The summaries that a block has of a row; none if it has none. */
+  /** A block's stored summaries of a row; empty if it has none. */
   List<PointSummary> summaries(PointScan scan, int row) {
     List<PointSummary> found = new ArrayList<>();
     fromPages(scan, () -> found.addAll(scan.summaries(row)));
     return found;
   }
 
-  /** Shows the times of a block's row. */
+  /** Passes the timestamps of a block's row to the sink. */
   void times(PointScan scan, int row, Consumer<long[]> sink) {
     fromPages(scan, () -> sink.accept(scan.times(row)));
   }
 
-  /** Counts the pages that are read; damaged data is left out. */
+  /** Runs a read of a block and counts its pages. Corrupt data is skipped. */
   private void fromPages(PointScan scan, Runnable reading) {
     if (scan.block().remote().isPresent() && unreachable.contains(scan.block())) {
       return;
@@ -594,7 +593,7 @@ public final class ReadSession implements AutoCloseable {
     }
   }
 
-  /** Shows the points that are in the range, if there are any. */
+  /** Passes the points in the range to the sink, if there are any. */
   void showInRange(SeriesPoints points, Consumer<SeriesPoints> sink) {
     int from = points.indexOf(startUnixNanos);
     int to = points.indexOf(endUnixNanos);
@@ -609,8 +608,8 @@ public final class ReadSession implements AutoCloseable {
   }
 
   /**
-   * The same read for another thread. It must be over before this one is closed, and then be given
-   * to {@link #join}.
+   * Forks the read for another thread. The fork must finish and be passed to {@link #join} before
+   * this session is closed.
    *
    * @param withLists whether the lists of points are needed
    */
@@ -631,14 +630,14 @@ public final class ReadSession implements AutoCloseable {
     return scan;
   }
 
-  /** Takes over what another thread's part of the read has counted and missed. */
+  /** Merges a fork's statistics and warnings into this session. */
   void join(ReadSession other) {
     warnings.addAll(other.warnings);
     scans.addAll(other.scans);
     pointsRead += other.pointsRead;
   }
 
-  /** Runs a part of the read; if the budget ends it, the answer is what was found until then. */
+  /** Runs part of the read. If the budget runs out, the partial result is kept and flagged. */
   public void untilBudgetEnds(Runnable part) {
     try {
       part.run();

@@ -13,21 +13,21 @@ import java.util.function.IntConsumer;
 import java.util.function.ObjIntConsumer;
 
 /**
- * One of the places where a read looks: a sealed block, or a generation with its increments and
- * what is in memory. Confined to the reading thread.
+ * A data source of a read: a sealed block, or a generation with its increments and its points in
+ * memory. Confined to the query thread.
  */
 public sealed interface ReadSource
     permits SealedSource, GenerationReadSource, ReadSourceWithoutDeleted {
 
   PointShape shape(int series);
 
-  /** The time of the oldest point of the series here. */
+  /** The time of the series' oldest point in this source. */
   long firstTime(int series);
 
-  /** The time of the newest point of the series here. */
+  /** The time of the series' newest point in this source. */
   long lastTime(int series);
 
-  /** Shows the points of a series in the time range; of equal times the later ones count. */
+  /** Passes a series' points in the range to the sink. For equal timestamps, the last one wins. */
   void read(int series, boolean withExemplars, Consumer<SeriesPoints> sink);
 
   /** Appends the points of a series of numbers in the time range to a buffer. */
@@ -36,49 +36,48 @@ public sealed interface ReadSource
   /** Identifies the index, and the times of its series that a cached selection covers. */
   IndexKey key();
 
-  /** Shows what the points of a series of numbers in the time range come to. */
+  /** Passes summaries of a number series' points in the range to the sink. */
   void summaries(int series, SummaryNeed need, Consumer<PointSummary> sink);
 
-  /** Shows the times of a series' points, and perhaps others beyond the time range. */
+  /** Passes a series' timestamps to the sink, possibly including some outside the range. */
   void times(int series, Consumer<long[]> sink);
 
-  /** Shows where the points of a series are. Not within {@link #withIndex}. */
+  /** Reports the locations of a series' points. Must not be called within {@link #withIndex}. */
   void places(int series, Places sink);
 
-  /** Takes where points are. */
+  /** Receives the locations of points. */
   interface Places {
 
-    /** A row of a block, whatever its times. */
+    /** Receives a row of a block, regardless of its time range. */
     void stored(PointScan block, int row);
 
-    /** Points that are in no block, whatever their times. */
+    /** Receives points that are not in a block, regardless of their timestamps. */
     void inMemory(SeriesPoints points);
   }
 
-  /** The same place for another thread, whose session it is. */
+  /** Returns the same source for another thread's session. */
   ReadSource fork(ReadSession other);
 
-  /** Shows the exemplars of a trace, whatever their time. */
+  /** Passes a trace's exemplars to the sink, regardless of their timestamps. */
   void exemplarsOfTrace(long traceHigh, long traceLow, Consumer<StoredExemplar> sink);
 
-  /** Runs {@code action} while the index stands still. */
+  /** Runs {@code action} while the index cannot change. */
   void withIndex(Consumer<SeriesIndex> action);
 
-  /**
-   * Whether the series may have points in the time range of the read. Asked within {@link
-   * #withIndex}.
-   */
+  /** Whether the series may have points in the read's range. Call it within {@link #withIndex}. */
   boolean isInRange(int series);
 
   /**
-   * Shows the series that match and may have points in the time range, while the index stands
-   * still.
+   * Visits the matching series that may have points in the range. The index cannot change
+   * meanwhile.
    */
   default void forEachSeries(Filter filter, ObjIntConsumer<SeriesIndex> visitor) {
     withIndex(index -> forEachSeries(filter, index, series -> visitor.accept(index, series)));
   }
 
-  /** The same within {@link #withIndex}. */
+  /**
+   * Visits the matching series that may have points in the range, from within {@link #withIndex}.
+   */
   default void forEachSeries(Filter filter, SeriesIndex index, IntConsumer visitor) {
     SeriesFilter.of(filter, index)
         .forEach(series -> {

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A source that gets no more points, without its deleted ones. Confined to the reading thread. */
+/** Hides the deleted points of an immutable source. Confined to the query thread. */
 final class ReadSourceWithoutDeleted implements ReadSource {
 
   private final ReadSource source;
@@ -23,7 +23,7 @@ final class ReadSourceWithoutDeleted implements ReadSource {
     this.deleted = deleted;
   }
 
-  /** The source itself if no deletion hits it. */
+  /** Wraps a source, or returns it unchanged if there are no deletions. */
   static ReadSource of(ReadSource source, List<Deletion> deletions) {
     if (deletions.isEmpty()) {
       return source;
@@ -86,7 +86,7 @@ final class ReadSourceWithoutDeleted implements ReadSource {
     }
   }
 
-  /** Deleted points take their place until the block is written anew. */
+  /** Deleted points occupy space until the block is rewritten. */
   @Override
   public void places(int series, Places sink) {
     source.places(series, sink);

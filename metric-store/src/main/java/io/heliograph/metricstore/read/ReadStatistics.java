@@ -3,10 +3,10 @@ package io.heliograph.metricstore.read;
 import java.util.List;
 
 /**
- * The cost of an answer, and whether it is complete.
+ * The cost of a read, and whether its result is complete.
  *
  * @param complete false if some data that should have been read was not
- * @param warnings what was missing, one sentence each
+ * @param warnings the missing data, one sentence each
  * @param blocksSearched blocks whose time range overlaps
  * @param pointsRead points decoded
  * @param pagesRead pages read from block files

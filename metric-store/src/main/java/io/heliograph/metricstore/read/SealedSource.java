@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
-/** A sealed block in a read. Confined to the reading thread. */
+/** Reads a sealed block. Confined to the query thread. */
 final class SealedSource implements ReadSource {
 
   private final ReadSession session;
@@ -104,7 +104,7 @@ final class SealedSource implements ReadSource {
     exemplarsOfTrace(scan, traceHigh, traceLow, row -> row, sink);
   }
 
-  /** Shows exemplars of a block whose rows are series by {@code numbers}. */
+  /** Passes a trace's exemplars in a block to the sink; {@code numbers} maps rows to series. */
   static void exemplarsOfTrace(
       PointScan scan,
       long traceHigh,

@@ -11,7 +11,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/** A series that a read selected, and where its points may be. Immutable once it is given away. */
+/**
+ * A series that a read selected, and the sources that may have its points. Immutable once
+ * published.
+ */
 public final class SelectedSeries {
 
   /** By metric, resource, scope and attributes. */
@@ -22,9 +25,9 @@ public final class SelectedSeries {
           .thenComparing(c -> c.parts.attributes(), Arrays::compareUnsigned);
 
   /**
-   * A series by its number in a source.
+   * A series, identified by its number in a source.
    *
-   * @param source number of it in the {@link ReadSession}
+   * @param source the source's index in the {@link ReadSession}
    */
   public record Place(int source, int series) {}
 
@@ -33,9 +36,7 @@ public final class SelectedSeries {
   private final PointShape shape;
   private final boolean isOverflow;
 
-  /**
-   * Pairs of a source and the series' number there: queries follow fewer pointers than to objects.
-   */
+  /** Pairs of source index and series number, flattened to avoid pointer chasing in queries. */
   private int[] places = new int[0];
 
   private SelectedSeries(SeriesId id, SeriesParts parts, PointShape shape) {
@@ -45,12 +46,12 @@ public final class SelectedSeries {
     this.isOverflow = parts.isOverflow();
   }
 
-  /** A series of a source, without its places. */
+  /** Creates a series of a source, with no places yet. */
   static SelectedSeries of(ReadSource source, SeriesIndex index, int series) {
     return of(id(index, series), source, index, series);
   }
 
-  /** The same, whose ID is known. */
+  /** Creates a series whose ID is already known. */
   static SelectedSeries of(SeriesId id, ReadSource source, SeriesIndex index, int series) {
     return new SelectedSeries(id, parts(index, series), source.shape(series));
   }
@@ -89,7 +90,7 @@ public final class SelectedSeries {
     return id;
   }
 
-  /** Its parts; equal ones of neighbours are mostly the same arrays. */
+  /** The series' parts. Adjacent series usually share the arrays of equal parts. */
   public SeriesParts parts() {
     return parts;
   }

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The {@link SeriesView}s that were used last, up to a number of bytes. It holds no points, and
- * time ranges and deletions are applied for each read. Thread-safe.
+ * An LRU cache of {@link SeriesView}s, bounded in bytes. It holds no points; each read applies time
+ * ranges and deletions. Thread-safe.
  */
 public final class SelectionCache {
 
@@ -20,7 +20,7 @@ public final class SelectionCache {
   private final Cache<Key, CachedSelection<?>> entries;
 
   public SelectionCache(long limitBytes) {
-    // One segment: each would get only a share of the limit.
+    // Use one segment, because the limit is divided among segments.
     this.entries =
         CacheBuilder.newBuilder()
             .concurrencyLevel(1)

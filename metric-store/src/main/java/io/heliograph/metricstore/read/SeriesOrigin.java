@@ -7,7 +7,7 @@ import io.heliograph.metricstore.series.SeriesParts;
 /** The parts of a series other than its attributes, as their numbers in an index. */
 record SeriesOrigin(int metric, int resource, int scope) {
 
-  /** Of no series. */
+  /** Matches no series. */
   static final SeriesOrigin NONE = new SeriesOrigin(-1, -1, -1);
 
   private static final byte[] NO_ATTRIBUTES = new byte[0];

@@ -19,9 +19,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A tenant's metrics in a range of time as they were when the scan began: series are selected from
- * indexes, and then read one by one, by several threads if there are many. Confined to the thread
- * that began it, but for its {@link Reader}s. To be closed when all of those are.
+ * A snapshot of a tenant's metrics in a time range. Series are selected from the indexes and then
+ * read one by one, possibly on several threads. Confined to the thread that opened it, except for
+ * its {@link Reader}s. Close the readers before the scan.
  */
 public final class SeriesScan implements AutoCloseable {
 
@@ -47,7 +47,9 @@ public final class SeriesScan implements AutoCloseable {
     }
   }
 
-  /** The metrics of series that may have points in the range: fewer, but each series is asked. */
+  /**
+   * The metrics whose series may have points in the range. More precise, but checks each series.
+   */
   public List<Metric> metricsInRange() {
     return partsInRange(PartKind.METRIC, SeriesParts::metric);
   }
@@ -75,11 +77,11 @@ public final class SeriesScan implements AutoCloseable {
   }
 
   /**
-   * The series that match and may have points in the range, by metric, resource, scope and
-   * attributes, in which order they are read fastest.
+   * Selects the matching series that may have points in the range. They are sorted by metric,
+   * resource, scope and attributes, which is the fastest order to read them in.
    *
    * @param filter as in {@link SeriesQuery}
-   * @throws IllegalArgumentException if a regular expression of the filter is wrong
+   * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
   public List<SelectedSeries> select(Filter filter) {
     List<SelectedSeries> selected = new ArrayList<>();
@@ -89,19 +91,19 @@ public final class SeriesScan implements AutoCloseable {
   }
 
   /**
-   * A view of the scan's series. It is built only if no earlier scan of the same blocks has left a
-   * valid one in the cache.
+   * A view of the scan's series. It is built only if the cache has no valid view of the same
+   * blocks.
    *
-   * @throws IllegalArgumentException if a regular expression of the view's filter is wrong
+   * @throws IllegalArgumentException if the view's filter has an invalid regular expression
    */
   public <T> SeriesView.InRange<T> view(SeriesView<T> view) {
     return session.view(view);
   }
 
   /**
-   * * How many series {@link #select} would give, or fewer if the budget ends.
+   * The number of series that {@link #select} would return, or fewer if the budget runs out.
    *
-   * @throws IllegalArgumentException if a regular expression of the filter is wrong
+   * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
   public int count(Filter filter) {
     int[] count = {0};
@@ -110,43 +112,40 @@ public final class SeriesScan implements AutoCloseable {
   }
 
   /**
-   * Shows what {@link #select} would give, without a series' identity and in no order: one that is
-   * in several blocks comes several times.
+   * Visits the parts of the series that {@link #select} would return, without IDs and in no
+   * particular order. A series that is in several blocks is visited several times.
    *
-   * @throws IllegalArgumentException if a regular expression of the filter is wrong
+   * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
   public void forEachParts(Filter filter, Consumer<SeriesParts> visitor) {
     session.untilBudgetEnds(() -> session.forEachParts(filter, visitor));
   }
 
   /**
-   * Shows which resources and scopes the series that {@link #select} would give are from: each of
-   * them with each of its metrics, without attributes and in no order. An origin that is in several
-   * blocks comes several times.
+   * Visits the origins of the series that {@link #select} would return: each combination of metric,
+   * resource and scope, without attributes and in no particular order. An origin that is in several
+   * blocks is visited several times.
    *
-   * @throws IllegalArgumentException if a regular expression of the filter is wrong
+   * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
   public void forEachOrigin(Filter filter, Consumer<SeriesParts> visitor) {
     session.untilBudgetEnds(() -> session.forEachOrigin(filter, visitor));
   }
 
   /**
-   * Has a metric count as read though none of its series may be: a rule that waits for one needs
-   * the metric, too.
+   * Records a metric as read even if none of its series is: a rule that waits for a series to
+   * appear also needs the metric.
    */
   public void noteRead(String metricName) {
     session.note(metricName);
   }
 
-  /** Begins to read on the calling thread. */
+  /** Opens a reader for the calling thread. */
   public Reader reader() {
     return new Reader(session.fork(true));
   }
 
-  /**
-   * The same for histograms and summaries whose buckets and quantiles don't matter: their points
-   * may lack them.
-   */
+  /** Opens a reader that may omit the buckets of histograms and the quantiles of summaries. */
   public Reader totalsReader() {
     return new Reader(session.fork(false));
   }
@@ -173,10 +172,10 @@ public final class SeriesScan implements AutoCloseable {
     }
 
     /**
-     * Shows the points of a series in the range, piece by piece. A piece is in time order; of equal
-     * times the point that is shown last counts.
+     * Passes a series' points in the range to the sink in runs, each in time order. For equal
+     * timestamps, the last point wins.
      *
-     * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is used up
+     * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
      */
     public void read(SelectedSeries series, Consumer<SeriesPoints> sink) {
       own.read(series, false, sink);
@@ -196,31 +195,31 @@ public final class SeriesScan implements AutoCloseable {
     }
 
     /**
-     * Charges the budget for all numbers read so far. To be called before results made of them are
-     * used.
+     * Charges the budget for all numbers read so far. Call this before using results computed from
+     * them.
      *
-     * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is used up
+     * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
      */
     public void chargeBudget() {
       own.chargeNumbers();
     }
 
     /**
-     * * Summaries of the points of a series of numbers, oldest first. The store keeps them for
-     * whole hours, and reads points only where an hour is cut.
+     * Summarizes the points of a number series, oldest first. The store has summaries of whole
+     * hours, and reads points only for hours that contain a cut.
      *
-     * @param need begin and end of the scan's range must be cuts
-     * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is used up
+     * @param need its cuts must include the start and end of the scan's range
+     * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
      */
     public List<PointSummary> summaries(SelectedSeries series, SummaryNeed need) {
       return own.summaries(series, need);
     }
 
     /**
-     * Shows the times of a series' points, in Unix nanoseconds and in order, and perhaps others
-     * beyond the range. Series that are exported together mostly show the same array.
+     * Passes a series' sorted timestamps, in Unix nanoseconds, to the sink, possibly including some
+     * outside the range. Series that are exported together usually share the array.
      *
-     * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is used up
+     * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
      */
     public void times(SelectedSeries series, Consumer<long[]> sink) {
       own.times(series, sink);

@@ -15,7 +15,7 @@ import java.util.function.Function;
  */
 public interface SeriesView<T> {
 
-  /** Equal only for views of one class that build the same. */
+  /** The cache key. Equal only for views of the same class that build the same result. */
   Object key();
 
   /**
@@ -39,7 +39,7 @@ public interface SeriesView<T> {
   /**
    * A view for one scan.
    *
-   * @param inRange the positions in {@link Built#series} of those that may have points in the
+   * @param inRange the positions in {@link Built#series} of the series that may have points in the
    *     scan's range
    */
   record InRange<T>(T value, BitSet inRange) {}

@@ -1,11 +1,11 @@
 package io.heliograph.metricstore.read;
 
 /**
- * An exemplar where it is stored.
+ * A stored exemplar.
  *
  * @param series number of its series in the {@link ReadSource}
- * @param pointTime of the point that carries it, in Unix nanoseconds
- * @param time its own, in Unix nanoseconds
+ * @param pointTime timestamp of its data point, in Unix nanoseconds
+ * @param time timestamp of the exemplar, in Unix nanoseconds
  * @param message OTLP bytes of the Exemplar
  */
 // Lives for one read and is never compared.

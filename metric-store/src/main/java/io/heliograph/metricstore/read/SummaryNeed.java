@@ -1,12 +1,11 @@
 package io.heliograph.metricstore.read;
 
 /**
- * Which summaries of a series are asked for.
+ * Specifies the summaries to read for a series.
  *
- * @param cutsUnixNanos in order: no summary may have points before and after one of them; a point
- *     at the time of a cut is behind it
- * @param withFalls whether {@link io.heliograph.metricstore.series.PointSummary#fallen} must be
- *     known
+ * @param cutsUnixNanos sorted boundaries that no summary may span; a point exactly at a cut belongs
+ *     to the later summary
+ * @param withFalls whether {@link io.heliograph.metricstore.series.PointSummary#fallen} is required
  */
 // Lives for one read and is never compared.
 @SuppressWarnings("ArrayRecordComponent")

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The exemplars of a trace, whatever their time. The trace leads to the exemplars and these to
- * their series, so that no other series is looked at. Confined to the reading thread.
+ * Finds the exemplars of a trace, regardless of time. It looks up exemplars by trace ID and then
+ * their series, so no other series is examined. Confined to the query thread.
  */
 public final class TraceExemplars {
 
-  /** Takes exemplars. */
+  /** Receives exemplars. */
   @FunctionalInterface
   public interface Sink {
     void exemplar(SelectedSeries series, StoredExemplar exemplar);
@@ -36,7 +36,7 @@ public final class TraceExemplars {
     traceLow = OtlpId.traceIdLow(id);
   }
 
-  /** Shows the exemplars whose series match. */
+  /** Visits the exemplars whose series match the filter. */
   public void forEach(Filter filter, Sink sink) {
     session.forEachSource(source -> {
       List<StoredExemplar> found = new ArrayList<>();
@@ -52,7 +52,7 @@ public final class TraceExemplars {
     });
   }
 
-  /** The series of the exemplars that match, by their numbers. */
+  /** The exemplars' series that match the filter, by series number. */
   private static Map<Integer, SelectedSeries> matching(
       ReadSource source, Filter filter, List<StoredExemplar> exemplars) {
     Map<Integer, SelectedSeries> matching = new HashMap<>();

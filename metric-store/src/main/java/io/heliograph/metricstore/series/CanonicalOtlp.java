@@ -12,12 +12,12 @@ import io.heliograph.wire.metric.MetricView;
 import java.util.Arrays;
 
 /**
- * The parts of a series' identity as OTLP bytes in one fixed form, so that equal parts have equal
- * bytes: attributes sorted by key, fields in the order of their numbers, no defaults written.
+ * Encodes the parts of a series' identity as canonical OTLP, so that equal parts have equal bytes:
+ * attributes are sorted by key, fields are in field number order, and defaults are omitted.
  *
- * <p>The parts are messages of OTLP without what is below them: a ResourceMetrics without scopes, a
+ * <p>The parts are OTLP messages without their children: a ResourceMetrics without scopes, a
  * ScopeMetrics without metrics, a Metric without points, and a KeyValueList. An empty resource or
- * scope is the same as none. Confined to one thread.
+ * scope equals an absent one. Confined to one thread.
  */
 public final class CanonicalOtlp {
 
@@ -84,8 +84,8 @@ public final class CanonicalOtlp {
   }
 
   /**
-   * The attributes of a metric's overflow series, as OpenTelemetry's SDKs name it: {@code
-   * otel.metric.overflow = true} alone.
+   * The attributes of a metric's overflow series: only {@code otel.metric.overflow = true}, as in
+   * the OpenTelemetry SDKs.
    */
   public static byte[] overflowAttributes() {
     WireWriter writer = new WireWriter(64);

@@ -6,15 +6,15 @@ import java.util.Arrays;
  * The buckets of a histogram.
  *
  * @param bounds ascending, as bits of doubles
- * @param counts one more than bounds; or none, and then there are no bounds either
+ * @param counts one more than there are bounds, or empty if the histogram has no buckets
  */
-// Lives for the addition of two points.
+// Used only while adding two points.
 @SuppressWarnings("ArrayRecordComponent")
 record ExplicitBuckets(long[] bounds, long[] counts) {
 
   private static final ExplicitBuckets NONE = new ExplicitBuckets(new long[0], new long[0]);
 
-  /** The sum, with the bounds that both have. */
+  /** The sum, using the bounds that both histograms share. */
   ExplicitBuckets plus(ExplicitBuckets other) {
     if (counts.length == 0 || other.counts.length == 0) {
       return NONE;
@@ -44,7 +44,7 @@ record ExplicitBuckets(long[] bounds, long[] counts) {
     return Double.longBitsToDouble(bounds[index]);
   }
 
-  /** Adds the counts to wider buckets, whose bounds are some of these. */
+  /** Adds the counts to wider buckets, whose bounds are a subset of these bounds. */
   private void addTo(long[] wider, long[] sum) {
     int bucket = 0;
     for (int i = 0; i < counts.length; i++) {

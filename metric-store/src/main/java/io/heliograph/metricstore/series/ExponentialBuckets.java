@@ -3,17 +3,17 @@ package io.heliograph.metricstore.series;
 import java.util.Arrays;
 
 /**
- * One side of an exponential histogram: element i counts what is above {@code b^(offset + i)} and
- * not above {@code b^(offset + i + 1)}, where {@code b = 2^(2^-scale)}.
+ * One side of an exponential histogram: element i counts the values above {@code b^(offset + i)}
+ * and up to {@code b^(offset + i + 1)}, where {@code b = 2^(2^-scale)}.
  */
-// Lives for the addition of two points.
+// Used only while adding two points.
 @SuppressWarnings("ArrayRecordComponent")
 record ExponentialBuckets(int scale, int offset, long[] counts) {
 
-  /** A sum that would need more buckets gets wider ones; SDKs stop at 160. */
+  /** A sum that would need more buckets is downscaled. SDKs default to at most 160. */
   private static final int LENGTH_MAX = 320;
 
-  /** The sum, at the greatest scale that both can have. */
+  /** The sum, at the highest scale that fits both. */
   ExponentialBuckets plus(ExponentialBuckets other) {
     int least = Math.min(scale, other.scale);
     if (counts.length == 0 || other.counts.length == 0) {
@@ -38,7 +38,7 @@ record ExponentialBuckets(int scale, int offset, long[] counts) {
         + 1;
   }
 
-  /** The index at a lower scale of the bucket that has one of these. */
+  /** The index that a bucket maps to at a lower scale. */
   private long index(int bucket, int lower) {
     return ((long) offset + bucket) >> (scale - lower);
   }
@@ -57,7 +57,7 @@ record ExponentialBuckets(int scale, int offset, long[] counts) {
     }
   }
 
-  /** The same with wider buckets. */
+  /** Downscales to wider buckets. */
   ExponentialBuckets atScale(int lower) {
     if (lower == scale || counts.length == 0) {
       return new ExponentialBuckets(lower, offset, counts);
@@ -70,7 +70,7 @@ record ExponentialBuckets(int scale, int offset, long[] counts) {
     return new ExponentialBuckets(lower, (int) first, wider);
   }
 
-  /** The least threshold, from {@code least} on, that no bucket with a count has within it. */
+  /** The smallest threshold, at least {@code least}, that does not split a populated bucket. */
   double thresholdFrom(double least) {
     int inside = lengthBelow(least);
     return inside == 0 || counts[inside - 1] == 0 ? least : Math.max(least, upperBound(inside - 1));
@@ -94,7 +94,7 @@ record ExponentialBuckets(int scale, int offset, long[] counts) {
     return Arrays.stream(counts, 0, lengthBelow(threshold)).sum();
   }
 
-  /** The other buckets. */
+  /** The buckets that begin at or above a threshold. */
   ExponentialBuckets above(double threshold) {
     int below = lengthBelow(threshold);
     return new ExponentialBuckets(

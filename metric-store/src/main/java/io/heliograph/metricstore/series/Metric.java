@@ -4,7 +4,7 @@ package io.heliograph.metricstore.series;
  * A metric as sent, without its scope and resource.
  *
  * @param temporality OTLP's code: 0 unspecified, 1 delta, 2 cumulative; 0 for types without one
- * @param monotonic only ever true for sums
+ * @param monotonic true only for monotonic sums
  * @param metadata OTLP bytes of a KeyValueList, sorted by key; empty if there is none
  */
 public record Metric(
@@ -18,12 +18,12 @@ public record Metric(
 
   private static final int DELTA = 1;
 
-  /** Whether each point is what was counted since the one before. */
+  /** Whether the metric has delta temporality. */
   public boolean isDelta() {
     return temporality == DELTA;
   }
 
-  /** Whether points only rise until the counter begins again. */
+  /** Whether values only increase, except at counter resets. */
   public boolean isCounter() {
     return type != MetricType.GAUGE && !isDelta() && (type != MetricType.SUM || monotonic);
   }

@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.series;
 
 /**
- * The type of a metric's points. The code is the field number in OTLP's Metric and reaches the
+ * The type of a metric's points. The code is the field number in OTLP's Metric, and is stored on
  * disk.
  */
 public enum MetricType {

@@ -21,7 +21,7 @@ public final class NumberBuffer {
   private long startUnixNanos;
   private boolean hasOneStart;
 
-  /** The times of the previous series, overwritten from where those of this one differ. */
+  /** The previous series' timestamps, overwritten from the first difference onwards. */
   private long[] nanos = new long[0];
 
   /** The times of the last finished series; valid for {@link #nanos} unless that has changed. */
@@ -30,9 +30,7 @@ public final class NumberBuffer {
   private boolean haveTimesChanged;
   private boolean isOrdered = true;
 
-  /**
-   * @param noValue stands for points with the flag "no recorded value"
-   */
+  /** @param noValue the value for points with the flag "no recorded value" */
   public NumberBuffer(double noValue) {
     this.noValueBits = Double.doubleToRawLongBits(noValue);
   }

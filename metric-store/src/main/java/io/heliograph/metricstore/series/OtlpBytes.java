@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * An encoded OTLP message, or a field of type bytes, with equality by content. The array is shared:
- * nobody writes to it.
+ * An encoded OTLP message or bytes field, compared by content. The array is shared and must not be
+ * modified.
  */
-// OTLP's bytes go from block to answer without a copy.
+// OTLP bytes pass from the block to the response without a copy.
 @SuppressWarnings("ArrayRecordComponent")
 public record OtlpBytes(byte[] array) {
 

@@ -18,16 +18,14 @@ public final class OtlpSeriesWriter {
   /** The series whose resource and scope are open. */
   private @Nullable Series last;
 
-  /**
-   * @param tag of a ResourceMetrics in the message that they are for
-   */
+  /** @param tag the tag of the ResourceMetrics field in the enclosing message */
   public OtlpSeriesWriter(int tag) {
     this.tag = tag;
   }
 
   /**
-   * A MetricsData message with one series: the bytes of several, one after the other, are again one
-   * MetricsData message.
+   * Encodes one series as a MetricsData message. The concatenation of several such messages is also
+   * a valid MetricsData message.
    */
   public static byte[] metricsData(Series series, SeriesPoints points) {
     OtlpSeriesWriter writer = new OtlpSeriesWriter(OtlpTag.Request.RESOURCE);
@@ -35,7 +33,9 @@ public final class OtlpSeriesWriter {
     return writer.toByteArray();
   }
 
-  /** Adds a series, which shares resource and scope with the one before if they are the same. */
+  /**
+   * Adds a series. It shares the previous series' resource and scope messages if they are equal.
+   */
   public void add(Series series, SeriesPoints points) {
     Series before = last;
     boolean isOfResource = before != null && isOfResource(before, series);
@@ -82,9 +82,7 @@ public final class OtlpSeriesWriter {
     }
   }
 
-  /**
-   * The messages of all series that were added, each as a field with the tag; to be called once.
-   */
+  /** Returns the messages of all added series, each as a field with the tag. Call it only once. */
   public byte[] toByteArray() {
     end(true);
     return out.toByteArray();

@@ -4,8 +4,9 @@ import io.heliograph.metricstore.series.PointShape.Presence;
 import io.heliograph.storage.encoding.ByteOutput;
 
 /**
- * Adds up points of one series and time that are shares of one value, such as the deltas of several
- * attribute sets. Not for summaries: quantiles don't add up. Confined to one thread.
+ * Sums points of one series and timestamp that are shares of one value, such as the deltas of
+ * several attribute sets. Summaries are not supported, because quantiles cannot be summed. Confined
+ * to one thread.
  */
 final class PointAddition {
 
@@ -21,7 +22,7 @@ final class PointAddition {
   private final long[][] lists;
   private final ByteOutput exemplars = new ByteOutput(64);
 
-  /** Begins with a point. */
+  /** Starts the sum with a point. */
   PointAddition(SeriesPoints points, int point) {
     shape = points.shape();
     time = points.timeUnixNanos(point);
@@ -30,7 +31,7 @@ final class PointAddition {
     take(points, point);
   }
 
-  /** Forgets what there was and takes a point instead. */
+  /** Replaces the sum with a point. */
   private void take(SeriesPoints points, int point) {
     start = points.startUnixNanos(point);
     takeValue(points, point);
@@ -38,9 +39,7 @@ final class PointAddition {
     exemplars.bytes(points.exemplars(point));
   }
 
-  /**
-   * Adds a later point of the same time, or lets it replace what there is if neither is a share.
-   */
+  /** Adds a later point with the same timestamp. If neither is a share, it replaces the sum. */
   void next(SeriesPoints points, int point) {
     if (((scalars[0] | points.scalar(0, point)) & Presence.SHARE) == 0) {
       take(points, point);
@@ -58,7 +57,7 @@ final class PointAddition {
     scalars[0] |= Presence.SHARE;
   }
 
-  /** 0 stands for none. */
+  /** The earlier start time; 0 means unset. */
   private static long earlier(long a, long b) {
     return a == 0 || b == 0 ? a | b : Math.min(a, b);
   }
@@ -113,7 +112,7 @@ final class PointAddition {
     return (presence & Presence.INT) != 0 ? (double) bits : Double.longBitsToDouble(bits);
   }
 
-  /** Count, sum and extremes; a value that either point lacks is unknown in the result. */
+  /** Adds count, sum, min and max. A value that either point lacks is absent from the result. */
   private void addTotals(SeriesPoints points, int point) {
     long known = scalars[0] & points.scalar(0, point);
     scalars[1] += points.count(point);
@@ -160,7 +159,7 @@ final class PointAddition {
                 points.list(side, point)));
   }
 
-  /** Counts that a wider zero bucket has absorbed are no longer in the narrower buckets. */
+  /** Moves the counts that a wider zero bucket absorbs out of the regular buckets. */
   private void addZeroThreshold(
       double other, ExponentialBuckets positive, ExponentialBuckets negative) {
     double threshold = number(scalars[7]);

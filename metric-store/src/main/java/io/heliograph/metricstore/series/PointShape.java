@@ -6,13 +6,14 @@ import java.util.List;
 /**
  * The columns of a kind of data point.
  *
- * <p>A point is a time, a start time, flags, some scalars and some lists of numbers. Scalar 0 is
- * the presence bits: which of the optional parts were sent. Columns reach the disk in this order.
+ * <p>A point has a timestamp, a start time, flags, scalars and lists of numbers. Scalar 0 holds the
+ * presence bits, which record the optional fields that were sent. Columns are stored on disk in
+ * this order.
  */
 // Columns are records of primitives, but not annotated as immutable.
 @SuppressWarnings("ImmutableEnumChecker")
 public enum PointShape {
-  /** A number, or none: OTLP keeps integers and doubles apart, and so do we. */
+  /** An optional number. As in OTLP, integers and doubles are distinct. */
   NUMBER(
       2,
       List.of(Column.longs(0), Column.doubles(1, Presence.DOUBLE), Column.longs(1, Presence.INT)),
@@ -100,9 +101,9 @@ public enum PointShape {
     public static final int NEGATIVE = 16;
 
     /**
-     * Of every kind of point: it is one of several that have the same series and time and make up
-     * its value together. Where two points of a series have one time, the later one replaces the
-     * other, but a share is added to it.
+     * A flag for every kind of point: the point is one of several with the same series and
+     * timestamp whose sum is the value. A later point normally replaces an earlier one with the
+     * same timestamp, but a share is added to it.
      */
     public static final int SHARE = 64;
 
@@ -113,8 +114,9 @@ public enum PointShape {
    * A column of scalars.
    *
    * @param scalar index of the scalar
-   * @param isDouble whether its bits are a double's
-   * @param presence bit of scalar 0 that a point must have to be in the column; 0: every point is
+   * @param isDouble whether the values are the bits of doubles
+   * @param presence the bit of scalar 0 that a point must have to be in the column; 0 for every
+   *     point
    */
   public record Column(int scalar, boolean isDouble, int presence) {
 
@@ -133,11 +135,11 @@ public enum PointShape {
 
   /** The kind of a list of numbers. */
   public enum ListKind {
-    /** Doubles that hardly ever change: bounds, quantiles. */
+    /** Doubles that rarely change: bounds and quantiles. */
     BOUNDARIES,
-    /** Unsigned integers, one a bucket. */
+    /** Unsigned integers, one per bucket. */
     COUNTS,
-    /** Doubles, one a boundary. */
+    /** Doubles, one per boundary. */
     VALUES
   }
 }

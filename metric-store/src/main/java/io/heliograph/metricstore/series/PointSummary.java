@@ -6,15 +6,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A summary of consecutive numbers of a series, so that long ranges need not read each. If it is a
- * counter, it began at one time for all of them.
+ * A summary of consecutive number points of a series, so that long-range queries need not read each
+ * point. All of the points have the same start time.
  *
- * @param count of points, at least 1
- * @param startUnixNanos when the counter began, 0 if that isn't known
- * @param min least value that is no NaN; NaN if there is none
- * @param max greatest value that is no NaN; NaN if there is none
- * @param sum compensated (Neumaier), in time order
- * @param fallen sum of the values that a lower one followed: what a counter lost by beginning again
+ * @param count number of points, at least 1
+ * @param startUnixNanos the counter's start time; 0 if unknown
+ * @param min minimum, ignoring NaN; NaN if there is no other value
+ * @param max maximum, ignoring NaN; NaN if there is no other value
+ * @param sum compensated (Neumaier) sum, in time order
+ * @param fallen counter reset correction: the sum of the values that were followed by a lower one
  */
 public record PointSummary(
     int count,
@@ -33,14 +33,14 @@ public record PointSummary(
   private static final int NO_RECORDED_VALUE = 1;
 
   /**
-   * The hour of a time, by the number of hours from the epoch to its end. An hour has its last
-   * millisecond but not its first one, as the ranges of PromQL do.
+   * The hour of a timestamp, as the number of hours from the epoch to its end. Like PromQL ranges,
+   * hours are left-open and right-closed, at millisecond resolution.
    */
   public static long hourOf(long unixNanos) {
     return Math.ceilDiv(Math.floorDiv(unixNanos, MILLI_NANOS), HOUR_MILLIS);
   }
 
-  /** Summaries of numbers, oldest first, none of which has points of two hours. */
+  /** Summarizes number points, oldest first. No summary spans two hours. */
   public static List<PointSummary> byHour(SeriesPoints points) {
     List<PointSummary> summaries = new ArrayList<>();
     for (int from = 0; from < points.size(); ) {
@@ -53,9 +53,9 @@ public record PointSummary(
   }
 
   /**
-   * Summaries of numbers, oldest first, none of which has points before and after a cut.
+   * Summarizes number points, oldest first. No summary spans a cut.
    *
-   * @param cutsUnixNanos in order; a point at the time of a cut is behind it
+   * @param cutsUnixNanos sorted; a point exactly at a cut belongs to the later summary
    */
   public static List<PointSummary> between(SeriesPoints points, long[] cutsUnixNanos) {
     List<PointSummary> summaries = new ArrayList<>();
@@ -69,7 +69,7 @@ public record PointSummary(
     return summaries;
   }
 
-  /** Adds a summary of each stretch with one start time; points without a value are left out. */
+  /** Adds a summary for each run with one start time. Points without a value are skipped. */
   private static void addUniform(
       SeriesPoints points, int from, int to, List<PointSummary> summaries) {
     for (int first = from; first < to; ) {

@@ -1,14 +1,14 @@
 package io.heliograph.metricstore.series;
 
 /**
- * The identity of a series: resource x scope x metric x attribute set, as sent. Attributes are
- * sorted by key; nothing else differs from what came in.
+ * The identity of a series: its resource, scope, metric and attribute set. These are stored as
+ * sent, except that attributes are sorted by key.
  *
  * @param resource OTLP bytes of the Resource; empty if none was sent
- * @param resourceSchemaUrl of the ResourceMetrics
+ * @param resourceSchemaUrl schema URL of the ResourceMetrics
  * @param scope OTLP bytes of the InstrumentationScope; empty if none was sent
- * @param scopeSchemaUrl of the ScopeMetrics
- * @param attributes of the data points: OTLP bytes of a KeyValueList
+ * @param scopeSchemaUrl schema URL of the ScopeMetrics
+ * @param attributes the data points' attributes, as OTLP bytes of a KeyValueList
  */
 public record Series(
     SeriesId id,

@@ -2,10 +2,7 @@ package io.heliograph.metricstore.series;
 
 import java.util.HexFormat;
 
-/**
- * The identity of a series as 128 bits: a hash of everything that makes it this series. The same
- * for the same series in every block, after every restart.
- */
+/** A 128-bit hash of a series' identity. It is stable across blocks and restarts. */
 public record SeriesId(long high, long low) implements Comparable<SeriesId> {
 
   @Override

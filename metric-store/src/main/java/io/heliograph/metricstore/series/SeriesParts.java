@@ -15,8 +15,8 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * The four parts of a series' identity in the form of {@link CanonicalOtlp}. Arrays are shared:
- * nobody writes to them.
+ * The four parts of a series' identity, encoded by {@link CanonicalOtlp}. The arrays are shared and
+ * must not be modified.
  */
 // Parts come from dictionaries and are compared there, never as records.
 @SuppressWarnings("ArrayRecordComponent")
@@ -53,7 +53,7 @@ public record SeriesParts(byte[] metric, byte[] resource, byte[] scope, byte[] a
     return Arrays.equals(attributes, OVERFLOW);
   }
 
-  /** The series that these parts are. */
+  /** Decodes the parts into a series. */
   public Series toSeries(SeriesId id) {
     return new Series(
         id,
@@ -79,7 +79,7 @@ public record SeriesParts(byte[] metric, byte[] resource, byte[] scope, byte[] a
     return field(scope, OtlpTag.ScopeItems.SCOPE);
   }
 
-  /** Of the ScopeMetrics; empty if none was sent. */
+  /** The schema URL of the ScopeMetrics; empty if none was sent. */
   public String scopeSchemaUrl() {
     return text(scope, OtlpTag.ScopeItems.SCHEMA_URL);
   }
@@ -112,7 +112,7 @@ public record SeriesParts(byte[] metric, byte[] resource, byte[] scope, byte[] a
     return type(new MetricView().wrap(part, 0, part.length));
   }
 
-  /** The type of a metric's data, which must be there. */
+  /** The type of a metric, which must have data. */
   public static MetricType type(MetricView metric) {
     return MetricType.of(CanonicalOtlp.tagOf(metric.type()) >>> 3);
   }

@@ -6,11 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The points of one series as columns.
+ * The points of one series, as columns.
  *
- * <p>Arrays that accessors return are shared: nobody writes to them. Doubles keep all their bits;
- * where an accessor gives {@code ...Bits}, NaN payloads survive. Optional parts have a {@code
- * has...} accessor; without it their value is 0.
+ * <p>Accessors return shared arrays, which must not be modified. Doubles keep all their bits; the
+ * {@code ...Bits} accessors also preserve NaN payloads. Optional fields have a {@code has...}
+ * accessor, and are 0 when absent.
  *
  * <p>Immutable once built by {@link Builder}.
  */
@@ -39,7 +39,7 @@ public final class SeriesPoints {
     exemplars = from.exemplars;
   }
 
-  /** The points of whole columns, in time order; the arrays are kept. */
+  /** Wraps complete columns that are in time order. The arrays are not copied. */
   public static SeriesPoints of(
       PointShape shape,
       long[] times,
@@ -62,7 +62,7 @@ public final class SeriesPoints {
     return times[point];
   }
 
-  /** 0 if none was sent. */
+  /** The start time; 0 if none was sent. */
   public long startUnixNanos(int point) {
     return starts[point];
   }
@@ -72,12 +72,12 @@ public final class SeriesPoints {
     return flags[point];
   }
 
-  /** Times of all points; the first {@link #size()} elements count. */
+  /** The timestamps of all points. Only the first {@link #size()} elements are valid. */
   public long[] times() {
     return times;
   }
 
-  /** A scalar of all points, see {@link PointShape}; the first {@link #size()} elements count. */
+  /** A scalar column; see {@link PointShape}. Only the first {@link #size()} elements are valid. */
   public long[] scalars(int scalar) {
     return scalars[scalar];
   }
@@ -204,9 +204,7 @@ public final class SeriesPoints {
     return lists[1][point];
   }
 
-  /**
-   * Bucket index of the first element of each point's list; all 0 but in exponential histograms.
-   */
+  /** The bucket index at which each point's list starts; 0 except in exponential histograms. */
   public long[] offsets(int list) {
     return shape == PointShape.EXPONENTIAL_HISTOGRAM ? scalars[8 + list] : new long[size];
   }
@@ -217,8 +215,8 @@ public final class SeriesPoints {
   }
 
   /**
-   * The exemplars of a point: each one's length as a varint, then its OTLP bytes; in the order
-   * sent. Empty if there are none.
+   * The exemplars of a point, in the order sent, each as a varint length and OTLP bytes. Empty if
+   * there are none.
    */
   public byte[] exemplars(int point) {
     return exemplars == null ? NO_EXEMPLARS : exemplars[point];
@@ -230,9 +228,7 @@ public final class SeriesPoints {
     return found < 0 ? -found - 1 : found;
   }
 
-  /**
-   * The points of several pieces in time order; of equal times the one of the last piece counts.
-   */
+  /** Merges runs of points in time order. For equal timestamps, the last run wins. */
   public static SeriesPoints join(PointShape shape, List<SeriesPoints> pieces) {
     if (pieces.size() == 1) {
       return pieces.getFirst();
@@ -262,7 +258,7 @@ public final class SeriesPoints {
     return true;
   }
 
-  /** Memory of the columns, roughly. */
+  /** The approximate memory of the columns. */
   public long sizeBytes() {
     long bytes = (long) size * (20 + 8L * scalars.length);
     for (long[][] list : lists) {
@@ -274,8 +270,8 @@ public final class SeriesPoints {
   }
 
   /**
-   * Collects points. Of equal times the last one wins, unless there is a {@linkplain Presence#SHARE
-   * share}: then they are added up. Confined to one thread.
+   * Collects points. For equal timestamps the last point wins, unless one is a {@linkplain
+   * Presence#SHARE share}, in which case they are summed. Confined to one thread.
    */
   public static final class Builder {
 
@@ -348,18 +344,18 @@ public final class SeriesPoints {
       return this;
     }
 
-    /** Makes the last point, of which everything else is set, a {@link Presence#SHARE}. */
+    /** Marks the last point as a {@link Presence#SHARE}. Call this after setting its fields. */
     public void share() {
       scalars[0][size - 1] |= Presence.SHARE;
     }
 
-    /** Sets a list of the last point; the array is kept. */
+    /** Sets a list of the last point. The array is not copied. */
     public Builder list(int list, long[] values) {
       lists[list][size - 1] = values;
       return this;
     }
 
-    /** Sets the exemplars of the last point; the array is kept. */
+    /** Sets the exemplars of the last point. The array is not copied. */
     public Builder exemplars(byte[] encoded) {
       exemplars(size - 1, encoded);
       return this;
@@ -416,7 +412,7 @@ public final class SeriesPoints {
       }
     }
 
-    /** The column of exemplars, which from now on is there. */
+    /** Returns the exemplar column, creating it if necessary. */
     private byte[][] exemplars() {
       byte[][] column = exemplars;
       if (column == null) {
@@ -427,7 +423,7 @@ public final class SeriesPoints {
       return column;
     }
 
-    /** The points in time order. The builder must not be used any more. */
+    /** Returns the points in time order. The builder must not be used afterwards. */
     public SeriesPoints build() {
       if (isOrdered) {
         return new SeriesPoints(this);
@@ -446,7 +442,7 @@ public final class SeriesPoints {
       return new SeriesPoints(ordered);
     }
 
-    /** Appends what the points {@code order[from, to)}, which have one time, are together. */
+    /** Appends one point for the points {@code order[from, to)}, which share a timestamp. */
     private void appendOne(SeriesPoints points, int[] order, int from, int to, Builder ordered) {
       long presence = 0;
       for (int i = from; i < to; i++) {

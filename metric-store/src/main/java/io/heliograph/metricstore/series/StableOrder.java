@@ -5,7 +5,7 @@ public final class StableOrder {
 
   private StableOrder() {}
 
-  /** The positions {@code [0, count)} in order of {@code times}, equal times as they came. */
+  /** The positions {@code [0, count)}, sorted by {@code times}. Ties keep their order. */
   public static int[] byTime(long[] times, int count) {
     int[] order = new int[count];
     for (int i = 0; i < count; i++) {

@@ -1,7 +1,7 @@
 /**
- * Series and their points: identity as OTLP sends it, points as columns, and both as OTLP bytes.
+ * The data model: series identities as in OTLP, points as columns, and their OTLP encoding.
  *
- * <p>Starting points: {@link io.heliograph.metricstore.series.Series} and {@link
+ * <p>Entry points: {@link io.heliograph.metricstore.series.Series} and {@link
  * io.heliograph.metricstore.series.SeriesPoints}.
  */
 @NullMarked

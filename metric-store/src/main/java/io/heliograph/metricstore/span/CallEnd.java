@@ -7,13 +7,13 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.trace.SpanView;
 
 /**
- * A span that makes or answers a call. Immutable.
+ * The caller or callee span of a call. Immutable.
  *
- * @param call the same for both ends: a hash of the trace and the span that calls
- * @param isCaller whether it makes the call
- * @param connection what the peer is if it sends no spans
- * @param peer whom the span names; empty if nobody
- * @param weight for how many spans it stands
+ * @param call a hash of the trace ID and the caller's span ID, equal for both ends
+ * @param isCaller whether the span makes the call
+ * @param connection the connection type to use if the peer sends no spans
+ * @param peer the peer named in the span's attributes; empty if there is none
+ * @param weight the number of spans that this sampled span represents
  */
 record CallEnd(
     long call,
@@ -31,7 +31,7 @@ record CallEnd(
   private static final int CONSUMER = 5;
   private static final int ERROR = 2;
 
-  /** Of both ends on every server, as they wait beyond a restart. */
+  /** Fixed, so that both ends hash alike on every server and across restarts. */
   private static final long SEED = 0xca11;
 
   static CallEnd of(SpanView span, Bytes service, PeerName peer, double weight, long nanos) {
@@ -55,7 +55,7 @@ record CallEnd(
     return spanKind == CLIENT || spanKind == PRODUCER;
   }
 
-  /** Whether nobody but the caller will tell of the call. */
+  /** Whether the caller's span is the only span expected for the call. */
   boolean isWhole() {
     return isCaller && connection == Connection.DATABASE && peer.length() > 0;
   }

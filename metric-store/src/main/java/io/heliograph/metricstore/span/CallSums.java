@@ -16,12 +16,12 @@ final class CallSums {
     failed += isError ? weight : 0;
   }
 
-  /** How long the calls took for who made them. */
+  /** The call durations measured by the client. */
   DurationSums client() {
     return client;
   }
 
-  /** How long they took for who answered. */
+  /** The call durations measured by the server. */
   DurationSums server() {
     return server;
   }

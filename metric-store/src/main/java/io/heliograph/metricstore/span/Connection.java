@@ -1,15 +1,12 @@
 package io.heliograph.metricstore.span;
 
-/**
- * The kind of connection between the two ends of a call, by the names of Tempo's {@code
- * connection_type}.
- */
+/** The connection type of a call, with the values of Tempo's {@code connection_type} label. */
 enum Connection {
-  /** Nothing: one service calls the other. */
+  /** One service calls the other directly. The label is empty. */
   DIRECT(0, ""),
   MESSAGING(1, "messaging_system"),
   DATABASE(2, "database"),
-  /** The other end sends no spans, and is known by the name that the one has for it. */
+  /** The other end sends no spans, and is named by the attributes of the known end. */
   VIRTUAL(3, "virtual_node");
 
   private static final Connection[] BY_CODE = values();
@@ -22,14 +19,12 @@ enum Connection {
     this.label = label;
   }
 
-  /**
-   * @param code what {@link #code} gives: 0 to 3
-   */
+  /** @param code a value of {@link #code}: 0 to 3 */
   static Connection of(int code) {
     return BY_CODE[code];
   }
 
-  /** How it is stored, in two bits; the place among the values. */
+  /** The stored two-bit code, which equals the ordinal. */
   int code() {
     return code;
   }

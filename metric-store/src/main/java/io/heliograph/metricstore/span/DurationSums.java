@@ -5,8 +5,8 @@ import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.wire.trace.SpanView;
 
 /**
- * How many spans took how long, and which was the slowest. Spans that stand for others count as
- * many. Confined to one thread.
+ * A histogram of span durations, with the slowest span. A sampled span counts with its weight.
+ * Confined to one thread.
  */
 final class DurationSums {
 
@@ -23,7 +23,7 @@ final class DurationSums {
   private long traceIdLow;
   private long spanId;
 
-  /** An upper bound of a bucket, in seconds. */
+  /** The upper bound of a bucket, in seconds. */
   static double boundSeconds(int bucket) {
     return (LEAST_BOUND_NANOS << bucket) / 1e9;
   }
@@ -38,7 +38,7 @@ final class DurationSums {
     nanos += weight * spanNanos;
   }
 
-  /** Remembers a span that was added if it is the slowest so far. */
+  /** Records an added span if it is the slowest so far. */
   void compare(long spanNanos, SpanView span) {
     if (spanNanos > slowestNanos) {
       slowestNanos = spanNanos;
@@ -49,12 +49,12 @@ final class DurationSums {
     }
   }
 
-  /** Spans in a bucket, to the nearest whole one. */
+  /** The span count of a bucket, rounded to the nearest integer. */
   long count(int bucket) {
     return Math.round(buckets[bucket]);
   }
 
-  /** Spans in all buckets. */
+  /** The span count of all buckets. */
   long count() {
     long count = 0;
     for (int bucket = 0; bucket <= BOUNDS; bucket++) {

@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Sums of one kind in one step, by {@link StepKey}. Those for which there was no room have the
- * empty key together. Confined to one thread.
+ * The sums of one kind in one step, by {@link StepKey}. Keys beyond the cardinality limit are
+ * combined under the empty key. Confined to one thread.
  */
 final class KeyedSums<T> {
 
@@ -33,9 +33,9 @@ final class KeyedSums<T> {
   }
 
   /**
-   * The sums of a key.
+   * Returns the sums for a key, creating them if necessary.
    *
-   * @param room says whether there is any for a key that is new in the step
+   * @param room decides whether a key that is new in this step is within the limit
    */
   T of(StepKey key, KnownKeys room) {
     int number = keys.find(key.bytes(), 0, key.length());
@@ -51,7 +51,7 @@ final class KeyedSums<T> {
     return sums.get(number);
   }
 
-  /** Removes the sums whose first and second text match. */
+  /** Removes the sums whose key strings match the predicate. */
   void removeIf(BiPredicate<Bytes, Bytes> matches) {
     Map<Bytes, T> kept = new LinkedHashMap<>();
     Slice text = new Slice();

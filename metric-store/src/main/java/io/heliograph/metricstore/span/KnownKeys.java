@@ -6,15 +6,16 @@ import io.heliograph.storage.page.ByteHash;
 import java.util.TreeSet;
 
 /**
- * Which operations of a tenant have series of their own: the first ones that come within some time.
- * Names that never repeat use up that many and no more. Confined to one thread.
+ * The cardinality limit of a tenant's span metrics: the first keys seen in a period get their own
+ * series. Names that never repeat can therefore create only a bounded number of series. Confined to
+ * one thread.
  */
 final class KnownKeys {
 
-  /** Most at a time. */
+  /** The maximum number of keys per period. */
   static final int MAX = 10_000;
 
-  /** Of no secrecy: which keys there is room for must be the same on every server. */
+  /** Not secret: every server must admit the same keys. */
   private static final long SEED = 0x5eed;
 
   private final TreeSet<Long> hashes = new TreeSet<>();

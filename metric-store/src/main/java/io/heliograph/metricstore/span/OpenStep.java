@@ -3,7 +3,7 @@ package io.heliograph.metricstore.span;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 
-/** The sums so far of a step of ten seconds, by end time. Confined to one thread. */
+/** The running sums of a ten-second step. Spans count by end time. Confined to one thread. */
 final class OpenStep {
 
   /** A sum of spans; a sampled span counts for all the spans that it represents. */
@@ -15,7 +15,7 @@ final class OpenStep {
       spans += weight;
     }
 
-    /** To the nearest whole span. */
+    /** The count, rounded to the nearest integer. */
     long spans() {
       return Math.round(spans);
     }
@@ -23,13 +23,13 @@ final class OpenStep {
 
   private final long startUnixNanos;
 
-  /** By kind, service and name of the spans. */
+  /** Keyed by span kind, service and span name. */
   private final KeyedSums<OperationSums> operations = new KeyedSums<>(OperationSums::new);
 
-  /** By service and its version. */
+  /** Keyed by service and version. */
   private final KeyedSums<Count> versions = new KeyedSums<>(Count::new);
 
-  /** By connection and the names of client and server. */
+  /** Keyed by connection type, client and server. */
   private final KeyedSums<CallSums> calls = new KeyedSums<>(CallSums::new);
 
   OpenStep(long startUnixNanos) {

@@ -13,7 +13,7 @@ final class OperationSums {
 
   static final int ERROR = 2;
 
-  /** A shorter duration counts as a microsecond, as zero has no logarithm. */
+  /** Shorter durations count as one microsecond, because zero has no logarithm. */
   private static final long LEAST_NANOS = 1_000;
 
   private final @Nullable DurationSums[] byStatus = new DurationSums[STATUSES];
@@ -24,7 +24,7 @@ final class OperationSums {
     add(status, weight, nanos).compare(nanos, span);
   }
 
-  /** Adds spans that took the same time, and returns the sums of their status. */
+  /** Adds spans of equal duration, and returns the sums for their status. */
   DurationSums add(int status, double weight, long nanos) {
     DurationSums sums = byStatus[status];
     if (sums == null) {

@@ -7,15 +7,15 @@ import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.trace.PeerKeys;
 
 /**
- * Finds out from a span's attributes whom it says that it talks to, by the rules of the trace
- * store's service graph. Confined to one thread.
+ * Derives the name of a span's peer from its attributes, by the same rules as the trace store's
+ * service graph. Confined to one thread.
  */
 final class PeerName {
 
   private Bytes name = Bytes.EMPTY;
   private Connection connection = Connection.VIRTUAL;
 
-  /** Looks at the attributes of another span. */
+  /** Resets this object from the attributes of a span. */
   PeerName of(AttributesView attributes) {
     int best = PeerKeys.NONE;
     name = Bytes.EMPTY;
@@ -45,12 +45,12 @@ final class PeerName {
     }
   }
 
-  /** Empty if none was named. */
+  /** The peer's name; empty if the attributes have none. */
   Bytes name() {
     return name;
   }
 
-  /** The kind of the peer if it sends no spans of its own. */
+  /** The connection type to use if the peer sends no spans. */
   Connection connection() {
     return connection;
   }

@@ -3,10 +3,10 @@ package io.heliograph.metricstore.span;
 import io.heliograph.wire.Slice;
 
 /**
- * For how many spans a sampled one stands: the inverse of the probability with which it was kept.
+ * Computes the adjusted count of a sampled span: the inverse of its sampling probability.
  *
- * <p>OpenTelemetry's samplers note that in the trace state as {@code ot=th:f333}: a rejection
- * threshold of 56 bits, in hexadecimal digits without the zeros at its end.
+ * <p>OpenTelemetry samplers record the probability in the trace state, for example as {@code
+ * ot=th:f333}: a 56-bit rejection threshold in hexadecimal, without trailing zeros.
  */
 final class SamplingThreshold {
 

@@ -8,9 +8,9 @@ import io.heliograph.wire.trace.SpanView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the calls between services: a client span and the server span below it, or a producer and
- * its consumer. Calls to databases, and to others that send no spans, are known from their callers
- * alone. Confined to one thread.
+ * Finds the calls between services: a client span with its child server span, or a producer span
+ * with its consumer span. Calls to databases and other uninstrumented peers are derived from the
+ * caller's span alone. Confined to one thread.
  */
 final class ServiceCalls {
 
@@ -32,7 +32,7 @@ final class ServiceCalls {
     return span.kind() > SERVER || (span.kind() == SERVER && span.parentSpanId() != 0);
   }
 
-  /** Takes a span of which {@link #isEnd} holds. */
+  /** Processes a span for which {@link #isEnd} is true. */
   void take(SpanView span, Bytes service, double weight, long nanos) {
     CallEnd end = CallEnd.of(span, service, peer, weight, nanos);
     if (end.isWhole()) {
@@ -59,7 +59,7 @@ final class ServiceCalls {
     }
   }
 
-  /** Counts a call of which there is one end, if that says who the other was. */
+  /** Counts a call with only one end, if that end names its peer. */
   private void alone(CallEnd end) {
     boolean isReceived = !end.isCaller() && end.connection() == Connection.MESSAGING;
     if (end.peer().length() == 0 || !(end.isCaller() || isReceived)) {
@@ -94,12 +94,12 @@ final class ServiceCalls {
     waiting.removeIf(filter::matches);
   }
 
-  /** Ten seconds have passed. */
+  /** Advances by ten seconds, which expires waiting spans. */
   void pass() {
     waiting.pass(this::alone);
   }
 
-  /** Spans since the last call of this whose other end did not come, and who named nobody. */
+  /** Returns and resets the number of spans that could not be counted as part of a call. */
   long takeUnpaired() {
     long count = unpaired;
     unpaired = 0;

@@ -11,7 +11,7 @@ import io.heliograph.wire.trace.SpanView;
 import io.heliograph.wire.trace.TraceVisitor;
 
 /**
- * Counts the spans of a trace request in the steps of its tenant. Makes no object for a span of a
+ * Counts the spans of a trace request in its tenant's steps. Does not allocate to count a span of a
  * known operation. Confined to one thread.
  */
 final class SpanIntake implements TraceVisitor {
@@ -19,10 +19,10 @@ final class SpanIntake implements TraceVisitor {
   private static final byte[] SERVICE_NAME = "service.name".getBytes(UTF_8);
   private static final byte[] SERVICE_VERSION = "service.version".getBytes(UTF_8);
 
-  /** The service of a resource that doesn't name one. */
+  /** The service name for a resource that has none. */
   private static final Bytes UNKNOWN_SERVICE = Bytes.utf8("unknown_service");
 
-  /** OTLP's greatest number of a span kind. */
+  /** The highest span kind in OTLP. */
   private static final int KIND_MAX = 5;
 
   private final StepKey operation = new StepKey();
@@ -34,7 +34,7 @@ final class SpanIntake implements TraceVisitor {
   private long latestEndUnixNanos;
   private long tooLate;
 
-  /** Where the last span of the resource counted, and the sum of its version there. */
+  /** Caches the step of the resource's last span, and the version's count in that step. */
   private OpenStep versionStep = new OpenStep(0);
 
   private OpenStep.Count versionCount = new OpenStep.Count();
@@ -49,12 +49,12 @@ final class SpanIntake implements TraceVisitor {
     return this;
   }
 
-  /** When the last of the request's spans ended, but not after the request came. */
+  /** The latest end time of the request's spans, capped at the receive time. */
   long latestEndUnixNanos() {
     return latestEndUnixNanos;
   }
 
-  /** Spans of the request that came too late to count. */
+  /** The number of the request's spans that arrived too late to count. */
   long tooLate() {
     return tooLate;
   }
@@ -70,7 +70,7 @@ final class SpanIntake implements TraceVisitor {
     isNewResource = true;
   }
 
-  /** The number of a span kind; 0 for one that OTLP doesn't know. */
+  /** Returns the span kind, or 0 if OTLP does not define it. */
   static int knownKind(int kind) {
     return kind >= 0 && kind <= KIND_MAX ? kind : 0;
   }

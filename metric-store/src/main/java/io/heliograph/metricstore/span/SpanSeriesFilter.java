@@ -30,15 +30,16 @@ public final class SpanSeriesFilter {
   private final Predicate<Map<String, Bytes>> matches;
   private final TimeRange range;
 
-  /**
-   * @param range of the points' times
-   */
+  /** @param range the range of point timestamps */
   public SpanSeriesFilter(Filter filter, TimeRange range) {
     this.matches = compile(filter);
     this.range = range;
   }
 
-  /** The filter that matches the series with any of these label values, and no received series. */
+  /**
+   * Builds a filter that matches the generated series with any of these label values. It never
+   * matches series sent by exporters.
+   */
   public static Filter ofLabels(Collection<SpanLabel> labels) {
     Map<SpanLabel, List<Value>> groups = new LinkedHashMap<>();
     for (SpanLabel label : labels) {
@@ -108,7 +109,7 @@ public final class SpanSeriesFilter {
     }
   }
 
-  /** Whether a span that waits for the other end of its call would be counted in a match. */
+  /** Whether a span that is waiting for its counterpart would count towards a matching series. */
   boolean matches(CallEnd end) {
     return range.contains(end.endUnixNanos()) && (isNode(end.service()) || isNode(end.peer()));
   }

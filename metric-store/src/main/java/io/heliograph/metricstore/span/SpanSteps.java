@@ -17,9 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The steps of all tenants in which spans are still counted. When a step closes follows from the
- * frames alone, so that each server that reads the log has the same points. Confined to one thread
- * at a time, but for {@link #closedEndUnixNanos}.
+ * The open steps of all tenants' span metrics. Steps close based only on the frames, so every
+ * server that reads the log produces the same points. Confined to one thread at a time, except for
+ * {@link #closedEndUnixNanos}.
  */
 public final class SpanSteps {
 
@@ -27,34 +27,34 @@ public final class SpanSteps {
   public static final long STEP_NANOS = Duration.ofSeconds(10).toNanos();
 
   /**
-   * Stands in for the open steps in a store of a version that counted no spans. Spans that came
-   * before the next frame of time are its history.
+   * Replaces the open steps for a store written by a version without span metrics. Spans before the
+   * next time frame are history and are not counted.
    */
   public static final Bytes HISTORY = Bytes.copyOf(new byte[1], 0, 1);
 
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** A tenant without spans for so long is forgotten. */
+  /** A tenant's state is dropped after this long without spans. */
   private static final long QUIET_NANOS = Duration.ofDays(7).toNanos();
 
   /** A time frame that is older than the log's time by more than this is from a corrected clock. */
   private static final long TIME_DELAY_SECONDS = 60;
 
-  /** The same for other frames, which may have taken long to arrive. */
+  /** The threshold for other frames, which may have taken longer to arrive. */
   private static final long REQUEST_DELAY_SECONDS = 240;
 
-  /** Takes what becomes of spans. */
+  /** Receives the results of counting spans. */
   public interface Sink {
 
     /**
-     * Takes the metrics of a step that is closed.
+     * Receives the metrics of a closed step.
      *
-     * @param metrics an OTLP request, which must be read before the call returns
+     * @param metrics an OTLP request, valid only during the call
      */
     void step(String tenant, WireWriter metrics);
 
     /**
-     * Is told of spans that are in no metrics, or in fewer.
+     * Reports spans that are missing from some or all span metrics.
      *
      * @param reason {@code late_span} or {@code unpaired_call}
      */
@@ -66,16 +66,16 @@ public final class SpanSteps {
   private final SpanIntake intake = new SpanIntake();
   private final StepMetrics metrics = new StepMetrics();
 
-  /** The last second of the log's time in which the steps of all tenants were looked at. */
+  /** The second of the log's time at which all tenants' steps were last checked. */
   private long second;
 
-  /** Whether what comes is still {@link #HISTORY}. */
+  /** Whether incoming spans still belong to {@link #HISTORY}. */
   private boolean isHistory;
 
   /**
-   * Reads the output of {@link #encode}; no step is open if it is empty.
+   * Decodes the output of {@link #encode}. Empty input means that no step is open.
    *
-   * @throws io.heliograph.storage.encoding.DamagedBytesException if it is something else
+   * @throws io.heliograph.storage.encoding.DamagedBytesException if the input is corrupt
    */
   public static SpanSteps decode(Bytes encoded) {
     SpanSteps steps = new SpanSteps();
@@ -94,7 +94,7 @@ public final class SpanSteps {
     return steps;
   }
 
-  /** All that is open, as bytes. */
+  /** Encodes the open steps. */
   public Bytes encode() {
     if (tenants.isEmpty()) {
       return isHistory ? HISTORY : Bytes.EMPTY;
@@ -110,9 +110,9 @@ public final class SpanSteps {
   }
 
   /**
-   * Closes steps because time has passed. Whole seconds count, so that it doesn't matter which of
-   * the frames of a second tells the time. A frame from well before the last one shows that a clock
-   * was ahead, and sets the steps back.
+   * Advances the time and closes the steps that are due. Time is truncated to seconds, so any frame
+   * within a second has the same effect. A frame that is much older than the previous one indicates
+   * that a clock was ahead, and moves the steps back.
    */
   public void pass(IngestFrame frame, Sink sink) {
     long logUnixNanos = frame.receivedUnixNanos();
@@ -143,12 +143,15 @@ public final class SpanSteps {
     closedEnds.put(tenant, steps.closedEndUnixNanos());
   }
 
-  /** A frame of time has come, which no version writes that counts no spans. */
+  /** Ends the history at a time frame. Versions without span metrics never write time frames. */
   public void endHistory() {
     isHistory = false;
   }
 
-  /** Counts the spans of a frame, whose time has passed, and closes the steps that they end. */
+  /**
+   * Counts a frame's spans and closes any steps that they complete. The time must already have been
+   * advanced for the frame.
+   */
   public void take(IngestFrame frame, LogPosition position, FrameReader frames, Sink sink) {
     if (isHistory) {
       return;
@@ -172,7 +175,7 @@ public final class SpanSteps {
     }
   }
 
-  /** Tenants that have closed steps. Any thread. */
+  /** The tenants that have closed steps. Thread-safe. */
   public Set<String> tenants() {
     return closedEnds.entrySet().stream()
         .filter(end -> end.getValue() > 0)
@@ -180,7 +183,7 @@ public final class SpanSteps {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** When the last closed step of a tenant ended; 0 if there is none. Any thread. */
+  /** The end of a tenant's last closed step; 0 if there is none. Thread-safe. */
   public long closedEndUnixNanos(String tenant) {
     return closedEnds.getOrDefault(tenant, 0L);
   }

@@ -8,16 +8,16 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * The key of a sum, as bytes: a number, a first text and a second one. The first stays while the
+ * A reusable byte key for a sum: a number and two strings. The first string is kept while the
  * second changes from span to span. Confined to one thread.
  */
 final class StepKey {
 
   /*
-   *   u8 number | u32 length of the first text | first text | second text
+   *   u8 number | u32 length of the first string | first string | second string
    */
 
-  /** Each text becomes a label of several series, in every step. Real ones are far shorter. */
+  /** Each string becomes a label of several series in every step. Real names are far shorter. */
   static final int TEXT_BYTES_MAX = 1024;
 
   private static final int HEADER_BYTES = 5;
@@ -28,7 +28,7 @@ final class StepKey {
   private int firstEnd = HEADER_BYTES;
   private int length = HEADER_BYTES;
 
-  /** Sets the first text. */
+  /** Sets the first string. */
   void first(byte[] text, int offset, int wholeLength) {
     int textLength = keptLength(text, offset, wholeLength);
     firstEnd = HEADER_BYTES + textLength;
@@ -38,7 +38,7 @@ final class StepKey {
     length = firstEnd;
   }
 
-  /** Sets the number and the second text. */
+  /** Sets the number and the second string. */
   StepKey with(int number, Slice second) {
     int textLength = keptLength(second.array(), second.offset(), second.length());
     length = firstEnd + textLength;
@@ -48,13 +48,13 @@ final class StepKey {
     return this;
   }
 
-  /** A copy of as much of a text as a key keeps. */
+  /** Returns a copy of a string, truncated as in a key. */
   static Bytes kept(Slice text) {
     return Bytes.copyOf(
         text.array(), text.offset(), keptLength(text.array(), text.offset(), text.length()));
   }
 
-  /** A long text is cut before a character of UTF-8. */
+  /** Truncates a long string at a UTF-8 character boundary. */
   private static int keptLength(byte[] text, int offset, int length) {
     int kept = Math.min(length, TEXT_BYTES_MAX);
     while (kept < length && kept > 0 && (text[offset + kept] & 0xC0) == 0x80) {
@@ -82,12 +82,12 @@ final class StepKey {
     return data[start];
   }
 
-  /** Shows the first text of a key. */
+  /** Wraps the first string of a key. */
   static Slice first(byte[] data, int start, Slice into) {
     return into.wrap(data, start + HEADER_BYTES, (int) INT.get(data, start + 1));
   }
 
-  /** Shows the second text of a key. */
+  /** Wraps the second string of a key. */
   static Slice second(byte[] data, int start, int length, Slice into) {
     int before = HEADER_BYTES + (int) INT.get(data, start + 1);
     return into.wrap(data, start + before, length - before);

@@ -7,9 +7,9 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 
 /**
- * Writes a closed step as an OTLP metrics request: one point of each series, at the end of the
- * step, with delta temporality. PromQL shows the names and labels that Grafana asks for in the
- * metrics of Tempo. Confined to one thread.
+ * Writes a closed step as an OTLP metrics request: one delta point per series, at the end of the
+ * step. In PromQL, the names and labels are those that Grafana expects from Tempo. Confined to one
+ * thread.
  */
 final class StepMetrics {
 
@@ -35,7 +35,7 @@ final class StepMetrics {
   private final Slice text = new Slice();
   private OpenStep step = new OpenStep(0);
 
-  /** The request; the writer is used again for the next one. */
+  /** Returns the request. The writer is reused by the next call. */
   WireWriter write(OpenStep closed) {
     step = closed;
     out.reset();
@@ -90,7 +90,7 @@ final class StepMetrics {
         .stringUnlessDefault(OtlpTag.Metric.UNIT, unit);
   }
 
-  /** Shows the durations of each operation and status. */
+  /** Visits the durations of each operation and status. */
   private void forEachStatus(StatusVisitor visitor) {
     KeyedSums<OperationSums> operations = step.operations();
     for (int operation = 0; operation < operations.size(); operation++) {
@@ -103,7 +103,7 @@ final class StepMetrics {
     }
   }
 
-  /** Is shown durations. */
+  /** Receives the durations of one operation and status. */
   private interface StatusVisitor {
     void visit(int operation, int status, DurationSums durations);
   }
@@ -152,7 +152,7 @@ final class StepMetrics {
     }
   }
 
-  /** Zero where none failed: so there is a series to divide by. */
+  /** Writes zero if no call failed, so that error ratios always have a series. */
   private void failures() {
     KeyedSums<CallSums> calls = step.calls();
     for (int call = 0; call < calls.size(); call++) {
@@ -174,7 +174,7 @@ final class StepMetrics {
     }
   }
 
-  /** In the order of the keys, as series have them. */
+  /** Writes the attributes sorted by key, which is the canonical order. */
   private void callAttributes(int tag, int call) {
     KeyedSums<CallSums> calls = step.calls();
     if (calls.isOverflow(call)) {
@@ -196,9 +196,9 @@ final class StepMetrics {
   }
 
   /**
-   * Writes a point.
+   * Writes a histogram point.
    *
-   * @param attributes writes its attributes under a tag
+   * @param attributes writes the point's attributes with the given tag
    */
   private void histogramPoint(DurationSums durations, IntConsumer attributes) {
     out.begin(OtlpTag.MetricData.DATA_POINTS)
@@ -235,7 +235,7 @@ final class StepMetrics {
     out.end();
   }
 
-  /** In the order of the keys, as series have them. */
+  /** Writes the attributes sorted by key, which is the canonical order. */
   private void operationAttributes(int tag, int operation, int status) {
     KeyedSums<OperationSums> operations = step.operations();
     if (operations.isOverflow(operation)) {
@@ -262,7 +262,7 @@ final class StepMetrics {
     out.end();
   }
 
-  /** As OpenTelemetry's SDKs mark what had no room. */
+  /** Writes the overflow attribute, as the OpenTelemetry SDKs do. */
   private void overflow(int tag) {
     out.begin(tag).string(OtlpTag.KeyValue.KEY, "otel.metric.overflow");
     out.begin(OtlpTag.KeyValue.VALUE).bool(OtlpTag.AnyValue.BOOL_VALUE, true).end();

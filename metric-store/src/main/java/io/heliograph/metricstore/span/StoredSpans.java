@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.heliograph.wire.Slice;
 
 /**
- * Makes of spans that are stored already the metrics that they would have if they came now: the
- * same series, for one step. Confined to one thread.
+ * Computes one step of span metrics from spans that are already stored, with the same series as
+ * during ingestion. Confined to one thread.
  */
 public final class StoredSpans {
 
@@ -15,9 +15,7 @@ public final class StoredSpans {
   private final StepKey key = new StepKey();
   private final Slice text = new Slice();
 
-  /**
-   * @param startUnixNanos when the step begins, a multiple of {@link SpanSteps#STEP_NANOS}
-   */
+  /** @param startUnixNanos the start of the step, a multiple of {@link SpanSteps#STEP_NANOS} */
   public StoredSpans(long startUnixNanos) {
     if (startUnixNanos % SpanSteps.STEP_NANOS != 0) {
       throw new IllegalArgumentException(
@@ -35,7 +33,7 @@ public final class StoredSpans {
       this.sums = sums;
     }
 
-    /** Adds spans that took the same time. */
+    /** Adds spans of equal duration. */
     public void add(boolean isError, long spans, long nanos) {
       if (spans > 0) {
         sums.add(isError ? OperationSums.ERROR : 0, (double) spans, nanos);
@@ -56,7 +54,7 @@ public final class StoredSpans {
     return new Operation(step.operations().of(key.with(SpanIntake.knownKind(kind), text), room));
   }
 
-  /** An OTLP metrics request. Several, one after the other, are one request. */
+  /** Encodes the step as an OTLP metrics request. Concatenated requests form a valid request. */
   public byte[] metrics() {
     return new StepMetrics().write(step).toByteArray();
   }

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 /** The open steps of one tenant, and its clock. Confined to one thread. */
 final class TenantSteps {
 
-  /** A step stays open for spans that are sent later than others. */
+  /** The grace period for which a step stays open for delayed spans. */
   private static final long PATIENCE_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** How late a span may be to count in the oldest open step. */
+  /** The maximum delay at which a span still counts, in the oldest open step. */
   private static final long LATENESS_NANOS = Duration.ofMinutes(5).toNanos();
 
-  /** Series of operations that are gone make room after such a time of the log. */
+  /** Known keys are reset at this interval of the log's time, to free unused ones. */
   private static final long KNOWN_NANOS = Duration.ofHours(2).toNanos();
 
   private final TreeMap<Long, OpenStep> open = new TreeMap<>();
@@ -24,8 +24,8 @@ final class TenantSteps {
   private final ServiceCalls calls = new ServiceCalls(this);
 
   /**
-   * The greatest end of a span so far, going on with the log's time. So a history that is sent has
-   * the steps of its own time.
+   * The latest span end time so far, advanced with the log's time. Backfilled spans therefore count
+   * in the steps of their own time.
    */
   private long clockUnixNanos;
 
@@ -33,7 +33,7 @@ final class TenantSteps {
   private long closedEndUnixNanos;
   private long lastSpansUnixNanos;
 
-  /** Begin of the ten seconds whose calls wait for their other end. */
+  /** The start of the current ten-second interval of calls that wait for their other end. */
   private long callsUnixNanos;
 
   /** The step of the last span. */
@@ -47,7 +47,7 @@ final class TenantSteps {
     return calls;
   }
 
-  /** The log has come to a time. */
+  /** Advances to a new log time. */
   void pass(long unixNanos) {
     if (unixNanos < logUnixNanos) {
       setBack(unixNanos);
@@ -70,7 +70,7 @@ final class TenantSteps {
     latest = null;
   }
 
-  /** Spans have come that ended at this time at the latest. */
+  /** Records the arrival of spans with the given latest end time. */
   void sawSpans(long latestEndUnixNanos) {
     clockUnixNanos = Math.max(clockUnixNanos, latestEndUnixNanos);
     lastSpansUnixNanos = logUnixNanos;
@@ -82,12 +82,12 @@ final class TenantSteps {
     calls.delete(filter);
   }
 
-  /** When spans came last, in the log's time. */
+  /** The log's time at which spans last arrived. */
   long lastSpansUnixNanos() {
     return lastSpansUnixNanos;
   }
 
-  /** The step in which a span counts that ended at this time; null if it is too late for any. */
+  /** The step for a span with this end time; null if the span is too late for any step. */
   @Nullable OpenStep step(long endUnixNanos) {
     OpenStep same = latest;
     if (same != null
@@ -111,7 +111,9 @@ final class TenantSteps {
     return Math.floorDiv(unixNanos, SpanSteps.STEP_NANOS) * SpanSteps.STEP_NANOS;
   }
 
-  /** Shows the steps for which no more spans are waited, oldest first, and forgets them. */
+  /**
+   * Passes the steps whose grace period is over to the consumer, oldest first, and removes them.
+   */
   void close(Consumer<OpenStep> closed) {
     if (begin(clockUnixNanos) != callsUnixNanos) {
       callsUnixNanos = begin(clockUnixNanos);
@@ -126,7 +128,7 @@ final class TenantSteps {
     closedEndUnixNanos = Math.max(closedEndUnixNanos, end);
   }
 
-  /** No span counts in a step that ended by then; 0 before the first. */
+  /** All steps up to this time are closed; 0 before the first. */
   long closedEndUnixNanos() {
     return closedEndUnixNanos;
   }

@@ -10,15 +10,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends of calls that wait for the other one, some ten to twenty seconds by their tenant's clock.
+ * Holds call ends for ten to twenty seconds of the tenant's clock, until their counterpart arrives.
  * Confined to one thread.
  */
 final class WaitingCalls {
 
-  /** Most that come within ten seconds; further ones don't wait. */
+  /** The maximum number of ends per ten-second interval. Further ends are not held. */
   static final int MAX = 20_000;
 
-  /** The ends of calls that came within ten seconds. */
+  /** The call ends that arrived in one ten-second interval. */
   private static final class Ends {
 
     private final LongMap numbers = new LongMap(16);
@@ -70,13 +70,13 @@ final class WaitingCalls {
   private Ends older = new Ends();
   private Ends newer = new Ends();
 
-  /** The other end of a call, which waits no longer; null if it isn't there. */
+  /** Removes and returns the other end of a call; null if it is not waiting. */
   @Nullable CallEnd takeOther(CallEnd end) {
     CallEnd other = newer.takeOther(end);
     return other == null ? older.takeOther(end) : other;
   }
 
-  /** Has an end wait; false if there is no room, or the like of it is there. */
+  /** Adds a waiting end. Returns false at the limit, or if the call already has an entry. */
   boolean add(CallEnd end) {
     return newer.add(end);
   }
@@ -88,7 +88,7 @@ final class WaitingCalls {
     }
   }
 
-  /** Ten seconds more have passed; shows the ends that have waited long enough. */
+  /** Advances by ten seconds, and passes the expired ends to the consumer. */
   void pass(Consumer<CallEnd> alone) {
     List<CallEnd> left = older.left();
     older = newer;

@@ -1,8 +1,8 @@
 /**
- * Metrics of spans: how often each operation was called, how often it failed and how long it took,
- * in steps of ten seconds, added up from the trace requests of the log.
+ * Span metrics: the call count, error count and duration of each operation in ten-second steps,
+ * aggregated from the trace requests in the log.
  *
- * <p>Starting point: {@link io.heliograph.metricstore.span.SpanSteps}.
+ * <p>Entry point: {@link io.heliograph.metricstore.span.SpanSteps}.
  */
 @NullMarked
 package io.heliograph.metricstore.span;

@@ -39,10 +39,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The tenants and their blocks, and the manifest that says so on disk.
+ * The tenants and their blocks, persisted in the manifest.
  *
- * <p>A change of blocks is first published in the manifest and then seen by reads. Thread-safe;
- * commits exclude each other.
+ * <p>A change to the blocks is published in the manifest before it becomes visible to reads.
+ * Thread-safe; commits are serialized.
  */
 public final class BlockCatalog implements AutoCloseable {
 
@@ -55,7 +55,7 @@ public final class BlockCatalog implements AutoCloseable {
   private final SeriesCapacity capacity;
   private final ChangeTracker changes = new ChangeTracker();
 
-  /** Taken before {@link #commitLock}. */
+  /** Acquired before {@link #commitLock}. */
   private final Lock mergeLock = new ReentrantLock();
 
   /** Replaced as a whole, by the compaction thread. */
@@ -88,12 +88,12 @@ public final class BlockCatalog implements AutoCloseable {
   }
 
   /**
-   * Opens what the manifest names and deletes block files that it does not. Damaged blocks are set
-   * aside.
+   * Opens the blocks listed in the manifest and deletes unlisted block files. Corrupt blocks are
+   * quarantined.
    *
-   * @param capacity of this server
-   * @throws io.heliograph.storage.file.UnknownVersionException if another version of the program
-   *     wrote a file; then nothing was changed
+   * @param capacity this server's series capacity
+   * @throws io.heliograph.storage.file.UnknownVersionException if a file's format version is not
+   *     supported; nothing is changed in that case
    */
   public static BlockCatalog open(Path directory, RemoteObjects objects, SeriesCapacity capacity) {
     try {
@@ -126,14 +126,14 @@ public final class BlockCatalog implements AutoCloseable {
   }
 
   private static Manifest read(Path directory, ManifestFile file) throws IOException {
-    // A manifest that is not known to be durable counts from here on.
+    // The manifest may not be durable yet, and the store relies on it from here on.
     DurableFiles.forceDirectory(directory);
     return file.read();
   }
 
   /**
-   * Forgets everything that was not published. Reads that are under way keep what they have. Nobody
-   * may change anything meanwhile.
+   * Discards all unpublished state. Reads in progress keep their references. No other changes may
+   * run concurrently.
    */
   public void rollBack() {
     synchronized (commitLock) {
@@ -211,7 +211,7 @@ public final class BlockCatalog implements AutoCloseable {
     return Optional.ofNullable(tenants.get(name));
   }
 
-  /** Adds a tenant that is not there. */
+  /** Adds a new tenant. */
   public Tenant add(String name) {
     Tenant tenant = newTenant(name);
     try {
@@ -223,7 +223,7 @@ public final class BlockCatalog implements AutoCloseable {
     return tenant;
   }
 
-  /** Up to which frames everything is in blocks. */
+  /** The committed log state: all frames before its positions are in blocks. */
   public LogState log() {
     return log;
   }
@@ -233,21 +233,21 @@ public final class BlockCatalog implements AutoCloseable {
     return log.series().appliedBy(capacity).ofHeap();
   }
 
-  /** Whether generations of this weight are larger than a limit that fits the heap allows. */
+  /** Whether generations of this total weight exceed what the heap is sized for. */
   public boolean isOversized(long weight) {
     return weight > seriesOfHeap() * 3L / 2;
   }
 
-  /** The window of the log's time by whose begin all merges were made; 0 if none were. */
+  /** The last window of the log's time for whose start all merges are complete; 0 if none. */
   long settledWindow() {
     return settledWindow;
   }
 
   /**
-   * Notes that all merges by the begin of a window were made.
+   * Records that all merges due at the start of a window are complete.
    *
-   * @param edits the last of them. Without any, nothing is published: the same blocks will come to
-   *     the same again
+   * @param edits the final changes. If there are none, nothing is published, because repeating the
+   *     work on the same blocks gives the same result
    */
   void settle(long window, Map<Tenant, UnaryOperator<TenantView>> edits) {
     synchronized (commitLock) {
@@ -264,12 +264,12 @@ public final class BlockCatalog implements AutoCloseable {
     }
   }
 
-  /** The days that {@link PostponedDays} is to settle, each from a window on, in their turn. */
+  /** The days for {@link PostponedDays} to settle, in order, each with its first open window. */
   Map<TenantDay, Long> postponed() {
     return postponed;
   }
 
-  /** Puts a day last among the postponed days. The next commit publishes that. */
+  /** Moves a day to the end of the postponed days. The next commit publishes the change. */
   void postpone(TenantDay day, long window) {
     Map<TenantDay, Long> days = new LinkedHashMap<>(postponed);
     days.remove(day);
@@ -277,20 +277,20 @@ public final class BlockCatalog implements AutoCloseable {
     postponed = days;
   }
 
-  /** A day is no longer postponed. The next commit publishes that. */
+  /** Removes a day from the postponed days. The next commit publishes the change. */
   void resume(TenantDay day) {
     Map<TenantDay, Long> days = new LinkedHashMap<>(postponed);
     days.remove(day);
     postponed = days;
   }
 
-  /** Held by who replaces sealed blocks: compaction, or an eviction. */
+  /** The lock that compaction and eviction hold while they replace sealed blocks. */
   Lock mergeLock() {
     return mergeLock;
   }
 
   /**
-   * Puts a stub in the place of a sealed block; the manifest stays as it is. Merge lock.
+   * Replaces a sealed block with a stub, without changing the manifest. Requires the merge lock.
    *
    * @return false if the block is no longer served
    */
@@ -336,9 +336,9 @@ public final class BlockCatalog implements AutoCloseable {
   }
 
   /**
-   * Publishes changes of blocks, and then shows them to reads.
+   * Publishes block changes in the manifest, then makes them visible to reads.
    *
-   * @param newLog what holds with the changes
+   * @param newLog the log state to commit with the changes
    */
   void commit(Map<Tenant, UnaryOperator<TenantView>> edits, LogState newLog) {
     synchronized (commitLock) {
@@ -376,9 +376,9 @@ public final class BlockCatalog implements AutoCloseable {
   }
 
   /**
-   * Deletes points of a tenant that are in blocks now, as far as reads can see.
+   * Commits a deletion, which hides a tenant's matching points in the current blocks from reads.
    *
-   * @param newLog what holds with the deletion
+   * @param newLog the log state to commit with the deletion
    */
   public void delete(Tenant tenant, Deletion deletion, LogState newLog) {
     commit(Map.of(tenant, view -> view.withDeletion(deletion)), newLog);
@@ -386,10 +386,10 @@ public final class BlockCatalog implements AutoCloseable {
   }
 
   /**
-   * Stops serving a block that was found damaged; reads from now on say what is missing. An evicted
-   * one stays whatever was found: its object may be whole the next time.
+   * Quarantines a corrupt block; later reads report the missing data. An evicted block is never
+   * quarantined, because the next read of its object may succeed.
    *
-   * @return whether a block was set aside
+   * @return whether a block was quarantined
    */
   public boolean setAside(Tenant tenant, CorruptFileException damage) {
     synchronized (commitLock) {
@@ -410,7 +410,7 @@ public final class BlockCatalog implements AutoCloseable {
     }
   }
 
-  /** Begins to link what is published. */
+  /** Starts a snapshot that links the published files. */
   public StoreSnapshot snapshot(FileLinks links) {
     return new BlockSnapshot(directory, links);
   }

@@ -27,7 +27,7 @@ public final class BlockFormat implements UnitFormat {
   /**
    * {@inheritDoc}
    *
-   * @throws CorruptFileException if the summary is damaged or not the object's
+   * @throws CorruptFileException if the summary is corrupt or does not match the object
    */
   @Override
   public void writeStub(Path path, RemoteObject object, InputStream summary) throws IOException {
@@ -36,7 +36,7 @@ public final class BlockFormat implements UnitFormat {
     stub.write(path);
   }
 
-  /** A damaged stub names no object and is passed over: {@link BlockVerifier} tells of it. */
+  /** Skips corrupt stubs, which name no object. {@link BlockVerifier} reports them. */
   @Override
   public void stubs(Path storeDirectory, StubVisitor visitor) throws IOException {
     if (!Files.isDirectory(storeDirectory)) {

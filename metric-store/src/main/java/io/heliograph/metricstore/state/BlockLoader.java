@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the blocks that a manifest names and makes tenants of them; generations that had not ended
- * go on. Damaged blocks are set aside. Confined to one thread.
+ * Opens the blocks listed in a manifest and builds the tenants from them. Open generations resume,
+ * and corrupt blocks are quarantined. Confined to one thread.
  */
 final class BlockLoader {
 
@@ -36,7 +36,7 @@ final class BlockLoader {
   private final RemoteObjects objects;
   private final Map<String, Tenant> tenants = new HashMap<>();
 
-  /** Tenants get them all at once: they may have thousands. */
+  /** Collected and added in one update, because a tenant may have thousands. */
   private final Map<Tenant, List<HeldBlock>> sealed = new HashMap<>();
 
   private BlockLoader(Path directory, Manifest manifest, RemoteObjects objects) {
@@ -46,10 +46,10 @@ final class BlockLoader {
   }
 
   /**
-   * The tenants by name. Nothing stays open if it fails.
+   * Loads the tenants by name. Leaves no files open on failure.
    *
-   * @throws io.heliograph.storage.file.UnknownVersionException if another version of the program
-   *     wrote a block
+   * @throws io.heliograph.storage.file.UnknownVersionException if a block's format version is not
+   *     supported
    */
   static Map<String, Tenant> load(Path directory, Manifest manifest, RemoteObjects objects) {
     BlockLoader loader = new BlockLoader(directory, manifest, objects);
@@ -65,7 +65,7 @@ final class BlockLoader {
     }
   }
 
-  /** Lets go of the blocks of tenants. */
+  /** Releases the blocks of tenants. */
   static void release(Iterable<Tenant> tenants) {
     tenants.forEach(tenant -> tenant.view().blocks().forEach(block -> block.reader().release()));
   }
@@ -98,7 +98,7 @@ final class BlockLoader {
     }
   }
 
-  /** A range that has ended behind what is in blocks goes on: its last frames come again. */
+  /** Reopens a range that ends after the committed position: its last frames will be replayed. */
   private BlockEntry asOfNow(BlockEntry entry) {
     FrameRange frames = entry.frames();
     long end = manifest.log().positions().getOrDefault(frames.partition(), 0L);
@@ -119,7 +119,7 @@ final class BlockLoader {
     }
   }
 
-  /** An increment becomes part of its generation. */
+  /** Restores an increment into its generation. */
   private static void restore(Tenant tenant, HeldBlock increment) {
     Generation generation = generation(tenant, increment.entry());
     tenant.update(view -> view.edit(generation, old -> old.with(increment)));
@@ -146,8 +146,8 @@ final class BlockLoader {
   }
 
   /**
-   * Saves what can be saved of an increment that was set aside: its generation needs its
-   * definitions, which may be whole where its points are not.
+   * Salvages the definitions of a quarantined increment. Its generation needs them, and they may be
+   * intact even if the points are corrupt.
    */
   private void restoreDefinitions(Tenant tenant, BlockEntry damaged) {
     if (damaged.kind() != BlockKind.INCREMENT || !isNeeded(damaged)) {
@@ -165,7 +165,7 @@ final class BlockLoader {
         });
   }
 
-  /** Whether its generation takes points still, or has another increment. */
+  /** Whether the increment's generation is still open or has another intact increment. */
   private boolean isNeeded(BlockEntry damaged) {
     return damaged.frames().isOpen()
         || manifest.blocks().stream()

@@ -22,9 +22,9 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes blocks of a tenant anew, several as one or one without deleted points, and puts them in
- * the place of the old ones. Deletions of the log's time behind {@code window} are left for later.
- * Confined to the compaction thread.
+ * Rewrites a tenant's blocks, to merge them or to remove deleted points, and replaces the old
+ * blocks. Deletions later than {@code window} in the log's time are deferred. Confined to the
+ * compaction thread.
  */
 final class BlockMerges {
 
@@ -35,12 +35,12 @@ final class BlockMerges {
     this.catalog = catalog;
   }
 
-  /** Merges made so far. Any thread. */
+  /** The number of completed merges. Thread-safe. */
   long count() {
     return count.get();
   }
 
-  /** Puts a generation that has ended, and is in increments, into sealed blocks. */
+  /** Merges the increments of an ended generation into sealed blocks. */
   void seal(Tenant tenant, GenerationView ended, Windows windows, long window) {
     TenantView before = tenant.view();
     List<HeldBlock> blocks =
@@ -90,14 +90,14 @@ final class BlockMerges {
         .toList();
   }
 
-  /** Makes the blocks of a day one, unless that would not fit the heap. */
+  /** Merges the blocks of a day, unless the merge would not fit into the heap. */
   void mergeDay(Tenant tenant, DayBlocks day, long window) {
     if (tenant.oversizedDays().fits(day, catalog.seriesOfHeap())) {
       mergeSealed(tenant, day.blocks(), window);
     }
   }
 
-  /** Makes sealed blocks of a day one. */
+  /** Merges sealed blocks of one day into one block. */
   void mergeSealed(Tenant tenant, List<HeldBlock> old, long window) {
     TenantView before = tenant.view();
     List<SeriesSource> sources = new ArrayList<>();
@@ -145,7 +145,7 @@ final class BlockMerges {
     return blocks;
   }
 
-  /** Makes neighbouring increments one. */
+  /** Merges adjacent increments into one. */
   void mergeIncrements(Tenant tenant, GenerationView view, List<HeldBlock> old, long window) {
     TenantView before = tenant.view();
     long file = catalog.newFile();
@@ -167,8 +167,8 @@ final class BlockMerges {
   }
 
   /**
-   * Notes that blocks have nothing that a deletion or an earlier one hits, and forgets the
-   * deletions that no block needs any more; false if there was nothing to note.
+   * Marks blocks as unaffected by deletions up to a sequence number, and drops the deletions that
+   * no block needs any more. Returns false if nothing changed.
    */
   boolean markClean(Tenant tenant, List<HeldBlock> checked, long sequenceOfDeletion) {
     TenantView view = tenant.view();
@@ -181,12 +181,12 @@ final class BlockMerges {
     return true;
   }
 
-  /** Blocks that were written without what was deleted at that moment. */
+  /** Marks new blocks as clean of the deletions that were applied while writing them. */
   private static List<HeldBlock> clean(List<HeldBlock> blocks, TenantView view, long window) {
     return blocks.stream().map(block -> block.clean(view.newestDeletion(window))).toList();
   }
 
-  /** After a failed commit the manifest may name the new blocks: their files stay. */
+  /** Keeps the new files after a failed commit, because the manifest may list them. */
   private static void commitOrRelease(List<HeldBlock> blocks, Runnable commit) {
     try {
       commit.run();

@@ -9,24 +9,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The series of a block. Frames are not applied while its generation's index is looked at, which is
- * done a few series at a time. Immutable.
+ * The series of a block. Reading a generation's index blocks ingestion, so it is done in small
+ * batches of series. Immutable.
  *
- * @param generation whose increment the block is; a sealed block has an index of its own
+ * @param generation the generation of an increment; empty for a sealed block, which has its own
+ *     index
  */
 public record BlockSeries(HeldBlock block, Optional<Generation> generation) {
 
   private static final int AT_ONCE = 1 << 12;
 
-  /** Sees a series with the times of its points in the block. */
+  /** Receives a series with the time range of its points in the block. */
   @FunctionalInterface
   public interface Visitor {
 
-    /** Returns false if no other needs to be shown. */
+    /** Returns false to stop the iteration. */
     boolean series(SeriesIndex index, int series, long firstTime, long lastTime);
   }
 
-  /** The points that deletions hit here. */
+  /** The points of this block that the deletions remove. */
   public DeletedPoints deletedBy(List<Deletion> deletions) {
     lock();
     try {
@@ -36,7 +37,7 @@ public record BlockSeries(HeldBlock block, Optional<Generation> generation) {
     }
   }
 
-  /** Whether a deletion may have hit points. */
+  /** Whether any of the deletions may remove points. */
   boolean isHitBy(List<Deletion> deletions) {
     if (deletions.isEmpty()) {
       return false;
@@ -45,12 +46,12 @@ public record BlockSeries(HeldBlock block, Optional<Generation> generation) {
       DeletedPoints deleted = deletedBy(deletions);
       return !forEach((index, series, first, last) -> !deleted.hits(series, first, last));
     } finally {
-      // The indexes of months don't fit in memory.
+      // The indexes of several months do not fit into memory.
       block.reader().dropIndex();
     }
   }
 
-  /** Shows the series whose definition is known; false if the visitor has ended it. */
+  /** Visits the series whose definition is known. Returns false if the visitor stopped early. */
   public boolean forEach(Visitor visitor) {
     BlockIndex rows = block.reader().index();
     for (int from = 0; from < rows.seriesCount(); from += AT_ONCE) {

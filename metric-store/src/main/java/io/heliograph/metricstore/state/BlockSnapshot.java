@@ -14,10 +14,9 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * A snapshot of a metric store: a manifest and the blocks that it names. Blocks change only into
- * their stubs and no two get the same name, so nothing is held still. If compaction deletes one
- * before it is linked, the next attempt takes the manifest of then, and links only what is new in
- * it.
+ * A snapshot of a metric store: a manifest and the blocks that it lists. It needs no lock, because
+ * a block only ever changes into its stub and names are never reused. If compaction deletes a block
+ * before it is linked, the next attempt uses the newer manifest and links only the new blocks.
  */
 final class BlockSnapshot implements StoreSnapshot {
 
@@ -42,7 +41,7 @@ final class BlockSnapshot implements StoreSnapshot {
       }
       named.add(block);
       if (linked.contains(block) && Files.exists(block) && !links.isCurrent(block)) {
-        // A stub has taken its place, and this manifest may count on that.
+        // A stub has replaced the block, and this manifest may rely on that.
         linked.remove(block);
       }
       if (!linked.contains(block) && links.linkIfPresent(block)) {
@@ -63,7 +62,7 @@ final class BlockSnapshot implements StoreSnapshot {
         links.discard(block);
       }
     }
-    // A tenant that the manifest knows has a directory, with blocks or without.
+    // Every tenant in the manifest has a directory, even if it has no blocks.
     for (Path tenant : FileLinks.children(directory)) {
       if (Files.isDirectory(tenant)) {
         Files.createDirectories(links.linkOf(tenant));

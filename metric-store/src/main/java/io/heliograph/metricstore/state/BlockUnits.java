@@ -8,18 +8,20 @@ import io.heliograph.storage.remote.SealedUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sealed blocks as the units that an object store keeps. */
+/** Describes sealed blocks as units for the object store. */
 final class BlockUnits {
 
   /*
-   * A sealed block has the points of some frames in a day, or in two hours of it, except the
-   * deleted ones. Its name says just that. Deletions are carried out in the order of the log, so
-   * the blocks that ever have a name are subsets of each other, and as many points are the same
-   * points. A merge takes all blocks of a day and so has more frames than any of them, unless all
-   * are of one generation: then it is the first of these frames to span more than two hours.
+   * A sealed block holds the undeleted points of a frame range within one day or one two-hour
+   * window, and its name encodes exactly that. Deletions are applied in log order, so of any two
+   * blocks with the same name, one is a subset of the other, and equal point counts mean equal
+   * points. A merge combines all blocks of a day, so its frame range is larger than any input's,
+   * unless all inputs are from one generation. In that case the result is the first block of these
+   * frames to span more than two hours.
    *
-   * The manifest does not say whether a block was cut by the day. So one that a deletion leaves
-   * with the points of two hours gets the name of these, which is as true.
+   * The manifest does not record whether a block was written for a whole day. If a deletion leaves
+   * such a block with points in only one two-hour window, it gets that window's name, which
+   * describes it equally well.
    */
 
   private BlockUnits() {}
@@ -27,7 +29,7 @@ final class BlockUnits {
   /**
    * The units of a tenant.
    *
-   * @param window of the log's time
+   * @param window the current window of the log's time
    */
   static List<SealedUnit> of(Tenant tenant, long window) {
     TenantView view = tenant.view();
@@ -46,8 +48,8 @@ final class BlockUnits {
   }
 
   /**
-   * Whether a block may have been merged without one that was set aside. Other servers would take
-   * it for a later revision of their own, whole one.
+   * Whether a block may have been merged without a quarantined block. Other servers would mistake
+   * it for a later revision of their own complete block.
    */
   private static boolean lacks(HeldBlock block, BlockEntry damaged) {
     FrameRange frames = block.entry().frames();
@@ -85,7 +87,7 @@ final class BlockUnits {
     if (entry.rank() > 0) {
       name += "-r" + entry.rank();
     }
-    // All blocks of a manifest of version 2 have one range of frames, and no time.
+    // In a version 2 manifest, all blocks have the same frame range and no time.
     return frames.timeUnixNanos() == 0
         ? name + "-s" + entry.sequence() + "-p" + entry.pointCount()
         : name;

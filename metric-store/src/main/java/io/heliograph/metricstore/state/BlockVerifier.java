@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Reads the manifest and every byte of the blocks that it names, of a store that no process has
- * open, and reports what is damaged or was set aside as damaged before, one line each. Of an
- * evicted block it reads the stub alone. Changes nothing.
+ * Verifies a store that no process has open. Reads the manifest and every byte of the listed
+ * blocks, and reports each corrupt or quarantined file on one line. For an evicted block, only the
+ * stub is read. Changes nothing.
  */
 public final class BlockVerifier {
 
@@ -22,9 +22,9 @@ public final class BlockVerifier {
   /**
    * Verifies a metric store.
    *
-   * @param directory of the store; nothing is read if it isn't there
-   * @param damage is told what is damaged, with file and offset
-   * @return blocks that were read
+   * @param directory the store's directory; nothing is read if it does not exist
+   * @param damage receives each corruption, with file and offset
+   * @return the number of blocks checked
    */
   public static int verify(Path directory, Consumer<String> damage) {
     List<BlockEntry> blocks = List.of();

@@ -25,15 +25,15 @@ public final class Checkpointer {
     this.catalog = catalog;
   }
 
-  /** A frozen buffer and the increment that it is in now. */
+  /** A frozen buffer and the increment that it was written to. */
   private record Written(Tenant tenant, Generation generation, Frozen frozen, HeldBlock block) {}
 
   /**
-   * Writes what is frozen and publishes it with the state of the log. If it fails, all of it stays
-   * frozen and is written again, to new files, by the next call.
+   * Writes the frozen buffers and publishes them with the log state. On failure they all stay
+   * frozen, and the next call writes them to new files.
    *
-   * @param sequence of the last stretch of points that is to be written
-   * @param log what holds for everything up to there
+   * @param sequence sequence number of the last batch of points to write
+   * @param log the log state that corresponds to that batch
    */
   public void run(long sequence, LogState log) {
     List<Written> written = new ArrayList<>();
@@ -52,13 +52,13 @@ public final class Checkpointer {
         publish(written, log);
       }
     } catch (RuntimeException e) {
-      // The manifest may have been published all the same: the files must stay until a restart.
+      // The manifest may have been published anyway, so the files must stay until a restart.
       written.forEach(each -> each.block().reader().release());
       throw e;
     }
   }
 
-  /** Shows the increments to reads, including reads under way that use the frozen points. */
+  /** Makes the increments visible, also to reads in progress that use the frozen points. */
   private void publish(List<Written> written, LogState log) {
     // A merge may replace an increment as soon as it is in the catalog.
     written.forEach(each -> each.block().reader().retain());

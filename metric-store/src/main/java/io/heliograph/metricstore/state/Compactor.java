@@ -11,24 +11,24 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 
 /**
- * Merges blocks, carries deletions out and drops blocks past retention. Confined to the compaction
+ * Merges blocks, applies deletions and drops blocks past retention. Confined to the compaction
  * thread.
  */
 public final class Compactor {
 
   /*
-   * Which sealed blocks there are follows from the log alone, whenever this runs. So it takes one
-   * window of the log's time after the other, including missed ones. At the begin of each,
-   * deletions of the windows before are carried out, generations that ended with the window before
-   * are sealed, expired blocks are dropped, days are merged, and last excess blocks are dropped.
-   * Only then the next window counts, with its deletions. Merges of increments don't matter here:
-   * no increment outlives its generation.
+   * The set of sealed blocks depends only on the log, not on when compaction runs. Compaction
+   * therefore processes each window of the log's time in order, including missed ones. At the start
+   * of each window, it applies the deletions of earlier windows, seals the generations that ended
+   * with the previous window, drops expired blocks, merges days, and finally drops blocks over the
+   * size limits. Only then does it consider the next window and its deletions. Merges of increments
+   * do not affect the result, because no increment outlives its generation.
    *
-   * Nothing here reads an evicted block. A day that needs one is left to PostponedDays, which
-   * follows each window.
+   * This class never reads an evicted block. A day that needs one is left to PostponedDays, which
+   * runs after each window.
    */
 
-  /** So many neighbouring increments of a rank become one of the next. */
+  /** The number of adjacent increments of one rank that merge into one of the next rank. */
   private static final int INCREMENT_FAN_IN = 8;
 
   private final BlockCatalog catalog;
@@ -46,28 +46,28 @@ public final class Compactor {
     postponed = new PostponedDays(catalog, merges, expired);
   }
 
-  /** Merges made so far. Any thread. */
+  /** The number of completed merges. Thread-safe. */
   public long merges() {
     return merges.count();
   }
 
-  /** Why something waits for an evicted block; empty if nothing does. Any thread. */
+  /** Why compaction is waiting for an evicted block; empty if it is not. Thread-safe. */
   public String failure() {
     return postponed.failure();
   }
 
-  /** Whether a run has something to do even if no frame has come. Any thread. */
+  /** Whether a run has work to do even without new frames. Thread-safe. */
   public boolean isBehind() {
     return !catalog.postponed().isEmpty()
         || catalog.tenants().stream().anyMatch(tenant -> !tenant.view().deletions().isEmpty());
   }
 
-  /** Lets the next run set a block aside that was found damaged. From any thread. */
+  /** Queues a corrupt block for the next run to quarantine. Thread-safe. */
   public void setAside(CorruptFileException damage) {
     damages.add(damage);
   }
 
-  /** Does all that there is to do at the log's time up to which everything is in blocks. */
+  /** Performs all work that is due at the log's time of the last checkpoint. */
   public void run() {
     catalog.mergeLock().lock();
     try {
@@ -84,7 +84,7 @@ public final class Compactor {
   }
 
   /**
-   * Whether the disk is full and a size limit is exceeded, open generations included. Any thread.
+   * Whether the disk is full and a size limit is exceeded, counting open generations. Thread-safe.
    */
   public boolean isShortOfSpace() {
     return guard.disk().isFull() && expired.isOverBudgetWithIncrements();
@@ -129,10 +129,7 @@ public final class Compactor {
     expired.dropOverBudget(newest);
   }
 
-  /**
-   * The first window that is not settled; in a store that never had any, the first window of its
-   * points.
-   */
+  /** The first unsettled window. If none was ever settled, the first window with points. */
   private long nextWindow(long window) {
     long settled = catalog.settledWindow();
     return settled > 0
@@ -144,9 +141,7 @@ public final class Compactor {
             .reduce(window, Math::min);
   }
 
-  /**
-   * @param newest the window of the log's time now
-   */
+  /** @param newest the current window of the log's time */
   private void settle(long window, long newest) {
     long begin = Windows.begin(window);
     for (Tenant tenant : catalog.tenants()) {
@@ -158,7 +153,7 @@ public final class Compactor {
     expired.dropOverBudget(window);
   }
 
-  /** Takes steps until there is none to take; blocks found damaged are set aside. */
+  /** Repeats a step until it has no more work. Corrupt blocks are quarantined. */
   private void repeat(Tenant tenant, Predicate<Tenant> step) {
     boolean isDone = false;
     while (!isDone) {
@@ -171,8 +166,8 @@ public final class Compactor {
   }
 
   /**
-   * Seals a generation whose frames came before a window, or by a clock that was wrong; false if
-   * there is none.
+   * Seals one ended generation whose frames precede a window or are dated in the future by a wrong
+   * clock. Returns false if there is none.
    */
   private boolean seal(Tenant tenant, long window, long newest) {
     Optional<GenerationView> ended =
@@ -212,8 +207,8 @@ public final class Compactor {
   }
 
   /**
-   * Writes a block anew that has points which were deleted by the end of a window, or forgets the
-   * deletions if there is none; false if nothing is left to do about them.
+   * Rewrites one block that has points deleted by the end of a window, or drops the deletions if no
+   * such block remains. Returns false if there is nothing left to do.
    */
   private boolean carryOutDeletions(Tenant tenant, long window) {
     TenantView view = tenant.view();
@@ -248,7 +243,7 @@ public final class Compactor {
     return catalog.postponed().containsKey(sealed.day());
   }
 
-  /** Merges the blocks of a day at the begin of a window; false if there is none to merge. */
+  /** Merges or postpones one day at the start of a window. Returns false if no day is due. */
   private boolean mergeDay(Tenant tenant, long window) {
     for (DayBlocks day : DayBlocks.of(tenant.view().sealed())) {
       if (day.isWorthMerging(window)

@@ -9,19 +9,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Sealed blocks of one day, and when they become one. Immutable.
+ * The sealed blocks of one day, and the policy for merging them. Immutable.
  *
  * @param blocks by sequence, oldest first
  */
 record DayBlocks(TenantDay day, List<HeldBlock> blocks) {
 
-  /** A day is merged again when it has so many blocks, over or not. */
+  /** A day that is not over is merged when it has more blocks than this. */
   private static final int DAY_BLOCKS_MAX = 24;
 
-  /** A day that is over is merged when it has so many blocks. */
+  /** A day that is over is merged when it has this many blocks. */
   private static final int ENDED_DAY_BLOCKS_MAX = 8;
 
-  /** ... or when the blocks beside its largest have this part of that one's points. */
+  /**
+   * A day that is over is also merged when its other blocks have 1/8 of the largest one's points.
+   */
   private static final int LARGEST_DIVISOR = 8;
 
   DayBlocks {
@@ -40,12 +42,12 @@ record DayBlocks(TenantDay day, List<HeldBlock> blocks) {
         .toList();
   }
 
-  /** Whether only late points can come for it, at the begin of a window of the log's time. */
+  /** Whether the day can receive only late points at the start of a window of the log's time. */
   boolean isOver(long window) {
     return day.beginUnixNanos() + Windows.DAY_NANOS + Windows.SHORT_NANOS <= Windows.begin(window);
   }
 
-  /** Whether they are merged at the begin of a window of the log's time. */
+  /** Whether to merge the blocks at the start of a window of the log's time. */
   boolean isWorthMerging(long window) {
     if (blocks.size() < 2) {
       return false;

@@ -26,7 +26,7 @@ final class DayMergeCost {
   /** Copies of a part's bytes in terms and in the buffers of sections. */
   private static final long WRITER_COPIES = 6;
 
-  /** Of no secrecy: all servers must come to the same estimate. */
+  /** Not secret: all servers must compute the same estimate. */
   private static final long SEED = 0x5eed;
 
   private final LongMap seen = new LongMap(1 << 9);
@@ -35,7 +35,7 @@ final class DayMergeCost {
 
   private DayMergeCost() {}
 
-  /** Whether the merge fits a heap that holds so many series. */
+  /** Whether the merge fits into a heap that is sized for the given number of series. */
   static boolean fits(List<HeldBlock> blocks, int seriesOfHeap) {
     DayMergeCost cost = new DayMergeCost();
     for (HeldBlock block : blocks) {

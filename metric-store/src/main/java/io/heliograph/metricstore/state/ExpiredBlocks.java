@@ -39,8 +39,8 @@ final class ExpiredBlocks {
   }
 
   /**
-   * Drops blocks all of whose points are too old at a time. The blocks of a postponed day wait
-   * until all of them are: they may have to be merged with younger ones.
+   * Drops blocks whose points have all expired at a given time. The blocks of a postponed day are
+   * kept until all of them have expired, because they may have to be merged with newer ones.
    */
   void dropOld(Tenant tenant, long logUnixNanos) {
     Map<TenantDay, Long> postponed = catalog.postponed();
@@ -63,7 +63,7 @@ final class ExpiredBlocks {
     return block -> block.entry().greatestTimeUnixNanos() < leastTime;
   }
 
-  /** Drops the candidates and the damaged blocks whose points are too old at a time. */
+  /** Drops the candidates and quarantined blocks whose points have all expired at a given time. */
   void dropOld(Tenant tenant, List<HeldBlock> candidates, long logUnixNanos) {
     long leastTime = leastTime(tenant, logUnixNanos);
     List<HeldBlock> old = candidates.stream().filter(isOld(tenant, logUnixNanos)).toList();
@@ -96,14 +96,14 @@ final class ExpiredBlocks {
     try {
       Files.deleteIfExists(path);
     } catch (IOException e) {
-      // No manifest names it: the next start deletes it.
+      // The manifest no longer lists the file, so the next start deletes it.
       LOG.warn("cannot delete: {}", path, e);
     }
   }
 
   /**
-   * Drops blocks until every tenant is within its own size, then until all fit, and notes with it
-   * that all is settled by the begin of a window.
+   * Drops blocks until each tenant, and then the whole store, is within its size limit. The same
+   * commit marks the start of a window as settled.
    */
   void dropOverBudget(long window) {
     Map<HeldBlock, Tenant> dropped = new HashMap<>();
@@ -139,7 +139,7 @@ final class ExpiredBlocks {
     return ofAll > retention.sizeBytes();
   }
 
-  /** Adds the blocks with the oldest points until the others of the tenants fit. */
+  /** Selects the oldest blocks to drop until the tenants' remaining blocks fit the limit. */
   private static void findOldest(
       Collection<Tenant> tenants, long bytesMax, Map<HeldBlock, Tenant> dropped) {
     Map<HeldBlock, Tenant> kept = new HashMap<>();

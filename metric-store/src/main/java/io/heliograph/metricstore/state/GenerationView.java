@@ -11,13 +11,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A generation and where its points are. Of two points of a series and time the later counts: the
- * buffer's over the frozen ones, those over the increments, each oldest first. Immutable.
+ * A generation and the locations of its points. If two points have the same series and timestamp,
+ * the later one wins; the order is increments, frozen buffers, current buffer. Immutable.
  *
- * @param frames from which its points come; it takes more while the range is open
+ * @param frames the frames that its points come from; it accepts more while the range is open
  * @param increments oldest first
- * @param frozen buffers that are on their way into increments, oldest first
- * @param buffer that takes points, or once did
+ * @param frozen buffers that are waiting to be written to increments, oldest first
+ * @param buffer the current buffer, or the last one if the generation has ended
  */
 public record GenerationView(
     Generation generation,
@@ -31,22 +31,22 @@ public record GenerationView(
     frozen = List.copyOf(frozen);
   }
 
-  /** Without points. */
+  /** Creates a view without points. */
   static GenerationView of(Generation generation, FrameRange frames) {
     return new GenerationView(generation, frames, List.of(), List.of(), generation.buffer());
   }
 
-  /** Whether no points are added any more. */
+  /** Whether the generation no longer accepts points. */
   public boolean isEnded() {
     return !frames.isOpen();
   }
 
-  /** The window of the log's time in which its frames came. */
+  /** The window of the log's time in which its frames arrived. */
   long window() {
     return Windows.of(frames.timeUnixNanos());
   }
 
-  /** Where points are in memory, oldest first. */
+  /** The buffers in memory, oldest first. */
   public Stream<PointBuffer> buffers() {
     return Stream.concat(frozen.stream().map(Frozen::buffer), Stream.of(buffer));
   }
@@ -67,13 +67,13 @@ public record GenerationView(
     return new GenerationView(generation, frames, blocks, frozen, buffer);
   }
 
-  /** The oldest frozen buffer is in an increment now. */
+  /** Replaces the oldest frozen buffer with its increment. */
   GenerationView withWritten(Frozen written, HeldBlock increment) {
     List<Frozen> rest = frozen.stream().filter(other -> !other.equals(written)).toList();
     return new GenerationView(generation, frames, increments, rest, buffer).with(increment);
   }
 
-  /** Neighbours are one increment now. */
+  /** Replaces adjacent increments with the result of their merge. */
   GenerationView withMerged(List<HeldBlock> merged, HeldBlock into) {
     List<HeldBlock> blocks = new ArrayList<>(increments);
     int at = blocks.indexOf(merged.getFirst());

@@ -14,15 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A block that is served. If it is evicted, the reader's may be another server's copy: then the
- * entry's sequence counts, and its size for retention.
+ * A block that the store serves. If it is evicted, the reader may read another server's copy. The
+ * entry's sequence number, and its size for retention, then take precedence.
  */
 public record HeldBlock(BlockEntry entry, BlockReader reader) {
 
   /**
-   * Opens a block that the manifest names.
+   * Opens a block listed in the manifest.
    *
-   * @throws CorruptFileException if the file isn't there or isn't the one that was named
+   * @throws CorruptFileException if the file is missing or does not match the entry
    */
   static BlockReader open(Path directory, BlockEntry entry, RemoteObjects objects) {
     BlockReader reader = openAny(directory, entry, objects);
@@ -40,7 +40,7 @@ public record HeldBlock(BlockEntry entry, BlockReader reader) {
     return found.entry.clean(entry.cleanSequence()).equals(entry);
   }
 
-  /** Whether a sealed block can be a copy of an entry's, or what deletions have left of one. */
+  /** Whether a sealed block can be a copy of an entry's block, possibly without deleted points. */
   static boolean isCopy(BlockSummary copy, BlockEntry entry) {
     long least = copy.leastTimeUnixNanos();
     long greatest = copy.greatestTimeUnixNanos();
@@ -52,7 +52,7 @@ public record HeldBlock(BlockEntry entry, BlockReader reader) {
                 && greatest <= entry.greatestTimeUnixNanos());
   }
 
-  /** Opens the file of a block even if its header isn't the one that the manifest names. */
+  /** Opens a block file even if its header does not match the manifest. */
   static BlockReader openAny(Path directory, BlockEntry entry, RemoteObjects objects) {
     Path path = TenantDirectory.of(directory, entry.tenant()).resolve(entry.fileName());
     if (!Files.exists(path)) {
@@ -61,7 +61,7 @@ public record HeldBlock(BlockEntry entry, BlockReader reader) {
     return BlockReader.open(path, objects);
   }
 
-  /** A sealed block. */
+  /** Creates an entry from the block's summary, with generation and rank 0. */
   static HeldBlock of(String tenant, long file, BlockReader reader, FrameRange frames) {
     BlockSummary summary = reader.summary();
     BlockEntry entry =
@@ -82,17 +82,17 @@ public record HeldBlock(BlockEntry entry, BlockReader reader) {
     return new HeldBlock(entry, reader);
   }
 
-  /** The same block as an increment of a generation, or as a slice with generation 0. */
+  /** Returns the block as an increment of a generation, or as a slice with generation 0. */
   HeldBlock of(long generation, int rank) {
     return new HeldBlock(entry.of(generation, rank), reader);
   }
 
-  /** The same block, in which deletions up to this one needn't be looked for. */
+  /** Returns a copy to which deletions up to this sequence number need not be applied. */
   HeldBlock clean(long sequenceOfDeletion) {
     return new HeldBlock(entry.clean(sequenceOfDeletion), reader);
   }
 
-  /** The same block, whose entry has what is left of it if its object lacks deleted points. */
+  /** Updates the entry to match the object, if deletions have removed points from the object. */
   HeldBlock asInItsObject() {
     BlockSummary copy = reader.summary();
     return copy.pointCount() < entry.pointCount() ? new HeldBlock(entry.of(copy), reader) : this;
@@ -108,7 +108,7 @@ public record HeldBlock(BlockEntry entry, BlockReader reader) {
     return new TenantDay(entry.tenant(), Windows.dayOf(entry.leastTimeUnixNanos()));
   }
 
-  /** Lets go of a block that no manifest names any more; the file goes with its last reader. */
+  /** Releases a block that the manifest no longer lists. The last reader deletes the file. */
   void discard() {
     reader.deleteWhenClosed();
     reader.release();

@@ -16,7 +16,7 @@ final class OversizedDays {
 
   private static final Logger LOG = LoggerFactory.getLogger(OversizedDays.class);
 
-  /** The block files that did not fit a heap for so many series. */
+  /** Block files whose merge did not fit into a heap sized for the given number of series. */
   private record Rejection(List<Long> files, int seriesOfHeap) {}
 
   private final Map<TenantDay, Rejection> rejections = new ConcurrentHashMap<>();
@@ -39,7 +39,7 @@ final class OversizedDays {
     return false;
   }
 
-  /** Whether exactly these blocks were found too large for such a heap. */
+  /** Whether exactly these blocks were found too large for a heap of this size. */
   boolean isKnown(DayBlocks day, int seriesOfHeap) {
     return new Rejection(files(day), seriesOfHeap).equals(rejections.get(day.day()));
   }

@@ -6,16 +6,14 @@ import io.heliograph.storage.remote.PackedUnit;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A block that is being uploaded, and is its own data. Thread-safe. */
+/** A block that is being uploaded. Its file is uploaded as is. Thread-safe. */
 final class PackedBlock implements PackedUnit, ReadableFile {
 
   private final BlockReader block;
   private final Path summary;
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
-  /**
-   * @param block of which this takes over a reference
-   */
+  /** @param block the caller transfers one reference to this object */
   PackedBlock(BlockReader block, Path summary) {
     this.block = block;
     this.summary = summary;

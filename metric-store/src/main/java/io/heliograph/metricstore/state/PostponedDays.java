@@ -10,18 +10,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does the part of compaction that reads evicted blocks. Confined to the compaction thread.
+ * Performs the part of compaction that reads evicted blocks. Confined to the compaction thread.
  *
- * <p>A day that needs such a read is <em>postponed</em>: the rest of compaction leaves its sealed
- * blocks alone, and the manifest keeps the window at which that began. Here the day goes through
- * the windows since, each with the blocks and deletions that there were then. So it comes to the
- * same blocks, whether that is at once or after the object store was away for a week.
+ * <p>A day that needs such a read is <em>postponed</em>: the rest of compaction skips its sealed
+ * blocks, and the manifest records the window in which that began. This class replays the windows
+ * since then for the day, each with the blocks and deletions that existed at the time. The
+ * resulting blocks are therefore the same, whether it runs immediately or after a week-long object
+ * store outage.
  */
 final class PostponedDays {
 
   private static final Logger LOG = LoggerFactory.getLogger(PostponedDays.class);
 
-  /** Each may have waited for a timeout, and sealing waits behind them. */
+  /** Limits failures per run, because each may wait for a timeout and delays sealing. */
   private static final int FAILURES_OF_A_RUN_MAX = 3;
 
   private final BlockCatalog catalog;
@@ -36,21 +37,21 @@ final class PostponedDays {
     this.expired = expired;
   }
 
-  /** Why a day is still postponed; empty if none is. Any thread. */
+  /** Why a day is still postponed; empty if none is. Thread-safe. */
   String failure() {
     return failure;
   }
 
-  /** Another run of compaction begins. */
+  /** Resets the failure count for a new compaction run. */
   void beginRun() {
     failures = 0;
   }
 
   /**
-   * Brings the days that can be read to where the others are.
+   * Brings the postponed days whose blocks are readable up to date.
    *
-   * @param window the last one whose begin is to be settled
-   * @param deletionsWindow the last one whose deletions are to be carried out
+   * @param window the last window whose start is to be settled
+   * @param deletionsWindow the last window whose deletions are to be applied
    */
   void catchUp(long window, long deletionsWindow) {
     for (Map.Entry<TenantDay, Long> day : catalog.postponed().entrySet()) {
@@ -89,7 +90,7 @@ final class PostponedDays {
     }
     failure = "merges and deletions wait for an evicted block: " + e.getMessage();
     failures++;
-    // It goes behind the others, so that objects that are gone for good hold up none.
+    // Move the day to the end, so that permanently lost objects do not block other days.
     catalog.postpone(day, firstWindow(day));
   }
 
@@ -110,7 +111,8 @@ final class PostponedDays {
   }
 
   /**
-   * At the last window these are all, including blocks whose frames came by a clock that was wrong.
+   * The day's blocks that were sealed by a window. The last window includes all blocks, even those
+   * dated by a wrong clock.
    */
   private static DayBlocks sealedBy(Tenant tenant, TenantDay day, long window, long last) {
     return new DayBlocks(

@@ -21,15 +21,13 @@ import java.util.function.Consumer;
 /** Offers the sealed blocks of a store to an object store, and evicts them. Thread-safe. */
 public final class SealedBlocks implements SealedStore {
 
-  /** An eviction waits so long for compaction, which may itself be waiting for the network. */
+  /** How long an eviction waits for compaction, which may itself be waiting for the network. */
   private static final long PATIENCE_SECONDS = 5;
 
   private final BlockCatalog catalog;
   private final Consumer<CorruptFileException> damage;
 
-  /**
-   * @param damage is told of damaged blocks
-   */
+  /** @param damage notified of corrupt blocks */
   public SealedBlocks(BlockCatalog catalog, Consumer<CorruptFileException> damage) {
     this.catalog = catalog;
     this.damage = damage;
@@ -73,7 +71,7 @@ public final class SealedBlocks implements SealedStore {
   /**
    * {@inheritDoc}
    *
-   * @throws CorruptFileException if the summary is damaged, or does not describe a copy of the unit
+   * @throws CorruptFileException if the summary is corrupt, or does not describe a copy of the unit
    */
   @Override
   public boolean evict(SealedUnit unit, RemoteObject object, Path summary)
@@ -106,7 +104,7 @@ public final class SealedBlocks implements SealedStore {
     }
   }
 
-  /** The block, if it is as it was: one that was written anew has another file. */
+  /** Finds the unit's block if it is unchanged. A rewritten block has another file. */
   private Optional<HeldBlock> find(SealedUnit unit) {
     return catalog.tenant(unit.tenant()).stream()
         .flatMap(tenant -> tenant.view().sealed().stream())

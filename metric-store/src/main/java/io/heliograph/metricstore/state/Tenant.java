@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** A tenant's name, directory and present view. Thread-safe. */
+/** A tenant's name, directory and current view. Thread-safe. */
 public final class Tenant {
 
   private final String name;
@@ -34,7 +34,7 @@ public final class Tenant {
     return directory;
   }
 
-  /** The points that came for more series than the limits allow, since the start. */
+  /** The points that exceeded a series limit since startup. */
   public LimitedPoints limited() {
     return limited;
   }
@@ -53,13 +53,13 @@ public final class Tenant {
     }
   }
 
-  /** Runs an action on what there is now; its blocks stay open until the action returns. */
+  /** Runs an action on the current view, whose blocks stay open until the action returns. */
   public <T> T withBlocks(Function<TenantView, T> action) {
     while (true) {
       TenantView now = view;
       List<BlockReader> held = new ArrayList<>();
       try {
-        // If a block has gone meanwhile, there is a newer view without it.
+        // If a block was released concurrently, retry with the newer view.
         if (now.blocks().map(HeldBlock::reader).allMatch(block -> retain(block, held))) {
           return action.apply(now);
         }
@@ -73,24 +73,24 @@ public final class Tenant {
     return block.retain() && held.add(block);
   }
 
-  /** The generation that takes points from a log partition, if there is one. */
+  /** The open generation for a log partition, if there is one. */
   public Optional<Generation> currentGeneration(int partition) {
     return view.current(partition).map(GenerationView::generation);
   }
 
   /**
-   * Begins a generation, or begins one again that has no points.
+   * Starts a generation, or restarts an empty one.
    *
-   * @param frames open; there is no other generation that takes points from that partition
+   * @param frames an open range; the partition must have no other open generation
    */
   public void begin(Generation generation, FrameRange frames) {
     update(now -> now.withGeneration(GenerationView.of(generation, frames)));
   }
 
   /**
-   * Freezes the points that are in no block. Not to be called while a frame is applied.
+   * Freezes the points that are not yet in a block. Must not be called while a frame is applied.
    *
-   * @param sequence number of this stretch of points
+   * @param sequence sequence number of this batch of points
    */
   public void freeze(long sequence) {
     for (GenerationView each : view.generations()) {
@@ -103,10 +103,10 @@ public final class Tenant {
   }
 
   /**
-   * Ends the generation that takes points from a log partition, unless it has none yet. All of its
-   * points are frozen.
+   * Ends the open generation of a log partition, unless it is empty. All its points must already be
+   * frozen.
    *
-   * @param offset the first frame that is not its
+   * @param offset the first frame that does not belong to the generation
    */
   public void end(int partition, long offset) {
     currentGeneration(partition)

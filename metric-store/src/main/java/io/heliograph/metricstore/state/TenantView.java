@@ -13,12 +13,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * All points of a tenant at one moment. Immutable.
+ * A snapshot of all points of a tenant. Immutable.
  *
  * @param sealed blocks by sequence, oldest first
- * @param generations oldest first; of each log partition only the last may still take points
- * @param damaged blocks that were set aside
- * @param deletions that some of the blocks don't know yet, oldest first
+ * @param generations oldest first; only the last one of each log partition may be open
+ * @param damaged quarantined blocks
+ * @param deletions deletions that are not yet applied to all blocks, oldest first
  */
 public record TenantView(
     List<HeldBlock> sealed,
@@ -38,7 +38,7 @@ public record TenantView(
     deletions = List.copyOf(deletions);
   }
 
-  /** The generation that takes points from a log partition. */
+  /** The open generation for a log partition. */
   Optional<GenerationView> current(int partition) {
     return generations.stream()
         .filter(view -> !view.isEnded() && view.frames().partition() == partition)
@@ -97,7 +97,7 @@ public record TenantView(
         deletions);
   }
 
-  /** A generation is in sealed blocks now. */
+  /** Replaces a generation with its sealed blocks. */
   TenantView withSealed(Generation generation, List<HeldBlock> blocks) {
     List<HeldBlock> all = new ArrayList<>(sealed);
     all.addAll(blocks);
@@ -108,7 +108,7 @@ public record TenantView(
         deletions);
   }
 
-  /** Sealed blocks are other ones now, or gone. */
+  /** Replaces or removes sealed blocks. */
   TenantView withReplaced(List<HeldBlock> replaced, List<HeldBlock> by) {
     List<HeldBlock> all = new ArrayList<>(sealed);
     all.removeAll(replaced);
@@ -116,7 +116,7 @@ public record TenantView(
     return new TenantView(all, generations, damaged, deletions);
   }
 
-  /** A sealed block is read from elsewhere now. */
+  /** Replaces a sealed block with its evicted form. */
   TenantView withEvicted(HeldBlock block, HeldBlock evicted) {
     List<HeldBlock> all = new ArrayList<>(sealed);
     all.set(all.indexOf(block), evicted);
@@ -145,14 +145,14 @@ public record TenantView(
     return new TenantView(sealed, generations, rest, deletions);
   }
 
-  /** A deletion is in effect from now on. */
+  /** Adds a deletion, which takes effect immediately. */
   TenantView withDeletion(Deletion added) {
     List<Deletion> all = new ArrayList<>(deletions);
     all.add(added);
     return new TenantView(sealed, generations, damaged, all);
   }
 
-  /** The sequence of the newest deletion that came by the end of a window; 0 if there is none. */
+  /** The sequence number of the newest deletion up to the end of a window; 0 if there is none. */
   long newestDeletion(long window) {
     return deletions.stream()
         .filter(deletion -> Windows.of(deletion.logUnixNanos()) <= window)
@@ -161,7 +161,7 @@ public record TenantView(
         .orElse(0);
   }
 
-  /** Some blocks have nothing that this deletion or an earlier one hits. */
+  /** Marks blocks as unaffected by deletions up to a sequence number. */
   TenantView withClean(Set<HeldBlock> checked, long sequenceOfDeletion) {
     UnaryOperator<HeldBlock> mark =
         block -> checked.contains(block) ? clean(block, sequenceOfDeletion) : block;
@@ -172,14 +172,14 @@ public record TenantView(
         deletions);
   }
 
-  /** The entry shrinks where other servers write the block anew, so that merges stay alike. */
+  /** Shrinks the entry if another server rewrote the block, so that all servers merge alike. */
   private HeldBlock clean(HeldBlock block, long sequenceOfDeletion) {
     boolean isMet =
         deletionsOf(block).stream().anyMatch(each -> each.sequence() <= sequenceOfDeletion);
     return (isMet ? block.asInItsObject() : block).clean(sequenceOfDeletion);
   }
 
-  /** Deletions that all blocks know are forgotten. */
+  /** Drops the deletions that are applied to all blocks. */
   TenantView withoutSpentDeletions() {
     List<Deletion> rest =
         deletions.stream()
@@ -189,12 +189,12 @@ public record TenantView(
     return new TenantView(sealed, generations, damaged, rest);
   }
 
-  /** The deletions that may have hit points of a block. */
+  /** The deletions that may affect the points of a block. */
   public List<Deletion> deletionsOf(HeldBlock block) {
     return deletionsOf(block, Long.MAX_VALUE);
   }
 
-  /** The deletions for a block that came by the end of a window. */
+  /** The deletions up to the end of a window that may affect a block. */
   List<Deletion> deletionsOf(HeldBlock block, long window) {
     return deletions.stream()
         .filter(deletion -> Windows.of(deletion.logUnixNanos()) <= window)

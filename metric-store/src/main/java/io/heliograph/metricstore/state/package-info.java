@@ -1,9 +1,9 @@
 /**
- * The current state: tenants, their blocks and generations, and the changes to them.
+ * The store's current state: tenants, their blocks and generations, and the changes to them.
  *
- * <p>Starting points: {@link io.heliograph.metricstore.state.BlockCatalog}, which commits, and
- * {@link io.heliograph.metricstore.state.TenantView}, which reads begin with. Views are immutable
- * and replaced as a whole. {@link io.heliograph.metricstore.state.SealedBlocks} offers blocks to an
+ * <p>Entry points: {@link io.heliograph.metricstore.state.BlockCatalog}, which commits changes, and
+ * {@link io.heliograph.metricstore.state.TenantView}, where reads start. Views are immutable and
+ * replaced as a whole. {@link io.heliograph.metricstore.state.SealedBlocks} offers blocks to an
  * object store.
  */
 @NullMarked

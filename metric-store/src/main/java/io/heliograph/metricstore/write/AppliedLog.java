@@ -22,16 +22,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * How far the store has taken the log, be it in blocks or in memory, and what it knows from there.
- * Guarded by the apply lock, but for what any thread may ask.
+ * The log position that the store has applied, in blocks or in memory, and the state derived from
+ * the log up to there. Guarded by the apply lock, except for methods marked thread-safe.
  */
 public final class AppliedLog {
 
   /**
-   * Frames that come again or for the first time.
+   * A backlog of frames to replay or to apply for the first time.
    *
-   * @param end offset after the last one
-   * @param why answers are incomplete until then
+   * @param end offset after the last frame
+   * @param why the warning on results until that offset is reached
    */
   private record Awaited(long end, String why) {}
 
@@ -39,10 +39,10 @@ public final class AppliedLog {
   private final Retention retention;
   private final Map<Integer, Long> offsets = new HashMap<>();
 
-  /** By name the log's time at the begin of the window of their last frame. */
+  /** By tenant, the log's time at the start of the window of its last frame. */
   private final Map<String, Long> tenants = new HashMap<>();
 
-  /** By partition where the store began, if it never had a log before. */
+  /** By partition, the offset at which the store started, if it had no log before. */
   private final Map<Integer, Long> firstOffsets = new ConcurrentHashMap<>();
 
   private final Map<Integer, Awaited> awaited = new ConcurrentHashMap<>();
@@ -50,12 +50,10 @@ public final class AppliedLog {
   private volatile SpanSteps spans;
   private volatile SeriesBudget series;
 
-  /** Whether more has come than frames that tell the time. */
+  /** Whether anything other than time frames has been applied. */
   private boolean hasNews;
 
-  /**
-   * @param maxTenants most that are known at a time
-   */
+  /** @param maxTenants maximum number of tenants at a time */
   public AppliedLog(LogState begin, int maxTenants, Retention retention) {
     this.maxTenants = maxTenants;
     this.retention = retention;
@@ -66,7 +64,7 @@ public final class AppliedLog {
     tenants.putAll(begin.tenants());
   }
 
-  /** Goes back to an earlier state; until all that came since comes again, answers lack it. */
+  /** Reverts to an earlier state. Results are flagged until the later frames are replayed. */
   public void rollBack(LogState begin, String why) {
     Map<Integer, Long> before = Map.copyOf(offsets);
     offsets.clear();
@@ -84,12 +82,12 @@ public final class AppliedLog {
     return new LogState(offsets, tenants, LogState.copy(log), spans.encode(), series);
   }
 
-  /** Where spans are counted. Any thread may ask it what that allows. */
+  /** The open steps of span metrics. Any thread may call their thread-safe methods. */
   public SpanSteps spans() {
     return spans;
   }
 
-  /** The server-wide series limit. Any thread. */
+  /** The server-wide series limit. Thread-safe. */
   public SeriesBudget series() {
     return series;
   }
@@ -103,7 +101,7 @@ public final class AppliedLog {
     return offsets.getOrDefault(partition, 0L);
   }
 
-  /** The first offset that the store has ever needed. Any thread. */
+  /** The first offset that the store has ever needed. Thread-safe. */
   public long firstOffset(int partition) {
     return firstOffsets.getOrDefault(partition, 0L);
   }
@@ -114,9 +112,9 @@ public final class AppliedLog {
   }
 
   /**
-   * A frame is about to be taken.
+   * Called before a frame is applied.
    *
-   * @return whether the log's time enters another window with it
+   * @return whether the frame moves the log's time into another window
    */
   public boolean begin(IngestFrame frame, LogPosition position) {
     long before = log.unixNanos(position.partition());
@@ -135,7 +133,7 @@ public final class AppliedLog {
         .orElseThrow();
   }
 
-  /** A frame was taken. */
+  /** Called after a frame is applied. */
   public void end(IngestFrame frame, LogPosition position) {
     boolean isNews =
         hasNews
@@ -145,7 +143,7 @@ public final class AppliedLog {
     hasNews = isNews;
   }
 
-  /** Points were added that no sender sent. */
+  /** Records that the store added points that it generated itself. */
   public void addNews() {
     hasNews = true;
   }
@@ -159,7 +157,7 @@ public final class AppliedLog {
     hasNews = false;
   }
 
-  /** Every frame below this offset was taken or doesn't concern the store. */
+  /** Records that every frame below this offset was applied or is irrelevant to the store. */
   public void advance(int partition, long end) {
     hasNews |= end > offset(partition);
     offsets.merge(partition, end, Math::max);
@@ -170,7 +168,8 @@ public final class AppliedLog {
   }
 
   /**
-   * Whether a tenant may have points: there is room for it, or it had a frame within its retention.
+   * Whether a tenant may write points: either it had a frame within its retention period, or the
+   * tenant limit is not reached.
    */
   public boolean admits(String tenant, long unixNanos) {
     long window = Windows.begin(Windows.of(unixNanos));
@@ -188,7 +187,7 @@ public final class AppliedLog {
     return true;
   }
 
-  /** The log from which frames come from now on. */
+  /** Sets the log from which later frames come. */
   public void follow(UUID incarnation, int partition, long startOffset) {
     if (log.incarnation().isEmpty()) {
       offsets.merge(partition, startOffset, Math::max);
@@ -203,12 +202,12 @@ public final class AppliedLog {
     log.missing(gap);
   }
 
-  /** The frames that are missing. Any thread. */
+  /** The ranges of missing frames. Thread-safe. */
   public List<LogEntry.Gap> gaps() {
     return log.gaps();
   }
 
-  /** Answers are incomplete until an offset is reached. */
+  /** Flags results as incomplete until an offset is reached. */
   public void await(int partition, long end, String why) {
     if (end > offset(partition)) {
       awaited.put(partition, new Awaited(end, why));
@@ -216,8 +215,8 @@ public final class AppliedLog {
   }
 
   /**
-   * Warnings about points of {@code [startUnixNanos, endUnixNanos)} that may be missing. Any
-   * thread.
+   * Returns warnings if points in {@code [startUnixNanos, endUnixNanos)} may be missing.
+   * Thread-safe.
    */
   public List<String> lacks(long startUnixNanos, long endUnixNanos) {
     List<String> lacks = new ArrayList<>(log.missing(startUnixNanos, endUnixNanos));

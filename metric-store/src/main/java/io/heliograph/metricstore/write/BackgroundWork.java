@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One kind of work in the background, done by one thread at a time. A failure of the environment is
- * reported until the work succeeds again, a bug for ever. Thread-safe.
+ * Runs one kind of background work, on one thread at a time. A storage failure is reported until
+ * the work succeeds again; a bug is reported permanently. Thread-safe.
  */
 final class BackgroundWork {
 
@@ -23,9 +23,7 @@ final class BackgroundWork {
   private volatile String failure = "";
   private volatile @Nullable Throwable bug;
 
-  /**
-   * @param name in messages, such as checkpoint
-   */
+  /** @param name used in messages, such as "checkpoint" */
   BackgroundWork(String name, Executor executor) {
     this.name = name;
     this.executor = executor;
@@ -36,9 +34,10 @@ final class BackgroundWork {
   }
 
   /**
-   * Starts the work unless some is under way.
+   * Starts the work unless work is already in progress.
    *
-   * @return completes with the work, exceptionally if that fails; null if it was not started
+   * @return a future that completes with the work, exceptionally on failure; null if it was not
+   *     started
    */
   @Nullable CompletableFuture<Void> start(Runnable work) {
     CompletableFuture<Void> started = new CompletableFuture<>();
@@ -52,15 +51,13 @@ final class BackgroundWork {
       executor.execute(() -> run(work, started));
       return started;
     } catch (RejectedExecutionException e) {
-      // The store is being closed, and what is left undone will be done after the next start.
+      // The store is closing. The remaining work is done after the next start.
       started.complete(null);
       return null;
     }
   }
 
-  /**
-   * Does the work in the calling thread, when none is under way; its exceptions go to the caller.
-   */
+  /** Waits until idle, then runs the work on the calling thread. Exceptions propagate. */
   void runHere(Runnable work) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     boolean isStarted = false;
@@ -80,7 +77,7 @@ final class BackgroundWork {
     }
   }
 
-  /** Outermost frame of the background thread's work. */
+  /** The top-level exception handler of the background work. */
   private void run(Runnable work, CompletableFuture<Void> outcome) {
     try {
       work.run();
@@ -103,12 +100,12 @@ final class BackgroundWork {
     }
   }
 
-  /** Waits for what is under way now; failures are told by the other methods. */
+  /** Waits for the work in progress. The other methods report its failures. */
   void await() {
     last.handle((done, thrown) -> thrown).join();
   }
 
-  /** Why the last work failed; empty if it didn't. */
+  /** Why the last run failed; empty if it succeeded. */
   String failure() {
     return failure;
   }

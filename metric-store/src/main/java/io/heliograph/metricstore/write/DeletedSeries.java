@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * The outcome of a deletion.
  *
- * @param count series that had points in the range or near it
- * @param unread what could not be looked through, one sentence each: such points may be in files
- *     that were set aside as damaged
+ * @param count number of series that had points in or near the range
+ * @param unread the data that could not be searched, one sentence each; matching points may remain
+ *     in quarantined files
  */
 public record DeletedSeries(long count, List<String> unread) {
 

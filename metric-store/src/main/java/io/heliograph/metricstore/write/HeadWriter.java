@@ -22,21 +22,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the heads to blocks, in the background, and has blocks merged. Methods are guarded by the
- * apply lock unless they say otherwise.
+ * Writes the heads to blocks in the background, and triggers compaction. Methods require the apply
+ * lock unless they are marked thread-safe.
  */
 public final class HeadWriter {
 
-  /** The heads may grow to so many times their bytes while a checkpoint is under way. */
+  /** The factor by which the heads may exceed their size limit during a checkpoint. */
   private static final int OVERDRAFT = 2;
 
   /**
-   * The work that a checkpoint is to write and publish.
+   * The work for a checkpoint to write and publish.
    *
-   * @param sequence of the last stretch of points
-   * @param log the log's state up to there
-   * @param frozenBytes of all points that were frozen until then, since the start
-   * @param then follows in the same thread, before the next step
+   * @param sequence sequence number of the last batch of points
+   * @param log the log state that corresponds to that batch
+   * @param frozenBytes total size of the points frozen since startup, up to that batch
+   * @param then runs afterwards on the same thread, before the next step
    */
   private record Step(long sequence, LogState log, long frozenBytes, @Nullable Runnable then) {}
 
@@ -49,7 +49,7 @@ public final class HeadWriter {
   private final BackgroundWork compaction;
   private final WaitingCounts counts = new WaitingCounts();
 
-  /** Oldest first; a step that fails is made again. */
+  /** Oldest first. A failed step is retried. */
   private final Queue<Step> steps = new ConcurrentLinkedQueue<>();
 
   private final AtomicLong checkpoints = new AtomicLong();
@@ -58,8 +58,8 @@ public final class HeadWriter {
   private volatile long writtenBytes;
 
   /**
-   * @param bytesMax of the heads, from which on they are written
-   * @param background runs checkpoints and compaction; both at once if it has two threads
+   * @param bytesMax the head size that triggers a checkpoint
+   * @param background runs checkpoints and compaction, concurrently if it has two threads
    */
   public HeadWriter(
       long bytesMax,
@@ -76,7 +76,7 @@ public final class HeadWriter {
     compaction = new BackgroundWork("compaction", background);
   }
 
-  /** Counts memory that a head has taken. */
+  /** Accounts for memory that a head has allocated. */
   public void grow(long bytes) {
     headBytes += bytes;
   }
@@ -86,10 +86,11 @@ public final class HeadWriter {
   }
 
   /**
-   * Writes the heads if they are large, and waits for it if they are too large.
+   * Starts a checkpoint if the heads have reached their size limit, and waits for it if they are
+   * far above the limit.
    *
-   * @param log up to which everything is in the heads
-   * @throws StorageUnavailableException if there is no room
+   * @param log the state up to which frames are in the heads
+   * @throws StorageUnavailableException if the heads are full and cannot be written
    */
   public void makeRoom(AppliedLog log) {
     if (!isOverdrawn()) {
@@ -110,7 +111,7 @@ public final class HeadWriter {
     }
   }
 
-  /** Freezes all heads; later points are another stretch. */
+  /** Freezes all heads. Later points belong to a new batch. */
   private long freeze() {
     long sequence = catalog.newSequence();
     catalog.tenants().forEach(tenant -> tenant.freeze(sequence));
@@ -119,7 +120,7 @@ public final class HeadWriter {
     return sequence;
   }
 
-  /** No frame from an offset on is in the generations that there are. */
+  /** Ends the open generations of a log partition before an offset. */
   public void endGenerations(AppliedLog log, int partition, long offset) {
     var _ = freeze();
     for (Tenant tenant : catalog.tenants()) {
@@ -145,7 +146,7 @@ public final class HeadWriter {
     }
   }
 
-  /** Starts a checkpoint of everything that was applied, unless one is under way; null then. */
+  /** Starts a checkpoint of all applied frames, or returns null if one is in progress. */
   public @Nullable CompletableFuture<Void> start(AppliedLog log) {
     if (!checkpoint.isIdle()) {
       return null;
@@ -157,10 +158,10 @@ public final class HeadWriter {
   }
 
   /**
-   * Runs an action when everything that was applied until now is in blocks, and nothing that is
-   * applied later. It is retried until it succeeds.
+   * Schedules an action for when all points applied so far, and no later ones, are in blocks. The
+   * action is retried until it succeeds.
    *
-   * @param then is given a sequence between the sequences of earlier and later points
+   * @param then receives a sequence number between those of the earlier and the later points
    */
   public void whenWritten(AppliedLog log, LongConsumer then) {
     long before = freeze();
@@ -168,12 +169,12 @@ public final class HeadWriter {
     steps.add(new Step(before, log.state(), frozenBytes, () -> then.accept(sequence)));
   }
 
-  /** Whether a checkpoint is under way, or has failed. */
+  /** Whether a checkpoint is in progress or has failed. */
   public boolean isPending() {
     return !steps.isEmpty();
   }
 
-  /** Whether {@link #whenWritten} has left something for the next checkpoint. */
+  /** Whether {@link #whenWritten} has queued work for the next checkpoint. */
   public boolean isWaitedFor() {
     return !steps.isEmpty() && checkpoint.isIdle() && checkpoint.failure().isEmpty();
   }
@@ -191,7 +192,7 @@ public final class HeadWriter {
     compact();
   }
 
-  /** Sets damaged blocks aside and merges what is to be merged, soon. Any thread. */
+  /** Starts compaction in the background, which also quarantines corrupt blocks. Thread-safe. */
   void compact() {
     var _ =
         compaction.start(() -> {
@@ -201,9 +202,9 @@ public final class HeadWriter {
   }
 
   /**
-   * Goes on with what needs evicted blocks: that must not wait for more frames.
+   * Resumes work that needs evicted blocks, which must not wait for new frames.
    *
-   * @param isDue whether what has failed is to be tried again
+   * @param isDue whether to retry failed work
    */
   public void retry(boolean isDue) {
     if (counts.hasUntried() || (isDue && (!counts.isEmpty() || compactor.isBehind()))) {
@@ -225,39 +226,39 @@ public final class HeadWriter {
     compact();
   }
 
-  /** Tells the outcome of a deletion when its series in evicted blocks are counted. Any thread. */
+  /** Reports a deletion's outcome once its series in evicted blocks are counted. Thread-safe. */
   public void whenCounted(SeriesCount count, Consumer<DeletedSeries> outcome) {
     counts.tell(count, outcome);
   }
 
-  /** Has a block that was found damaged set aside. Any thread. */
+  /** Schedules a corrupt block to be quarantined. Thread-safe. */
   public void setAside(CorruptFileException damage) {
     compactor.setAside(damage);
     compact();
   }
 
-  /** Waits for the checkpoint that is under way; frames may be applied meanwhile. Any thread. */
+  /** Waits for the checkpoint in progress. Frames may be applied meanwhile. Thread-safe. */
   public void await() {
     checkpoint.await();
   }
 
-  /** Throws if a bug has stopped the background. Any thread. */
+  /** Throws if a bug has stopped background work. Thread-safe. */
   public void requireSound() {
     checkpoint.requireSound();
     compaction.requireSound();
   }
 
-  /** Forgets what is not published. */
+  /** Discards all unpublished state. */
   public void rollBack() {
     checkpoint.await();
     steps.clear();
-    // Merges must not change what is being read.
+    // Merges must not change the files while they are reloaded.
     compaction.runHere(catalog::rollBack);
     headBytes = 0;
     writtenBytes = frozenBytes;
   }
 
-  /** Makes a last checkpoint, unless the disk has no space for it. */
+  /** Writes a final checkpoint, unless the disk has no space for it. */
   public void close(AppliedLog log) {
     checkpoint.await();
     if (checkpoint.isSound() && !guard.disk().isExhausted()) {
@@ -267,17 +268,17 @@ public final class HeadWriter {
     compaction.await();
   }
 
-  /** Checkpoints made so far. Any thread. */
+  /** The number of completed checkpoints. Thread-safe. */
   public long checkpoints() {
     return checkpoints.get();
   }
 
-  /** Merges made so far. Any thread. */
+  /** The number of completed merges. Thread-safe. */
   public long merges() {
     return compactor.merges();
   }
 
-  /** Why the background can't go on; empty if it can. Any thread. */
+  /** Why background work is failing; empty if it is not. Thread-safe. */
   public String failure() {
     return Stream.of(checkpoint.failure(), compaction.failure(), compactor.failure())
         .filter(failure -> !failure.isEmpty())

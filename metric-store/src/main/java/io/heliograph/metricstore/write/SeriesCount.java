@@ -17,15 +17,16 @@ import java.util.List;
 import java.util.function.IntConsumer;
 
 /**
- * Counts the series that a deletion takes points from. Evicted blocks come last, because that waits
- * for the network. Confined to the checkpoint's thread, and then to compaction's.
+ * Counts the series that lose points to a deletion. Evicted blocks are counted last, because they
+ * need the network. Confined to the checkpoint thread, and then to the compaction thread.
  */
 public final class SeriesCount {
 
   /**
-   * An evicted block as the deletion found it. Its reader holds nothing, and outlives the stub.
+   * An evicted block at the time of the deletion. Its reader holds no resources and outlives the
+   * stub.
    *
-   * @param earlier deletions that had still to be looked for in it
+   * @param earlier earlier deletions that were not yet applied to the block
    */
   private record Evicted(BlockSeries series, List<Deletion> earlier) {}
 
@@ -42,7 +43,7 @@ public final class SeriesCount {
     this.deletion = deletion;
   }
 
-  /** Something could not be looked through. */
+  /** Records data that could not be searched. */
   void addUnread(String reason) {
     unread.add(reason);
   }
@@ -50,8 +51,8 @@ public final class SeriesCount {
   /**
    * Counts a block's series now.
    *
-   * @param earlier deletions that have still to be looked for in it
-   * @param hit is shown their numbers
+   * @param earlier earlier deletions that are not yet applied to the block
+   * @param hit receives the numbers of the affected series
    */
   void add(BlockSeries block, List<Deletion> earlier, IntConsumer hit) {
     DeletedPoints before = block.deletedBy(earlier);
@@ -66,24 +67,24 @@ public final class SeriesCount {
         });
   }
 
-  /** Leaves a block to {@link #countEvicted}. */
+  /** Defers a block to {@link #countEvicted}. */
   void addEvicted(BlockSeries block, List<Deletion> earlier) {
     evicted.add(new Evicted(block, earlier));
   }
 
-  /** Whether all blocks have been looked at. */
+  /** Whether all blocks have been counted. */
   boolean isDone() {
     return evicted.isEmpty();
   }
 
-  /** Goes on with the evicted blocks, up to the first one that can't be had now. */
+  /** Counts evicted blocks until one is unavailable. */
   void countEvicted() {
     while (!evicted.isEmpty() && count(evicted.element())) {
       evicted.remove();
     }
   }
 
-  /** False if it is to be tried again. */
+  /** Returns false if the block must be retried. */
   private boolean count(Evicted block) {
     BlockSeries series = asOfNow(block.series());
     BlockReader reader = series.block().reader();
@@ -93,7 +94,7 @@ public final class SeriesCount {
       if (RemoteReadException.isCauseOf(e) && !reader.isClosed()) {
         return false;
       }
-      // Damaged, or the store has let go of the block, whose object may be gone for good.
+      // The block is corrupt, or the store has released it and its object may be deleted.
       unread.add(String.valueOf(e.getMessage()));
     } finally {
       reader.dropIndex();
@@ -101,7 +102,7 @@ public final class SeriesCount {
     return true;
   }
 
-  /** The stub may name another object by now. */
+  /** Looks the block up again, because its stub may refer to another object by now. */
   private BlockSeries asOfNow(BlockSeries then) {
     if (!then.block().reader().isClosed()) {
       return then;

@@ -17,15 +17,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A deletion when all points that came before it are in blocks, and none that came later. Confined
- * to the checkpoint's thread.
+ * Applies a deletion once all earlier points, and no later ones, are in blocks. Confined to the
+ * checkpoint thread.
  */
 public final class SeriesDeletion {
 
   private final Tenant tenant;
   private final Deletion deletion;
 
-  /** The series that lose points, of generations that have not been sealed. */
+  /** The series that lose points, by unsealed generation. */
   private final Map<Generation, BitSet> hit = new HashMap<>();
 
   public SeriesDeletion(Tenant tenant, Deletion deletion) {
@@ -34,16 +34,16 @@ public final class SeriesDeletion {
   }
 
   /**
-   * Publishes the deletion, unless it is known to hit nothing; reads that begin later don't see the
-   * points. Evicted blocks are not read: frames may be waiting for this thread.
+   * Publishes the deletion, unless it is known to match nothing. Later reads do not see the points.
+   * Evicted blocks are not read, because frames may be waiting for this thread.
    *
-   * @param log what holds with it
-   * @throws IllegalArgumentException if a regular expression of the filter is wrong
+   * @param log the log state to commit with the deletion
+   * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
   public SeriesCount publish(BlockCatalog catalog, LogState log) {
     SeriesCount found = tenant.withBlocks(this::find);
     if (!found.isDone()) {
-      // A filter that is wrong must not be published, and no index may have shown it.
+      // Validate the filter before publishing it: it may not have been compiled yet.
       var _ = SeriesFilter.of(deletion.filter(), new Generation(0));
     }
     if (!found.isDone() || found.result().count() > 0) {
@@ -63,7 +63,7 @@ public final class SeriesDeletion {
       try {
         find(block, view, count);
       } catch (CorruptFileException e) {
-        // Compaction comes upon it, too, and sets it aside.
+        // Compaction will also find the block and quarantine it.
         count.addUnread(String.valueOf(e.getMessage()));
       } finally {
         // The indexes of all blocks together do not fit in memory.
@@ -91,7 +91,7 @@ public final class SeriesDeletion {
     count.add(block, view.deletionsOf(block.block()), ofGeneration::set);
   }
 
-  /** A series must not be listed for the time of points that it has lost. */
+  /** Shrinks the series' time ranges, so that they are not listed for times without points. */
   private boolean retime(TenantView view) {
     hit.forEach((generation, series) -> {
       long[] least = new long[series.length()];

@@ -13,11 +13,11 @@ import java.util.Map;
  * Divides the server-wide series limit among tenants. Series are counted by {@link
  * Generation#weight}.
  *
- * <p>Tenants share the limit in order of arrival. A reserve of a quarter lies above it, and a
- * tenant may use at most half of the part that the others have left. An equal part of a twentieth
- * is always available, even after the limit was lowered. When generations end, each tenant's series
- * are reserved for some minutes, so a flood cannot take the room of series that are exported once
- * per minute.
+ * <p>Tenants share the limit first come, first served. Above it is a 25% reserve, but a tenant may
+ * then hold at most half of the capacity that the others have left. 5% of the limit is divided
+ * equally and always available, even after the limit is lowered. When generations end, each
+ * tenant's series count is reserved for some minutes, so that a burst of new series cannot displace
+ * series that are exported once per minute.
  */
 public final class SeriesShares {
 
@@ -27,7 +27,7 @@ public final class SeriesShares {
   private SeriesShares() {}
 
   /**
-   * The most series that a tenant may have, given those of the others.
+   * The maximum number of series for a tenant, given the usage of the others.
    *
    * @param reserved series by tenant that count as used
    */
@@ -46,18 +46,18 @@ public final class SeriesShares {
         others += Math.max(reservation, used(each));
       }
     }
-    // The server's own metrics report the flood, so they need not share the guaranteed part.
+    // The server's own metrics must report an overload, so they get the whole guaranteed part.
     long guaranteed = limit / GUARANTEE_DIVISOR / (tenant.name().startsWith("_") ? 1 : all.size());
     return Ints.saturatedCast(
         Longs.max(limit - others, (withReserve - others) / 2, own, guaranteed));
   }
 
-  /** The series of a tenant that count towards the limit. Any thread. */
+  /** The series of a tenant that count towards the limit. Thread-safe. */
   public static long used(Tenant tenant) {
     return weight(tenant, false);
   }
 
-  /** The series of a tenant's generations that have ended and are not sealed yet. Any thread. */
+  /** The series of a tenant's generations that have ended but are not yet sealed. Thread-safe. */
   static long unsealed(Tenant tenant) {
     return weight(tenant, true);
   }

@@ -5,11 +5,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /**
- * Deletions that are in effect, but whose series in evicted blocks are not counted. Thread-safe.
+ * Deletions that are in effect, but whose series in evicted blocks are not yet counted.
+ * Thread-safe.
  */
 final class WaitingCounts {
 
-  /** Each may have waited for a timeout, and compaction waits behind them. */
+  /** Limits failures per run, because each may wait for a timeout and delays compaction. */
   private static final int FAILURES_OF_A_RUN_MAX = 3;
 
   private record Waiting(SeriesCount count, Consumer<DeletedSeries> outcome) {}
@@ -17,7 +18,7 @@ final class WaitingCounts {
   private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
   private volatile boolean hasUntried;
 
-  /** Tells the outcome at once if the count is done, else from a later {@link #run}. */
+  /** Reports the outcome now if the count is done, otherwise from a later {@link #run}. */
   void tell(SeriesCount count, Consumer<DeletedSeries> outcome) {
     if (count.isDone()) {
       outcome.accept(count.result());
@@ -31,12 +32,12 @@ final class WaitingCounts {
     return waiting.isEmpty();
   }
 
-  /** Whether one has come since the last run began. */
+  /** Whether a count was added since the last run began. */
   boolean hasUntried() {
     return hasUntried;
   }
 
-  /** Goes on with each count, as far as objects can be read. Compaction thread. */
+  /** Continues each count as far as its objects are readable. Runs on the compaction thread. */
   void run() {
     hasUntried = false;
     int failures = 0;

@@ -1,10 +1,10 @@
 /**
- * Checkpoints, compaction and deletions, in the order of the log.
+ * Schedules checkpoints, compaction and deletions in log order.
  *
- * <p>Starting points: {@link io.heliograph.metricstore.write.AppliedLog} knows how far the log was
- * applied, {@link io.heliograph.metricstore.write.HeadWriter} writes the heads to blocks.
+ * <p>Entry points: {@link io.heliograph.metricstore.write.AppliedLog} tracks the applied log
+ * position, and {@link io.heliograph.metricstore.write.HeadWriter} writes the heads to blocks.
  *
- * <p>Guarded by the store's apply lock, unless a class names a thread of the background.
+ * <p>Guarded by the store's apply lock, unless a class names a background thread.
  */
 @NullMarked
 package io.heliograph.metricstore.write;
