@@ -26,16 +26,14 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Makes few series of many. Confined to one thread.
+ * Evaluates an aggregation operator. Confined to one thread.
  *
- * @param scalars evaluates a scalar expression at the steps
+ * @param scalars evaluates a scalar expression at each step
  */
 public record Aggregations(
     QueryContext context, Aggregation aggregation, Steps steps, Function<Expr, double[]> scalars) {
 
-  /**
-   * @param input gives the series that are aggregated
-   */
+  /** @param input produces the series to aggregate */
   public void evaluate(Consumer<SeriesSink> input, Consumer<SeriesValues> sink) {
     Notes notes = context.notes(aggregation.expression().place());
     Runnable ignore = ignoreHistogram(notes);
@@ -90,7 +88,7 @@ public record Aggregations(
     return Labels.projection(aggregation.isWithout(), aggregation.labels());
   }
 
-  /** The state of a group; memory is reserved for a new one. */
+  /** Returns the state of a group, and reserves memory if the group is new. */
   private <T> T kept(Map<Labels, T> groups, Labels labels, Function<Labels, T> newGroup) {
     T group = groups.get(labels);
     if (group == null) {
@@ -124,7 +122,7 @@ public record Aggregations(
     };
   }
 
-  /** Counts how often each value occurs, in series that have it as a label. */
+  /** {@code count_values}: counts each distinct value in a series labelled with that value. */
   private void countValues(Consumer<SeriesSink> input, Consumer<SeriesValues> sink) {
     String label = parameter().string();
     if (!Labels.isName(label)) {

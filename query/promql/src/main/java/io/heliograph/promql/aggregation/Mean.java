@@ -2,12 +2,12 @@ package io.heliograph.promql.aggregation;
 
 import io.heliograph.promql.histogram.CompensatedSum;
 
-/** The mean of numbers that come one after the other. Confined to one thread. */
+/** Computes a mean incrementally. Confined to one thread. */
 public final class Mean {
 
   /**
-   * Numbers are added up divided by 2^64, which is exact, so that the sum does not overflow. Only
-   * those below 1e-288 lose digits by it.
+   * Values are divided by 2^64 before summing, so that the sum does not overflow. The division is
+   * exact except for values below 1e-288.
    */
   static final double SCALE = 0x1p-64;
 

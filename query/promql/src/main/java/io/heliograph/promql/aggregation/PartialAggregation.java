@@ -60,7 +60,7 @@ final class PartialAggregation<A extends StepAccumulator.Mergeable<A>> implement
     return new Partial();
   }
 
-  /** Passes on the result, once all series were added. */
+  /** Emits the result. Call this after all series have been added. */
   void give(Consumer<SeriesValues> sink) {
     groups.values().forEach(group -> group.give(sink));
   }
@@ -69,7 +69,7 @@ final class PartialAggregation<A extends StepAccumulator.Mergeable<A>> implement
 
     private final Map<Labels, Reduction<A>> partials = new LinkedHashMap<>();
 
-    /** The series from the first one with histograms on: sums of those depend on their order. */
+    /** The first series with histograms and all later ones. Histogram sums depend on the order. */
     private final List<SeriesValues> deferred = new ArrayList<>();
 
     @Override

@@ -10,8 +10,8 @@ public final class Quantiles {
   private Quantiles() {}
 
   /**
-   * The value that a share {@code q} of the numbers does not exceed, between two of them if need
-   * be; infinite for a {@code q} outside 0 to 1. NaN counts as less than any other number.
+   * The {@code q}-quantile with linear interpolation; infinite if {@code q} is outside 0 to 1. NaN
+   * sorts before all other numbers.
    */
   public static double of(double q, double[] numbers) {
     if (numbers.length == 0 || Double.isNaN(q)) {
@@ -23,7 +23,7 @@ public final class Quantiles {
     return ofSorted(q, sorted(numbers), numbers.length);
   }
 
-  /** The same of the first {@code count} numbers, at least one, for a {@code q} from 0 to 1. */
+  /** The quantile of the first {@code count} (at least one) numbers, for {@code q} from 0 to 1. */
   public static double ofSorted(double q, double[] sorted, int count) {
     double rank = q * (count - 1);
     int lower = (int) Math.floor(rank);
@@ -45,7 +45,7 @@ public final class Quantiles {
     return sorted;
   }
 
-  /** Warns of a share outside 0 to 1. */
+  /** Adds a warning if the quantile is outside 0 to 1. */
   public static void check(double q, Notes notes) {
     if (!(q >= 0 && q <= 1)) {
       notes.warn("quantile value should be between 0 and 1, got " + GoNumbers.shortest(q));

@@ -4,9 +4,7 @@ import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.series.Labels;
 import java.util.function.Consumer;
 
-/**
- * A group that becomes one series with the labels that its members share. Confined to one thread.
- */
+/** A group that is reduced to one series with the grouping labels. Confined to one thread. */
 final class Reduction<A extends StepAccumulator> implements Group {
 
   private final Labels labels;

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
-/** Chooses some of a group's series, anew at each step. */
+/** Selects a subset of a group's series, independently at each step. */
 @FunctionalInterface
 interface Selection {
 
-  /** Chooses among the members that have a value at a step, in the order of the result. */
+  /** Selects from the members that have a value at a step, and returns them in result order. */
   List<SeriesValues> choose(List<SeriesValues> members, int step);
 
   /** The first series: limitk. */
@@ -28,7 +28,7 @@ interface Selection {
     return members.stream().filter(series -> series.values().isPresent(step));
   }
 
-  /** The greatest values, or the least ones with a negative sign, best first: topk, bottomk. */
+  /** topk for a positive sign and bottomk for a negative one, best value first. */
   static Selection best(double[] sizes, int sign, Runnable ignoreHistogram) {
     requireSizes(sizes);
     return (members, step) ->
@@ -39,7 +39,7 @@ interface Selection {
 
   private static List<SeriesValues> best(
       List<SeriesValues> members, int step, int most, int sign, Runnable ignoreHistogram) {
-    // The least rank is the best and NaN the worst; the index decides between equal ones.
+    // The lowest rank is best and NaN is worst. The index breaks ties.
     record Ranked(double rank, int index) {}
     PriorityQueue<Ranked> worstFirst =
         new PriorityQueue<>((a, b) -> {
@@ -91,7 +91,7 @@ interface Selection {
     return Math.clamp((long) size, 0, Integer.MAX_VALUE);
   }
 
-  /** A sample by the hash of the labels; a negative ratio takes the other end: limit_ratio. */
+  /** limit_ratio: samples by label hash. A negative ratio selects from the other end. */
   static Selection ratio(double[] ratios, Notes notes) {
     if (Arrays.stream(ratios).anyMatch(Double::isNaN)) {
       throw new EvaluationException("Ratio value is NaN");

@@ -8,7 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Series of which only some are left, as they are. Confined to one thread. */
+/** A group from which some series are selected unchanged. Confined to one thread. */
 final class SelectionGroup implements Group {
 
   private final QueryContext context;

@@ -8,7 +8,7 @@ interface StepAccumulator {
 
   void add(SeriesValues series);
 
-  /** The result, once all series were added. */
+  /** The result. Call this after all series have been added. */
   StepValues values();
 
   /**

@@ -12,7 +12,7 @@ final class StepAccumulators {
 
   private StepAccumulators() {}
 
-  /** The number of values: count; or 1 if there is any: group. */
+  /** The number of values for count, or 1 if there is any value for group. */
   static final class Count implements StepAccumulator.Mergeable<Count> {
 
     private final int[] counts;
@@ -50,7 +50,7 @@ final class StepAccumulators {
     }
   }
 
-  /** The greatest number, or the least one with a negative sign. */
+  /** The maximum for a positive sign, or the minimum for a negative one. */
   static final class Extreme implements StepAccumulator.Mergeable<Extreme> {
 
     private final StepValues best;
@@ -90,7 +90,7 @@ final class StepAccumulators {
     }
   }
 
-  /** The variance, by Welford's method, or its root. */
+  /** The variance, by Welford's method, or the standard deviation. */
   static final class Variance implements StepAccumulator {
 
     private final int[] counts;
@@ -133,7 +133,7 @@ final class StepAccumulators {
     }
   }
 
-  /** A quantile, which may be another one at each step. It keeps all series. */
+  /** A quantile whose parameter may differ per step. Buffers all series. */
   static final class Quantile implements StepAccumulator {
 
     private final List<StepValues> members = new ArrayList<>();

@@ -27,7 +27,7 @@ public final class Sum implements StepAccumulator.Mergeable<Sum> {
   /** Empty until the first histogram is added. */
   private @Nullable HistogramSum[] histograms = new HistogramSum[0];
 
-  /** Where histograms with different kinds of buckets met. */
+  /** The steps at which histograms with incompatible schemas were added. */
   private final BitSet refused = new BitSet(0);
 
   Sum(int steps, boolean isAverage, Notes notes) {
@@ -38,7 +38,7 @@ public final class Sum implements StepAccumulator.Mergeable<Sum> {
     this.counts = new int[steps];
   }
 
-  /** Evaluates the counters of one series, at least one, each by itself, and adds the results. */
+  /** Evaluates each of a series' counters (at least one) separately, and sums the results. */
   public static <T> StepValues ofCounters(
       Labels labels, List<T> counters, Function<T, StepValues> evaluation, Notes notes) {
     List<StepValues> values = counters.stream().map(evaluation).toList();

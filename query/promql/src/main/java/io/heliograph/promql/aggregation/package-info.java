@@ -1,7 +1,7 @@
 /**
  * Aggregations over series, such as {@code sum} and {@code topk}.
  *
- * <p>Starting point: {@link io.heliograph.promql.aggregation.Aggregations}, which deals series to
+ * <p>Entry point: {@link io.heliograph.promql.aggregation.Aggregations}, which assigns series to
  * {@code Group}s on the query's thread. A {@code PartialAggregation} reduces batches of series on
  * the threads that read them.
  */

@@ -12,14 +12,16 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A series that has a value where no other one has. */
+/**
+ * Implements {@code absent} and {@code absent_over_time}: 1 at steps where no series has a value.
+ */
 final class Absence {
 
   private Absence() {}
 
   /**
-   * @param absent the expression, which gives the labels
-   * @param series evaluates it
+   * @param absent the argument, from which the labels are derived
+   * @param series evaluates the argument
    */
   static void give(
       Expr absent, Steps steps, EvaluationPlan.Evaluation series, Consumer<SeriesValues> sink) {
@@ -42,7 +44,7 @@ final class Absence {
     };
   }
 
-  /** The labels whose value is known, which is not the case if there are several conditions. */
+  /** The labels that have exactly one matcher, which is an equality matcher. */
   private static Labels labels(List<LabelMatcher> matchers) {
     Labels labels = Labels.EMPTY;
     for (LabelMatcher matcher : matchers) {

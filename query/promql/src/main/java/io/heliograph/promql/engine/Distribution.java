@@ -11,10 +11,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A histogram in several series, or in one that is native. Confined to one thread. */
+/** A classic histogram (one series per bucket) or a native histogram. Confined to one thread. */
 final class Distribution {
 
-  /** Makes a number of a histogram at a step. */
+  /** Computes a number from a histogram at a step. */
   interface Estimate<H> {
     double of(H histogram, int step);
   }
@@ -44,7 +44,7 @@ final class Distribution {
     histograms = natives;
   }
 
-  /** Estimates at each step, but none where there are both kinds of histograms. */
+  /** Estimates each step, except those with both a classic and a native histogram. */
   StepValues estimate(
       Estimate<ClassicHistogram> ofClassic, Estimate<FloatHistogram> ofNative, Notes notes) {
     buckets.sort(Comparator.comparingDouble(Bucket::upperBound));

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToDoubleFunction;
 
-/** The functions of single values by name. */
+/** The functions that transform individual values, by name. */
 final class ElementFunctions {
 
   private static final Map<String, DoubleUnaryOperator> OF_FLOATS =
@@ -60,7 +60,7 @@ final class ElementFunctions {
           "histogram_stdvar", FloatHistogram::variance,
           "histogram_sum", FloatHistogram::sum);
 
-  /** Farthest second from 1970 that has a date, about a billion years away. */
+  /** The largest representable distance from 1970 in seconds, about a billion years. */
   private static final double SECOND_MAX = 3e16;
 
   private ElementFunctions() {}
@@ -118,7 +118,7 @@ final class ElementFunctions {
     return Math.copySign(Math.log1p(size + size * size / (1 + Math.hypot(1, size))), x);
   }
 
-  /** Nothing if the bounds are in the wrong order. */
+  /** Returns no value if the maximum is below the minimum. */
   private static double clamp(double value, double min, double max) {
     return max < min ? StepValues.NOTHING : Math.max(min, Math.min(max, value));
   }
@@ -134,11 +134,11 @@ final class ElementFunctions {
     return LocalDateTime.ofEpochSecond(seconds, 0, ZoneOffset.UTC);
   }
 
-  /** Makes a value of one value. */
+  /** Transforms a single value. */
   @FunctionalInterface
   interface ElementFunction {
 
-    /** Sets the result at a step where there is a value, if there is one. */
+    /** Sets the result, if there is one, for a step that has a value. */
     void apply(StepValues values, int step, StepValues result);
   }
 }

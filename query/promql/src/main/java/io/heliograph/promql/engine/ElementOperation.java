@@ -9,21 +9,21 @@ import io.heliograph.promql.syntax.BinaryOperator;
 import io.heliograph.promql.syntax.BinaryOperator.Kind;
 
 /**
- * An operator between the values of two series.
+ * A binary operator applied to the values of two series.
  *
- * @param isBool whether a comparison gives 0 or 1 instead of leaving out what it isn't true for
+ * @param isBool whether a comparison returns 0 or 1 instead of filtering
  */
 record ElementOperation(BinaryOperator operator, boolean isBool, Notes notes) {
 
-  /** Whether the results aren't values of the metric any more. */
+  /** Whether the operator changes the values, so that the metric name is dropped. */
   boolean changesValues() {
     return isBool || operator.kind() == Kind.ARITHMETIC;
   }
 
   /**
-   * The results at the steps where both sides have a value.
+   * Computes the results at the steps where both sides have a value.
    *
-   * @param kept the side that is the result where a comparison is true
+   * @param kept the side whose value a true comparison returns
    */
   StepValues apply(StepValues left, StepValues right, StepValues kept) {
     StepValues result = new StepValues(left.steps());

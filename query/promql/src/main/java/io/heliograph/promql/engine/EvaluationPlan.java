@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures the parts of a query. Series go from a part to the one that has it while both are at
- * work, so the time between two events is charged to the part that runs then. The time for filling
- * batches is charged to the part that reads their series. Confined to one thread.
+ * Profiles the subexpressions of a query. Series stream from a subexpression to its parent, so
+ * their execution interleaves; elapsed time is charged to whichever is running. The time for
+ * filling batches is charged to the subexpression that reads their series. Confined to one thread.
  */
 final class EvaluationPlan {
 
@@ -50,7 +50,7 @@ final class EvaluationPlan {
     }
   }
 
-  /** Counts the series that a part passes to the one around it, and switches between the two. */
+  /** Counts the series that a part passes to its parent, and switches the timer between them. */
   private final class MeasuredSink implements SeriesSink {
 
     private final Part part;

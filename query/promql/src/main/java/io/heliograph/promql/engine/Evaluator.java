@@ -24,13 +24,13 @@ import java.util.Set;
 
 /**
  * Evaluates expressions at all steps at once. Series are streamed to a sink one by one, each with
- * its values at every step, so that only operations on several series keep them. Operations on
- * single series are chained to the sink, and run on the threads that read the series. Confined to
- * one thread.
+ * its values at every step, so only operations on several series buffer them. Operations on single
+ * series are chained to the sink, and run on the threads that read the series. Confined to one
+ * thread.
  */
 final class Evaluator {
 
-  /** Functions of the time of evaluation. */
+  /** Functions that depend on the evaluation time. */
   private static final Set<String> MOVING =
       Set.of(
           "day_of_month",
@@ -63,7 +63,7 @@ final class Evaluator {
     return plan.parts();
   }
 
-  /** Gives each series of an expression that is a vector once. */
+  /** Evaluates a vector expression and passes each series to the sink once. */
   void vector(Expr expression, Steps steps, SeriesSink sink) {
     Expr bare = expression.bare();
     plan.measure(
@@ -159,7 +159,7 @@ final class Evaluator {
     return operation.changesValues() ? series.calculated(result) : series.with(result);
   }
 
-  /** The value of an expression that is a scalar, at each step. */
+  /** Evaluates a scalar expression at each step. */
   double[] scalar(Expr expression, Steps steps) {
     double[] values = new double[steps.count()];
     switch (expression.bare()) {

@@ -87,7 +87,7 @@ final class HistogramCall {
     return distributions.computeIfAbsent(labels, Distribution::new);
   }
 
-  /** Gives the values in series that have a label which tells the quantile. */
+  /** Emits the values as series that are labelled with the quantile. */
   private void giveLabelled(
       StepValues values, double[] shares, Distribution distribution, Consumer<SeriesValues> sink) {
     String label = call.strings().getFirst();

@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Gives series the labels of the info series, such as {@code target_info}, that describe the same
- * instance and job. Confined to one thread.
+ * Implements {@code info}: adds the labels of info series, such as {@code target_info}, to series
+ * with the same instance and job. Confined to one thread.
  */
 final class InfoCall {
 
@@ -43,16 +43,16 @@ final class InfoCall {
   private final Invocation call;
   private final Steps steps;
 
-  /** Conditions on the names of the info metrics. */
+  /** Matchers on the names of the info metrics. */
   private final List<LabelMatcher> nameMatchers;
 
-  /** Conditions on other labels, which are the only ones that are taken, if there are any. */
+  /** Matchers on data labels. If there are any, only their labels are added. */
   private final List<LabelMatcher> dataMatchers;
 
-  /** Whether series without any info series are left out. */
+  /** Whether series without a matching info series are dropped. */
   private final boolean isInfoNeeded;
 
-  /** Info series by what they identify, with the times of their samples as values. */
+  /** Info series by identifying labels, with their sample timestamps as values. */
   private final Map<Labels, List<SeriesValues>> infos = new HashMap<>();
 
   InfoCall(Invocation call) {
@@ -111,7 +111,7 @@ final class InfoCall {
     }
   }
 
-  /** The time that the first selector in an expression looks at. */
+  /** The reference time of the first selector in an expression. */
   private Optional<Reference> reference(Expr expression) {
     if (expression instanceof VectorSelector selector) {
       return Optional.of(call.context().reference(selector.shift()));
@@ -150,7 +150,7 @@ final class InfoCall {
         (all, values) -> sink.accept(new SeriesValues(all, series.losesName(), values)));
   }
 
-  /** The info series that don't contradict a series' own labels, or all if each does. */
+  /** The info series that do not conflict with a series' labels, or all of them if all conflict. */
   private static List<SeriesValues> likeliest(List<SeriesValues> infos, Labels labels) {
     if (infos.size() < 2) {
       return infos;
@@ -166,7 +166,7 @@ final class InfoCall {
         .allMatch(name -> info.get(name).isEmpty() || info.get(name).equals(known.get(name)));
   }
 
-  /** The labels of that series of each info metric which has the newest sample. */
+  /** For each info metric, the labels of the series with the newest sample. */
   private static List<Labels> newest(List<SeriesValues> infos, int step) {
     Map<String, SeriesValues> byName = new TreeMap<>();
     for (SeriesValues info : infos) {

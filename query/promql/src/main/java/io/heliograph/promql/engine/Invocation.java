@@ -8,7 +8,7 @@ import io.heliograph.promql.syntax.Expr.Call;
 import io.heliograph.promql.syntax.ValueType;
 import java.util.List;
 
-/** A call of a function at some steps; arguments are evaluated when asked for. */
+/** A function call at some steps. Arguments are evaluated on demand. */
 record Invocation(Evaluator evaluator, Call expression, Steps steps) {
 
   String name() {
@@ -24,7 +24,7 @@ record Invocation(Evaluator evaluator, Call expression, Steps steps) {
     return expression.arguments(ValueType.VECTOR).getFirst();
   }
 
-  /** Evaluates that argument. */
+  /** Evaluates the first vector argument. */
   void series(SeriesSink sink) {
     evaluator.vector(vector(), steps, sink);
   }

@@ -14,16 +14,16 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A function that gives series another label.
+ * A function that sets a label.
  *
- * @param target name of the label
- * @param value of it, or empty if the series stays as it is
- * @param budget of the evaluation, which keeps the values
+ * @param target the label's name
+ * @param value computes the label's value; empty leaves the series unchanged
+ * @param budget charged for the memory of the values
  */
 record LabelChange(
     String target, Function<Labels, Optional<String>> value, EvaluationBudget budget) {
 
-  /** A label that is made of itself twice is as long as a thousand others after ten calls. */
+  /** Limits label length, because nested calls can double it: ten calls give a factor of 1,000. */
   private static final int LENGTH_MAX = 1 << 16;
 
   /** The change that {@code label_replace} or {@code label_join} makes. */

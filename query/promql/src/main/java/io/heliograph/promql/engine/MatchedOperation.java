@@ -20,10 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/**
- * An operator between two vectors, applied to the series that belong together. Confined to one
- * thread.
- */
+/** A binary operator between two vectors, with vector matching. Confined to one thread. */
 final class MatchedOperation {
 
   private final Evaluator evaluator;
@@ -33,7 +30,7 @@ final class MatchedOperation {
   private final Steps steps;
   private final VectorMatching matching;
 
-  /** Whether one series on the left can belong to many on the right. */
+  /** Whether one series on the left can match many on the right. */
   private final boolean isManyRight;
 
   MatchedOperation(Evaluator evaluator, Binary binary, ElementOperation operation, Steps steps) {
@@ -47,11 +44,11 @@ final class MatchedOperation {
   }
 
   /**
-   * Series that belong together.
+   * A match group.
    *
-   * @param shared the labels by which they do
-   * @param many series on the side that may have several
-   * @param one series on the other side, of which only one may have a value at a step
+   * @param shared the matching labels
+   * @param many series on the "many" side
+   * @param one series on the "one" side, of which at most one may have a value at each step
    */
   private record Match(Labels shared, List<SeriesValues> many, List<SeriesValues> one) {
     Match(Labels shared) {
@@ -129,7 +126,7 @@ final class MatchedOperation {
             + " side");
   }
 
-  /** The series of a side, with one that has the fill value where only the other side has any. */
+  /** The series of one side, plus one with the fill value where only the other side has values. */
   private List<SeriesValues> filled(
       List<SeriesValues> side, List<SeriesValues> others, Labels shared, Optional<Double> fill) {
     if (fill.isEmpty()) {

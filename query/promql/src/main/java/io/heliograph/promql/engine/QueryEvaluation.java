@@ -19,7 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Answers queries. */
+/** Evaluates queries. */
 public final class QueryEvaluation {
 
   private final Query query;
@@ -33,9 +33,9 @@ public final class QueryEvaluation {
   }
 
   /**
-   * Evaluates a query in the calling thread.
+   * Evaluates a query on the calling thread.
    *
-   * @throws EvaluationException if it has no answer
+   * @throws EvaluationException if evaluation fails
    */
   public static Answer evaluate(Query query) {
     QueryEvaluation evaluation = new QueryEvaluation(query);
@@ -72,7 +72,7 @@ public final class QueryEvaluation {
     return all;
   }
 
-  /** Whether the order of an expression's series means something. */
+  /** Whether the order of an expression's series is significant. */
   private static boolean isOrdered(Expr expression) {
     return switch (expression) {
       case Call call -> call.function().name().startsWith("sort");

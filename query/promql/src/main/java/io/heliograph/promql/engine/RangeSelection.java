@@ -33,13 +33,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The samples that an expression of type matrix needs for all steps. Confined to one thread. */
+/**
+ * Selects the samples that a range vector expression needs for all steps. Confined to one thread.
+ */
 final class RangeSelection {
 
-  /** More are a mistake: a second for each of four months. */
+  /** Maximum number of subquery steps: about four months at a resolution of one second. */
   private static final long SUBQUERY_TIMES_MAX = 10_000_000;
 
-  /** Memory for each time while a series is evaluated. */
+  /** Memory per subquery step while a series is evaluated. */
   private static final int TIME_BYTES = 32;
 
   private final Evaluator evaluator;
@@ -82,7 +84,7 @@ final class RangeSelection {
   /**
    * Applies an operator to each series.
    *
-   * @param summaries which of them will do; not asked for a subquery
+   * @param summaries the summaries that may replace samples; not called for a subquery
    * @param operators thread-safe
    */
   void evaluate(
@@ -108,12 +110,12 @@ final class RangeSelection {
     }
   }
 
-  /** The time before the first one that matters. */
+  /** The exclusive start of the required time range. */
   private long before() {
     return bounds.reference().of(steps.start()) - bounds.range() - bounds.before();
   }
 
-  /** The last time that matters. */
+  /** The inclusive end of the required time range. */
   private long end() {
     return bounds.reference().of(steps.end()) + bounds.after();
   }
@@ -190,7 +192,7 @@ final class RangeSelection {
         new long[present.length]);
   }
 
-  /** A hint refers to the previous sample in the store, not in the subquery. */
+  /** Clears reset hints, which refer to the previous sample in the store, not in the subquery. */
   private static FloatHistogram withoutReset(FloatHistogram histogram) {
     return histogram.resetHint() == CounterResetHint.GAUGE
         ? histogram

@@ -23,7 +23,7 @@ final class RepeatedExpressions {
 
   private static final long MOST_BYTES = 16 << 20;
 
-  /** The same expression at other times gives something else. */
+  /** Includes the steps, because an expression's result depends on them. */
   private record Key(String text, Steps steps) {}
 
   private final QueryContext context;
@@ -49,7 +49,7 @@ final class RepeatedExpressions {
     bare.parts().forEach(part -> collect(part, byKey));
   }
 
-  /** Gives the series of an expression as they were before, or evaluates it. */
+  /** Emits an expression's cached series, or evaluates the expression. */
   void give(Expr expression, Steps steps, Evaluation evaluation, SeriesSink sink) {
     String text = repeated.get(expression);
     if (text == null) {
@@ -73,7 +73,7 @@ final class RepeatedExpressions {
     }
   }
 
-  /** Keeps series as long as they are few. */
+  /** Collects series until they exceed the size limit. */
   private static final class Keeper {
 
     private final List<SeriesValues> series = new ArrayList<>();

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.DoubleBinaryOperator;
 
-/** A function that gives a number at each step. Confined to one thread. */
+/** A call of a function that returns a scalar. Confined to one thread. */
 record ScalarCall(Invocation call) {
 
   double[] evaluate() {
@@ -37,7 +37,7 @@ record ScalarCall(Invocation call) {
     return values;
   }
 
-  /** The number of the only series that has one, else NaN. */
+  /** The float value at steps where exactly one series has one; NaN at other steps. */
   private double[] onlyNumbers() {
     double[] values = constant(Double.NaN);
     int[] counts = new int[call.steps().count()];

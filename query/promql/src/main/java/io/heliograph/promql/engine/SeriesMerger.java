@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Makes series with equal labels one, which they can be if they never have a value at the same
- * step. Confined to one thread.
+ * Merges series with equal labels. They must not have values at the same step. Confined to one
+ * thread.
  */
 final class SeriesMerger {
 
@@ -25,9 +25,7 @@ final class SeriesMerger {
     this(context, SAME_LABELS);
   }
 
-  /**
-   * @param conflict what is wrong if two series have a value at the same step
-   */
+  /** @param conflict the error message for two series with a value at the same step */
   SeriesMerger(QueryContext context, String conflict) {
     this.context = context;
     this.conflict = conflict;
@@ -49,7 +47,7 @@ final class SeriesMerger {
     return new SeriesValues(first.labels(), first.losesName() || second.losesName(), values);
   }
 
-  /** Gives the series in the order in which their labels came first. */
+  /** Emits the series in the order in which their labels were first added. */
   void give(Consumer<SeriesValues> sink) {
     merged.values().forEach(sink);
   }

@@ -13,10 +13,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/**
- * Series that are left because of others: {@code and}, {@code or} and {@code unless}. Confined to
- * one thread.
- */
+/** The set operators {@code and}, {@code or} and {@code unless}. Confined to one thread. */
 final class SetOperation {
 
   private final Evaluator evaluator;
@@ -25,7 +22,7 @@ final class SetOperation {
   private final UnaryOperator<Labels> signature;
   private final Steps steps;
 
-  /** At which steps the side that decides has a value. */
+  /** By match group, the steps at which the filtering side has a value. */
   private final Map<Labels, BitSet> present = new HashMap<>();
 
   SetOperation(Evaluator evaluator, Binary binary, Steps steps) {

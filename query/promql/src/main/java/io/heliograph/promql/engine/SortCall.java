@@ -11,12 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Series in another order, which the answer to an instant query keeps. The series of a range query
- * are always ordered by their labels. Confined to one thread.
+ * The sort functions. They affect only instant queries: range query results are always sorted by
+ * labels. Confined to one thread.
  */
 record SortCall(Invocation call) {
 
-  /** Digits, or anything else. */
+  /** A run of digits or of non-digits. */
   private static final Pattern PART = Pattern.compile("[0-9]+|[^0-9]+");
 
   void evaluate(Consumer<SeriesValues> sink) {

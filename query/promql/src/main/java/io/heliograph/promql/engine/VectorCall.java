@@ -10,7 +10,7 @@ import io.heliograph.promql.syntax.Expr;
 import io.heliograph.promql.syntax.Expr.VectorSelector;
 import io.heliograph.promql.syntax.ValueType;
 
-/** A function that gives series. Confined to one thread. */
+/** A call of a function that returns an instant vector. Confined to one thread. */
 record VectorCall(Invocation call) {
 
   void evaluate(SeriesSink sink) {
@@ -56,7 +56,7 @@ record VectorCall(Invocation call) {
     }
   }
 
-  /** When the samples were taken, or the counters began; of calculated values, the steps. */
+  /** Emits sample timestamps or start times. Computed values have the timestamp of their step. */
   private void times(SeriesSink sink) {
     SeriesSink calculated = series -> sink.accept(series.calculated(series.values()));
     if (call.vector().bare() instanceof VectorSelector selector) {
@@ -79,7 +79,7 @@ record VectorCall(Invocation call) {
     }
   }
 
-  /** A function of each value by itself. */
+  /** A function that transforms each value independently. */
   private void elements(SeriesSink sink) {
     ElementFunction function = ElementFunctions.of(call.name(), call.scalars());
     if (call.expression().arguments().isEmpty()) {

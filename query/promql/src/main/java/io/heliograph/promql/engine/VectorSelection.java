@@ -26,7 +26,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The present value of series at every step: their last sample. Confined to one thread. */
+/**
+ * Evaluates an instant vector selector: each series' latest sample at every step. Confined to one
+ * thread.
+ */
 final class VectorSelection {
 
   private final QueryContext context;
@@ -39,9 +42,7 @@ final class VectorSelection {
     this(context, selector, context.reference(selector.shift()), steps);
   }
 
-  /**
-   * @param reference the time of the selector, whatever its own shift
-   */
+  /** @param reference the reference time, which overrides the selector's own time shift */
   VectorSelection(QueryContext context, VectorSelector selector, Reference reference, Steps steps) {
     this.context = context;
     this.selector = selector;
@@ -50,12 +51,12 @@ final class VectorSelection {
     this.lookback = context.query().settings().lookbackMillis();
   }
 
-  /** Makes a step's value of the sample that is found there. */
+  /** Computes a step's value from the sample found for it. */
   private interface Choice {
     void take(StoredSeries series, Found found, int step, StepValues values);
   }
 
-  /** A sample: one of the two indexes is negative. */
+  /** The index of a sample. The index of the other sample type is negative. */
   private record Found(int floatIndex, int histogramIndex) {}
 
   void values(SeriesSink sink) {
@@ -83,7 +84,7 @@ final class VectorSelection {
       StepValues values = new StepValues(steps.count());
       for (int step = 0; step < steps.count(); step++) {
         if (windows.count(step) > 0) {
-          // A staleness marker is also what stands for no value.
+          // A staleness marker doubles as the "no value" sentinel.
           values.set(step, samples.value(windows.end(step) - 1));
         }
       }
@@ -108,17 +109,17 @@ final class VectorSelection {
     return values;
   }
 
-  /** When the samples were taken, in unix seconds. */
+  /** Emits the sample timestamps, in Unix seconds. */
   void times(SeriesSink sink) {
     seconds(FloatSamples::time, HistogramSamples::time, sink);
   }
 
-  /** When the counters began, in unix seconds; 0 where that isn't known. */
+  /** Emits the start times, in Unix seconds; 0 if unknown. */
   void startTimes(SeriesSink sink) {
     seconds(FloatSamples::startTime, HistogramSamples::startTime, sink);
   }
 
-  /** A time in unix milliseconds that samples have. */
+  /** Reads a sample's timestamp or start time, in Unix milliseconds. */
   private interface TimeOf<T> {
     long at(T samples, int index);
   }
@@ -152,9 +153,9 @@ final class VectorSelection {
   }
 
   /**
-   * @param beyond how much later than the last step samples matter
-   * @param evaluations thread-safe; gives each batch its own
-   * @param addsUp whether the results of the counters of one series are added up
+   * @param beyond how far after the last step samples are needed, in milliseconds
+   * @param evaluations thread-safe; supplies one function per batch
+   * @param addsUp whether the results for the counters of one series are summed
    */
   private void evaluate(
       long beyond,
@@ -210,7 +211,7 @@ final class VectorSelection {
 
   private static final Found NONE = new Found(-1, -1);
 
-  /** The later of the last samples up to {@code time}, unless it is too old or marks an end. */
+  /** The later of the last float and histogram, unless it is too old or a staleness marker. */
   private Found find(StoredSeries series, int floatIndex, int histogramIndex, long time) {
     FloatSamples floats = series.floats();
     HistogramSamples histograms = series.histograms();

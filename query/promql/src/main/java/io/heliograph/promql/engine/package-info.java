@@ -1,8 +1,8 @@
 /**
- * Evaluates expressions: one walk through the tree for all steps of a query, series by series.
+ * The PromQL engine: evaluates all steps of a query in one tree traversal, series by series.
  *
- * <p>Starting point: {@link io.heliograph.promql.engine.QueryEvaluation}. Within, {@code Evaluator}
- * walks the tree; an expression gives its series to a sink one after the other, each with its
+ * <p>Entry point: {@link io.heliograph.promql.engine.QueryEvaluation}. Internally, {@code
+ * Evaluator} traverses the tree, and each expression streams its series to a sink, each with its
  * values at all steps. An evaluation is confined to one thread.
  */
 @NullMarked

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The warnings and infos of an answer, each once, in the words of Prometheus: people search for
- * them. Thread-safe.
+ * The deduplicated warnings and infos of a result. They use the wording of Prometheus, because
+ * users search for it. Thread-safe.
  */
 public final class Annotations {
 
@@ -28,7 +28,7 @@ public final class Annotations {
   /** How often something occurred. */
   record Occurrences(int count) implements Details {
 
-    /** Of notes that are the same however often they apply. */
+    /** For notes that do not report a count. */
     static final Occurrences UNCOUNTED = new Occurrences(0);
 
     @Override
@@ -82,7 +82,7 @@ public final class Annotations {
   }
 
   /**
-   * @param isWarning whether the answer may be wrong; otherwise it is right but may surprise
+   * @param isWarning true if the result may be wrong; false if it is correct but may be surprising
    */
   synchronized void add(boolean isWarning, Place place, String text, Details details) {
     notes.merge(
@@ -92,12 +92,12 @@ public final class Annotations {
             new Note(isWarning, text, later.place, known.details.with(later.details)));
   }
 
-  /** Warnings with their places. */
+  /** The warnings, with their positions in the query. */
   public List<String> warnings() {
     return texts(true, "PromQL warning: ");
   }
 
-  /** The others with their places. */
+  /** The infos, with their positions in the query. */
   public List<String> infos() {
     return texts(false, "PromQL info: ");
   }

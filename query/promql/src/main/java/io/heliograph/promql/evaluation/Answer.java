@@ -3,9 +3,9 @@ package io.heliograph.promql.evaluation;
 import java.util.List;
 
 /**
- * A query's value, with its annotations and statistics.
+ * A query result, with its annotations and statistics.
  *
- * @param parts each before its subexpressions
+ * @param parts the evaluated expressions, each before its subexpressions
  */
 public record Answer(
     Value value, Annotations annotations, QueryStatistics statistics, List<EvaluatedPart> parts) {
@@ -23,8 +23,8 @@ public record Answer(
     record Scalar(StepValues values) implements Value {}
 
     /**
-     * Series with values at the query's steps, ordered by their labels unless the query is an
-     * instant one, whose expression orders them.
+     * Series with values at the query's steps. They are sorted by labels, unless an instant query's
+     * expression defines the order.
      */
     record Vector(List<SeriesValues> series) implements Value {
       public Vector {

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The names of labels that a query asks its selectors for: to group or to match series by, or to
- * make another label of. A source may know them though it doesn't show them: see {@link
+ * The label names that a query uses from each selector, for grouping, vector matching or deriving
+ * another label. A source may supply these labels even if it normally hides them: see {@link
  * io.heliograph.promql.series.SampleRange#labels}. Immutable.
  */
 final class AskedLabels {
@@ -27,12 +27,12 @@ final class AskedLabels {
     ask(expression, Set.of());
   }
 
-  /** The labels that the query asks of a selector. */
+  /** The labels that the query uses from a selector. */
   Set<String> of(VectorSelector selector) {
     return ofSelectors.getOrDefault(selector, Set.of());
   }
 
-  /** The same of all selectors in an expression, as a text; empty if they are asked for nothing. */
+  /** The used labels of all selectors in an expression, as a string; empty if there are none. */
   String text(Expr expression) {
     StringBuilder text = new StringBuilder();
     append(expression, text);
@@ -46,9 +46,7 @@ final class AskedLabels {
     expression.parts().forEach(part -> append(part, text));
   }
 
-  /**
-   * @param names that are asked of the expression's series
-   */
+  /** @param names the labels that are needed from the expression's series */
   private void ask(Expr expression, Set<String> names) {
     switch (expression) {
       case VectorSelector selector -> ofSelectors.put(selector, names);
@@ -81,7 +79,7 @@ final class AskedLabels {
     Set<String> own = Set.copyOf(matching.labels());
     Set<String> included = Set.copyOf(matching.include());
     if (!matching.isOn()) {
-      // All other labels have to match, so both sides have a name or neither.
+      // All other labels must match, so request a label from both sides or from neither.
       Set<String> ofBoth = new HashSet<>(Sets.difference(names, own));
       ofBoth.removeIf(name -> !canHave(many, name) || !canHave(one, name));
       ask(many, ofBoth);
@@ -105,7 +103,7 @@ final class AskedLabels {
     }
   }
 
-  /** Whether the series of an expression can have a label that its selectors are asked for. */
+  /** Whether an expression's series can retain a label that is requested from its selectors. */
   private static boolean canHave(Expr expression, String name) {
     return switch (expression) {
       case VectorSelector selector -> true;

@@ -1,11 +1,11 @@
 package io.heliograph.promql.evaluation;
 
 /**
- * A part of a query that gave series, and what it took.
+ * The profile of a subexpression that returned series.
  *
- * @param depth of how many others it is a part
- * @param expression its text
- * @param series that it gave
- * @param nanos that it took, without the time of its parts and of the consumers of its series
+ * @param depth its nesting depth
+ * @param expression its PromQL text
+ * @param series the number of series that it returned
+ * @param nanos its self time, excluding its subexpressions and the consumers of its series
  */
 public record EvaluatedPart(int depth, String expression, long series, long nanos) {}

@@ -1,9 +1,9 @@
 package io.heliograph.promql.evaluation;
 
-/** The budget of an evaluation. Both methods throw to end one that takes too much. */
+/** The resource limits of an evaluation. Both methods throw to abort it at a limit. */
 public interface EvaluationBudget {
 
-  /** Bounds nothing. */
+  /** A budget without limits. */
   EvaluationBudget UNLIMITED =
       new EvaluationBudget() {
         @Override
@@ -13,7 +13,7 @@ public interface EvaluationBudget {
         public void checkTime() {}
       };
 
-  /** Called before so much memory is kept until the answer is there. */
+  /** Called before allocating memory that is held until the query completes. */
   void reserve(long bytes);
 
   /** Called for every series. */

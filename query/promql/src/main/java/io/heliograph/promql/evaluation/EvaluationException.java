@@ -1,6 +1,6 @@
 package io.heliograph.promql.evaluation;
 
-/** A query that is well formed but has no answer, such as for series that can't be matched. */
+/** Thrown if a valid query cannot be evaluated, for example because vector matching fails. */
 public final class EvaluationException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -5,15 +5,13 @@ import io.heliograph.promql.histogram.MonotonicityRepair;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.syntax.Place;
 
-/** The annotations that more than one kind of expression makes. Thread-safe. */
+/** Creates the annotations that several kinds of expression share. Thread-safe. */
 public final class Notes {
 
   private final Annotations annotations;
   private final Place place;
 
-  /**
-   * @param place of the expression that they are about
-   */
+  /** @param place the position of the annotated expression */
   Notes(Annotations annotations, Place place) {
     this.annotations = annotations;
     this.place = place;
@@ -83,9 +81,9 @@ public final class Notes {
   }
 
   /**
-   * Notes that counts of a classic histogram fell.
+   * Notes that the bucket counts of a classic histogram were not monotonic.
    *
-   * @param time of evaluation, in unix milliseconds
+   * @param time the evaluation time, in Unix milliseconds
    */
   public void repaired(Labels labels, MonotonicityRepair repair, long time) {
     annotations.add(
@@ -107,7 +105,7 @@ public final class Notes {
   }
 
   /**
-   * Notes what is peculiar to a sum.
+   * Notes conflicting counter resets and reconciled bounds in a sum.
    *
    * @param operation such as addition
    */

@@ -6,10 +6,10 @@ import io.heliograph.promql.syntax.Expr;
 /**
  * A query to evaluate.
  *
- * @param text of the expression, in which positions are
- * @param steps one for an instant query
- * @param settings of the engine
- * @param budget of this evaluation
+ * @param text the query string, to which positions refer
+ * @param steps a single step for an instant query
+ * @param settings the engine's settings
+ * @param budget the limits of this evaluation
  */
 public record Query(
     String text,
@@ -22,8 +22,9 @@ public record Query(
   /**
    * The server's settings for evaluation.
    *
-   * @param lookbackMillis how old a sample may be to be a series' present value
-   * @param subqueryStepMillis of subqueries that name none
+   * @param lookbackMillis the lookback delta: the maximum age of a sample for an instant vector
+   *     selector
+   * @param subqueryStepMillis the default subquery resolution
    */
   public record Settings(long lookbackMillis, long subqueryStepMillis) {
     public static final Settings DEFAULT = new Settings(300_000, 60_000);

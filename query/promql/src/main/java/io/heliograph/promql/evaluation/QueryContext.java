@@ -32,17 +32,17 @@ public final class QueryContext {
     return query.budget();
   }
 
-  /** The labels that the query asks a selector for. */
+  /** The labels that the query uses from a selector. */
   public Set<String> askedLabels(Expr.VectorSelector selector) {
     return askedLabels.of(selector);
   }
 
-  /** Equal for expressions that give the same series. */
+  /** A key that is equal for expressions that return the same series. */
   public String key(Expr expression) {
     return Printer.print(expression) + askedLabels.text(expression);
   }
 
-  /** Begins to count the series that one thread reads at some steps. */
+  /** Creates a sample counter for one thread that reads series at the given steps. */
   public SampleTally tally(Steps steps) {
     return counts.tally(steps);
   }
@@ -51,14 +51,14 @@ public final class QueryContext {
     return new Answer(value, annotations, counts.statistics(), parts);
   }
 
-  /** To be called with every series that is kept until others are there. */
+  /** Accounts for a buffered series. Call this for every series that is buffered. */
   public SeriesValues kept(SeriesValues series) {
     query.budget().reserve(series.values().sizeBytes());
     counts.keep(series.values().steps());
     return series;
   }
 
-  /** To be called with every series that is kept with its samples. */
+  /** Accounts for a series that is buffered with its samples. */
   public RangeSeries kept(RangeSeries series) {
     int samples = series.floats().size() + series.histograms().size();
     query.budget().reserve(24L * samples);
@@ -70,7 +70,7 @@ public final class QueryContext {
     return new Notes(annotations, place);
   }
 
-  /** The first and the last time of the whole query, and what is between two of them. */
+  /** The step and range of the whole query, for duration expressions. */
   private DurationExpr.Context durations() {
     Steps steps = query.steps();
     double step = steps.isInstant() ? 0 : steps.interval() / 1e3;
@@ -92,7 +92,7 @@ public final class QueryContext {
     return millis;
   }
 
-  /** Where a selector looks when the expression is evaluated at some time. */
+  /** Resolves a selector's time shift to a reference time. */
   public Reference reference(TimeShift shift) {
     long offset = shift.offset().map(this::millis).orElse(0L);
     OptionalLong fixed =

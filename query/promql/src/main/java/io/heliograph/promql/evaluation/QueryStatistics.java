@@ -1,13 +1,13 @@
 package io.heliograph.promql.evaluation;
 
 /**
- * The samples and series that the evaluation of a query read.
+ * Statistics on the samples and series that a query read.
  *
- * @param samplesRead samples that selectors had at all steps; one that several ranges have counts
- *     in each of them
- * @param peakSamples most samples and values that were held at once, roughly
- * @param seriesSelected series that selectors gave
- * @param samplesPerStep samples at each step of the query, without subqueries' samples
+ * @param samplesRead samples selected over all steps; a sample counts once for each range that
+ *     contains it
+ * @param peakSamples approximate maximum number of samples and values in memory at once
+ * @param seriesSelected series returned by selectors
+ * @param samplesPerStep samples at each step of the query, excluding those of subqueries
  */
 // Read once and never compared.
 @SuppressWarnings("ArrayRecordComponent")

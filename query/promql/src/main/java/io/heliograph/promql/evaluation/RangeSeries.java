@@ -8,7 +8,7 @@ import io.heliograph.promql.series.StoredSeries;
 import java.util.List;
 
 /**
- * The samples of a series over all ranges that a query asks for, without markers of an end.
+ * The samples of a series over all ranges of a query, without staleness markers.
  *
  * @param losesName as in {@link SeriesValues}
  * @param summaries as in {@link StoredSeries}
@@ -42,7 +42,7 @@ public record RangeSeries(
             : series.counters().stream().map(RangeSeries::of).toList());
   }
 
-  /** The series as the query's answer has it. */
+  /** The series as it appears in the result, with the metric name dropped if required. */
   public RangeSeries named() {
     return losesName
         ? new RangeSeries(

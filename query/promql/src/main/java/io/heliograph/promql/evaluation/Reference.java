@@ -3,17 +3,17 @@ package io.heliograph.promql.evaluation;
 import java.util.OptionalLong;
 
 /**
- * The time that a selector looks at, by its {@code @} and {@code offset}.
+ * The time at which a selector reads, after its {@code @} and {@code offset} modifiers.
  *
- * @param fixed the same at all steps, if there is one
- * @param offset how long before
+ * @param fixed a time that replaces the evaluation time at all steps, if present
+ * @param offset milliseconds to subtract
  */
 public record Reference(OptionalLong fixed, long offset) {
   public long of(long time) {
     return fixed.orElse(time) - offset;
   }
 
-  /** This reference for an expression that is evaluated at the time of another one. */
+  /** Combines this reference with that of an enclosing subquery. */
   public Reference within(Reference outer) {
     return fixed.isPresent() ? this : new Reference(outer.fixed, offset + outer.offset);
   }

@@ -1,6 +1,6 @@
 package io.heliograph.promql.evaluation;
 
-/** Counts what the selectors of a query read. Thread-safe. */
+/** Counts the samples and series that a query's selectors read. Thread-safe. */
 final class SampleCounts {
 
   private final Steps steps;
@@ -10,15 +10,13 @@ final class SampleCounts {
   private long kept;
   private long peak;
 
-  /**
-   * @param steps of the query
-   */
+  /** @param steps the query's steps */
   SampleCounts(Steps steps) {
     this.steps = steps;
     this.atStep = new long[steps.count()];
   }
 
-  /** Begins to count series that are read at some steps. */
+  /** Creates a counter for series that are read at the given steps. */
   SampleTally tally(Steps ofSeries) {
     return new SampleTally(this, ofSeries.equals(steps) ? steps.count() : 0);
   }
@@ -26,7 +24,7 @@ final class SampleCounts {
   /**
    * Adds series that were read.
    *
-   * @param mostOfSeries samples of the largest one
+   * @param mostOfSeries sample count of the largest series
    * @param counts samples at each step of the query; empty for a subquery
    */
   synchronized void add(long seriesCount, long sampleCount, long mostOfSeries, long[] counts) {
@@ -38,7 +36,7 @@ final class SampleCounts {
     peak = Math.max(peak, kept + mostOfSeries);
   }
 
-  /** Values of a series are kept until others are there. */
+  /** Accounts for the values of a buffered series. */
   synchronized void keep(long values) {
     kept += values;
     peak = Math.max(peak, kept);

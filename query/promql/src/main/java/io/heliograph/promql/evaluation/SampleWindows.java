@@ -30,7 +30,7 @@ public final class SampleWindows {
     }
   }
 
-  /** Whether these are the windows of other samples as well. */
+  /** Whether these windows also apply to other samples. */
   public boolean fit(FloatSamples others) {
     return samples.hasTimesOf(others);
   }

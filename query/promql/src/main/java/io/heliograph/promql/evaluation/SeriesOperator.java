@@ -18,7 +18,7 @@ public interface SeriesOperator<T> {
   /** Adds the statistics of the series since the last call to the query's. */
   default void flush() {}
 
-  /** This operator for series that are converted first. */
+  /** Returns an operator that converts each series and then applies this one. */
   default <S> SeriesOperator<S> from(Function<S, T> conversion) {
     SeriesOperator<T> operator = this;
     return new SeriesOperator<>() {

@@ -41,7 +41,7 @@ public interface SeriesSink extends Consumer<SeriesValues> {
   }
 
   /**
-   * The same for an operator with state: each batch gets its own.
+   * A sink whose series pass through a stateful operator. Each batch gets its own instance.
    *
    * @param operators thread-safe
    */

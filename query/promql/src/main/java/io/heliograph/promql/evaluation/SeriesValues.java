@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A series that an expression gives.
+ * A series in the result of an expression.
  *
- * @param losesName whether the values are something else than the metric's: its name stays until
- *     the whole expression is evaluated, so that labels can still be chosen by it
+ * @param losesName whether the metric name is to be dropped. Removal is delayed until the whole
+ *     expression is evaluated, so that label operations can still use the name
  */
 public record SeriesValues(Labels labels, boolean losesName, StepValues values) {
 
@@ -21,17 +21,17 @@ public record SeriesValues(Labels labels, boolean losesName, StepValues values) 
     return new SeriesValues(labels, losesName, other);
   }
 
-  /** Other values that are not the metric's any more. */
+  /** Returns the series with computed values, and marks its metric name to be dropped. */
   public SeriesValues calculated(StepValues other) {
     return new SeriesValues(labels, true, other);
   }
 
-  /** The series as the query's answer has it. */
+  /** The series as it appears in the result, with the metric name dropped if required. */
   public SeriesValues named() {
     return losesName ? new SeriesValues(labels.without(METRIC_LABELS), false, values) : this;
   }
 
-  /** Gives the series to a sink, unless it has no value at any step. */
+  /** Passes the series to a sink, unless it has no value at any step. */
   public void giveTo(Consumer<SeriesValues> sink) {
     if (values.hasAny()) {
       sink.accept(this);

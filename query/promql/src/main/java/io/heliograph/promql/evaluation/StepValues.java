@@ -9,17 +9,16 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of a series at every step: at each a number, a histogram, or nothing. Confined to one
- * thread.
+ * The values of a series at every step: a float, a histogram or no value. Confined to one thread.
  */
 public final class StepValues {
 
-  /** Where there is no number, this is. */
+  /** The sentinel for a step without a float. */
   public static final double NOTHING = Staleness.MARKER;
 
   private final double[] floats;
 
-  /** Made when the first histogram comes. */
+  /** Allocated when the first histogram is set. */
   private @Nullable FloatHistogram @Nullable [] histograms;
 
   public StepValues(int steps) {
@@ -34,14 +33,14 @@ public final class StepValues {
     return values;
   }
 
-  /** The value of one step alone. */
+  /** Returns a single-step copy with the value of the given step. */
   public StepValues at(int step) {
     StepValues value = new StepValues(1);
     value.take(0, step, this);
     return value;
   }
 
-  /** Memory of the values, roughly. */
+  /** The approximate memory of the values. */
   public long sizeBytes() {
     long bytes = 48 + 8L * floats.length;
     for (int step = 0; histograms != null && step < floats.length; step++) {
@@ -122,12 +121,12 @@ public final class StepValues {
     histograms[step] = value;
   }
 
-  /** Takes the value that other values have at a step, if they have one. */
+  /** Copies the value at a step from {@code from}, if it has one. */
   public void take(int step, StepValues from) {
     take(step, step, from);
   }
 
-  /** Takes the value that other values have at another step, if they have one. */
+  /** Copies the value at {@code fromStep} of {@code from} to {@code step}, if there is one. */
   public void take(int step, int fromStep, StepValues from) {
     if (from.isHistogram(fromStep)) {
       set(step, from.histogramAt(fromStep));

@@ -3,11 +3,11 @@ package io.heliograph.promql.evaluation;
 import java.util.stream.IntStream;
 
 /**
- * The times at which an expression is evaluated.
+ * The timestamps at which an expression is evaluated.
  *
- * @param start the first one, in unix milliseconds
- * @param interval from one to the next, in milliseconds
- * @param count number of them, at least 1
+ * @param start the first timestamp, in Unix milliseconds
+ * @param interval the step width, in milliseconds
+ * @param count the number of steps, at least 1
  */
 public record Steps(long start, long interval, int count) {
 

@@ -1,9 +1,9 @@
 /**
- * The question and the answer of an evaluation, and the values that its parts hand each other.
+ * The query and result of an evaluation, and the values that its subexpressions exchange.
  *
- * <p>Starting points: {@link io.heliograph.promql.evaluation.Query}, {@link
+ * <p>Entry points: {@link io.heliograph.promql.evaluation.Query}, {@link
  * io.heliograph.promql.evaluation.Answer}, {@link io.heliograph.promql.evaluation.SeriesValues}.
- * The package {@code engine} evaluates; the {@code QueryContext} is shared by its threads.
+ * The package {@code engine} performs the evaluation; its threads share the {@code QueryContext}.
  */
 @NullMarked
 package io.heliograph.promql.evaluation;

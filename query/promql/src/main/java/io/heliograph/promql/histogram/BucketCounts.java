@@ -5,10 +5,10 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Counts of the buckets on one side of zero: a row without gaps, as OTLP sends it, that begins and
- * ends with a bucket in use. Buckets outside the row are empty. So equal contents are equal objects
- * and adding two rows is a plain loop; the price is memory for wide gaps, at most enough for all
- * buckets of a schema. Immutable.
+ * The bucket counts on one side of zero, as a dense array like in OTLP, trimmed to start and end
+ * with a populated bucket. Buckets outside the array are empty. Equal contents are therefore equal
+ * objects, and addition is a plain loop. The cost is memory for wide gaps, bounded by the number of
+ * buckets in a schema. Immutable.
  */
 public final class BucketCounts {
 
@@ -19,11 +19,11 @@ public final class BucketCounts {
   private final double[] counts;
 
   /**
-   * Counts of consecutive buckets.
+   * Creates counts for consecutive buckets.
    *
-   * @param first index of the first one: bucket {@code i} of an exponential schema ends at the i-th
-   *     power of its base. OTLP numbers by the lower bound, which is one less.
-   * @param counts number of observations in each, may begin and end with empty buckets
+   * @param first index of the first bucket. Bucket {@code i} of an exponential schema ends at the
+   *     i-th power of its base. OTLP indexes by the lower bound, so its index is one less.
+   * @param counts number of observations per bucket; may begin and end with empty buckets
    */
   public BucketCounts(int first, double... counts) {
     int from = 0;
@@ -43,12 +43,12 @@ public final class BucketCounts {
     return counts.length == 0;
   }
 
-  /** Index of the first bucket in use, 0 if there is none. */
+  /** Index of the first populated bucket; 0 if there is none. */
   public int first() {
     return first;
   }
 
-  /** Index after the last bucket in use. */
+  /** Index after the last populated bucket. */
   public int end() {
     return first + counts.length;
   }
@@ -80,13 +80,13 @@ public final class BucketCounts {
     return Arrays.copyOfRange(counts, from, counts.length);
   }
 
-  /** Applies an operation to every bucket in use; an empty one stays empty, even times infinity. */
+  /** Applies an operation to every populated bucket. Empty ones stay empty, even times infinity. */
   BucketCounts map(DoubleUnaryOperator operation) {
     return new BucketCounts(
         first, Arrays.stream(counts).map(c -> c == 0 ? 0 : operation.applyAsDouble(c)).toArray());
   }
 
-  /** Moves each count to the bucket that {@code mapping} names. It keeps their order. */
+  /** Moves each count to the bucket given by {@code mapping}, which must preserve order. */
   BucketCounts regrouped(IntUnaryOperator mapping) {
     CompensatedCounts regrouped = new CompensatedCounts();
     regrouped.add(this, mapping, 1);

@@ -4,15 +4,14 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * The rule that says where the buckets of a histogram begin and end. Either exponential, where the
- * buckets below zero mirror those above, or custom, where one row of buckets covers all values.
+ * Defines the bucket boundaries of a histogram. In an exponential schema, the negative buckets
+ * mirror the positive ones. In a custom schema, one sequence of buckets covers all values.
  * Immutable.
  */
 public abstract sealed class BucketSchema permits ExponentialSchema, CustomSchema {
 
   /**
-   * The schema whose bounds are powers of 2^(2^-number), which has 2^number buckets to each power
-   * of two.
+   * The schema whose bounds are powers of 2^(2^-number), with 2^number buckets per power of two.
    *
    * @param number -4 to 8
    */
@@ -21,9 +20,9 @@ public abstract sealed class BucketSchema permits ExponentialSchema, CustomSchem
   }
 
   /**
-   * The schema with exactly these upper bounds, and a last bucket for all that is greater.
+   * The schema with exactly these upper bounds, and a last bucket for all greater values.
    *
-   * @param upperBounds in rising order, without infinity
+   * @param upperBounds ascending, without infinity
    */
   public static BucketSchema custom(double... upperBounds) {
     return new CustomSchema(upperBounds);
@@ -32,12 +31,12 @@ public abstract sealed class BucketSchema permits ExponentialSchema, CustomSchem
   /** The number that Prometheus gives this schema: -4 to 8, or -53 when it is custom. */
   public abstract int number();
 
-  /** Whether the bounds are a list, not powers. */
+  /** Whether the bounds are explicit, not exponential. */
   public final boolean isCustom() {
     return this instanceof CustomSchema;
   }
 
-  /** The listed upper bounds in rising order; none if they are powers. */
+  /** The explicit upper bounds in ascending order; empty for an exponential schema. */
   public final double[] customBounds() {
     return IntStream.range(0, isCustom() ? lastIndex() : 0).mapToDouble(this::upperBound).toArray();
   }
@@ -54,7 +53,7 @@ public abstract sealed class BucketSchema permits ExponentialSchema, CustomSchem
   /** The index of the bucket that a value greater than zero falls into. */
   abstract int indexOf(double value);
 
-  /** The finest schema that both can be brought to. Both must be of the same kind. */
+  /** The finest schema to which both can be reduced. Both must be of the same kind. */
   abstract BucketSchema commonWith(BucketSchema other);
 
   /** For each bucket index the index of the bucket that covers it in {@code coarser}. */

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * All buckets of a histogram in the order of their values, empty ones between others included.
- * Counts can be read by position without working out bounds. Immutable.
+ * All buckets of a histogram in ascending order, including empty ones in between. Counts can be
+ * read by position without computing bounds. Immutable.
  */
 final class BucketSequence {
 
@@ -52,8 +52,8 @@ final class BucketSequence {
   }
 
   /**
-   * The bucket with the bounds that its observations are taken to lie in: none of them below zero
-   * if all other observations are above, and the reverse.
+   * The bucket with the bounds assumed for interpolation. For example, the lower bound is zero if
+   * all other observations are positive, and vice versa.
    */
   Bucket assumed(int position) {
     Bucket bucket = bucket(position);

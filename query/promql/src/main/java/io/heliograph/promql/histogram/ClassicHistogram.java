@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A classic histogram: for each {@code le} the number of observations up to it. Immutable.
+ * A classic histogram: the cumulative count of observations for each {@code le}. Immutable.
  *
- * <p>Counts of different series may not fit together. A {@link #quantile} is searched in counts
- * made to rise; {@link #repair} tells how far they were off.
+ * <p>The counts come from separate series and may be inconsistent. {@link #quantile} first forces
+ * them to be monotonic; {@link #repair} reports the correction.
  */
 public final class ClassicHistogram {
 
@@ -17,10 +17,10 @@ public final class ClassicHistogram {
   private final MonotonicityRepair repair;
 
   /**
-   * Buckets in the order of their bounds. Counts of equal bounds, written differently in the
-   * labels, are added.
+   * Creates a histogram from buckets sorted by bound. Counts of equal bounds, which labels may
+   * spell differently, are summed.
    *
-   * @param upperBounds never falling, the last one is infinity if the histogram is complete
+   * @param upperBounds non-decreasing; the last is infinity if the histogram is complete
    * @param cumulativeCounts the count for each bound
    */
   public ClassicHistogram(double[] upperBounds, double[] cumulativeCounts) {
@@ -42,20 +42,20 @@ public final class ClassicHistogram {
     this.repair = MonotonicityRepair.force(this.upperBounds, risingCounts);
   }
 
-  /** The repair made for {@link #quantile}, if there is one and it was more than a rounding. */
+  /** The correction made for {@link #quantile}, if it was more than a rounding error. */
   public Optional<MonotonicityRepair> repair() {
     boolean isNeeded = isComplete() && !repair.equals(MonotonicityRepair.NONE);
     return isNeeded ? Optional.of(repair) : Optional.empty();
   }
 
-  /** Number of observations, as the last bucket has it. */
+  /** The number of observations, taken from the last bucket. */
   public double count() {
     return counts.length == 0 ? 0 : counts[counts.length - 1];
   }
 
   /**
-   * Estimate of the value that a share {@code q} of the observations does not exceed, interpolated
-   * linearly. NaN without a bucket up to infinity and another one.
+   * Estimates the {@code q}-quantile by linear interpolation. Returns NaN unless there is a +Inf
+   * bucket and at least one other.
    */
   public double quantile(double q) {
     if (q < 0 || q > 1) {
@@ -87,15 +87,15 @@ public final class ClassicHistogram {
     return last >= 0 && upperBounds[last] == Double.POSITIVE_INFINITY;
   }
 
-  /** Estimate of the share of observations between two values, from the counts as they are. */
+  /** Estimates the fraction of observations between two values, from the uncorrected counts. */
   public double fraction(double lower, double upper) {
     return isComplete() ? withCustomBuckets(count(), 0).fraction(lower, upper) : Double.NaN;
   }
 
   /**
-   * The same observations as a native histogram with custom buckets.
+   * Converts to a native histogram with custom buckets.
    *
-   * @param count number of observations, which are more than {@link #count} if the histogram is not
+   * @param count number of observations, which may exceed {@link #count} if the histogram is not
    *     complete
    * @param sum sum of the observations
    */

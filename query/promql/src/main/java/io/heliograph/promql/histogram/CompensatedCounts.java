@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 
 /**
- * A row of bucket counts under summation, each a {@link CompensatedSum}, kept in two arrays since a
- * query adds up thousands of them. Confined to one thread.
+ * Accumulates bucket counts, each as a {@link CompensatedSum}. Uses two primitive arrays, because a
+ * query sums thousands of counts. Confined to one thread.
  */
 final class CompensatedCounts {
 
@@ -13,7 +13,7 @@ final class CompensatedCounts {
   private double[] sums = {};
   private double[] lost = {};
 
-  /** Adds each count, times {@code weight}, to the bucket that {@code mapping} names. */
+  /** Adds each count, times {@code weight}, to the bucket given by {@code mapping}. */
   void add(BucketCounts counts, IntUnaryOperator mapping, double weight) {
     if (counts.isEmpty()) {
       return;
@@ -50,7 +50,7 @@ final class CompensatedCounts {
     return moved;
   }
 
-  /** Whether the bucket with this index holds anything. */
+  /** Whether the bucket with this index is populated. */
   boolean isInUse(int index) {
     int i = index - first;
     return i >= 0 && i < sums.length && (sums[i] != 0 || lost[i] != 0);
@@ -67,7 +67,7 @@ final class CompensatedCounts {
     Arrays.fill(lost, 0, end, 0);
   }
 
-  /** Moves each count to the bucket that {@code mapping} names. It keeps their order. */
+  /** Moves each count to the bucket given by {@code mapping}, which must preserve order. */
   void regroup(IntUnaryOperator mapping) {
     CompensatedCounts regrouped = new CompensatedCounts();
     regrouped.add(new BucketCounts(first, sums), mapping, 1);

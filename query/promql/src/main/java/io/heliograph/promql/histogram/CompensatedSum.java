@@ -1,8 +1,8 @@
 package io.heliograph.promql.histogram;
 
 /**
- * A sum that also keeps what its roundings lost (Neumaier's variant of Kahan summation), so that
- * small numbers survive great ones that cancel out. Confined to one thread.
+ * A sum that tracks its rounding error (Neumaier's variant of Kahan summation), so that small
+ * values are not lost when large ones cancel out. Confined to one thread.
  */
 public final class CompensatedSum {
 
@@ -19,7 +19,7 @@ public final class CompensatedSum {
     return sum + lost;
   }
 
-  /** The sum divided by {@code divisor}; finite where the sum of all parts is. */
+  /** The compensated sum divided by {@code divisor}. */
   public double dividedBy(double divisor) {
     return (sum + lost) / divisor;
   }

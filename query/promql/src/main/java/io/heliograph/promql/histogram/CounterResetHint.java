@@ -2,13 +2,13 @@ package io.heliograph.promql.histogram;
 
 /** A hint at a histogram's relation to the previous sample of its series. */
 public enum CounterResetHint {
-  /** Nothing is known: buckets must be compared to find a reset. */
+  /** Unknown: the buckets must be compared to detect a reset. */
   UNKNOWN,
   /** The counter was reset between the two samples. */
   RESET,
-  /** The counter went on. */
+  /** The counter was not reset. */
   NOT_RESET,
-  /** The series is no counter. */
+  /** The series is a gauge. */
   GAUGE;
 
   /** The hint of a histogram computed from two others. */

@@ -1,13 +1,13 @@
 package io.heliograph.promql.histogram;
 
-/** The comparison that finds a reset of a counter histogram when no hint tells of it. */
+/** Detects resets of counter histograms that have no hint. */
 final class CounterResets {
 
   private CounterResets() {}
 
   /**
-   * Whether {@code next} lacks observations of {@code previous}. Without a reset the resolution of
-   * an exponential histogram can only fall and its zero bucket only grow, over whole buckets.
+   * Whether {@code next} lacks observations of {@code previous}. Without a reset, an exponential
+   * histogram's resolution can only decrease, and its zero bucket can only grow by whole buckets.
    */
   static boolean isFallen(FloatHistogram previous, FloatHistogram next) {
     if (next.count() < previous.count() || !next.isCompatibleWith(previous)) {

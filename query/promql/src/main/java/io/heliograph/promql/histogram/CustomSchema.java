@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 
 /**
- * A schema with listed bounds. Bucket 0 reaches up to the first, and one more bucket than there are
- * bounds holds what is above the last. Immutable.
+ * A schema with explicit bounds. Bucket 0 ends at the first bound, and an extra bucket holds the
+ * values above the last. Immutable.
  */
 final class CustomSchema extends BucketSchema {
 

@@ -1,6 +1,6 @@
 package io.heliograph.promql.histogram;
 
-/** Estimates of how the observations of a histogram are spread. Immutable. */
+/** Estimates the distribution of a histogram's observations. Immutable. */
 final class Distribution {
 
   private final FloatHistogram histogram;
@@ -39,7 +39,7 @@ final class Distribution {
     if (histogram.count() == 0 || Double.isNaN(q)) {
       return Double.NaN;
     }
-    // Counted from the nearer end. Observations of NaN are missing at the upper one.
+    // Count from the nearer end, unless NaN observations are missing at the upper end.
     boolean isUpwards = Double.isNaN(histogram.sum()) || q < 0.5;
     return valueAt((isUpwards ? q : 1 - q) * histogram.count(), isUpwards);
   }
@@ -66,7 +66,7 @@ final class Distribution {
     return valueIn(found, isUpwards ? (rank - passed + count) / count : (passed - rank) / count);
   }
 
-  /** The value at a share of a bucket. A custom one without an end gives the bound it has. */
+  /** The value at a fraction of a bucket. An unbounded custom bucket yields its finite bound. */
   private double valueIn(int position, double share) {
     Bucket bucket = buckets.bucket(position);
     if (histogram.schema().isCustom()) {
@@ -107,7 +107,7 @@ final class Distribution {
     if (value <= bucket.lower()) {
       return 0;
     }
-    // Observations in a bucket without a lower bound are taken to lie near minus infinity.
+    // Observations in a bucket without a lower bound are assumed to be near minus infinity.
     return bucket.lower() == Double.NEGATIVE_INFINITY
         ? bucket.count()
         : bucket.count() * interpolation(bucket).shareBelow(bucket, value);

@@ -13,9 +13,9 @@ final class ExponentialSchema extends BucketSchema {
   private static final int MAX_NUMBER = 8;
 
   /**
-   * 2^(i/256 - 1) for i from 0 to 255. The roots are multiplied up in the order in which
-   * Prometheus's own table must have been made, and from the same square root of two, which is one
-   * bit low: so bounds are printed with the same digits.
+   * 2^(i/256 - 1) for i from 0 to 255. The roots are multiplied in the order that reproduces
+   * Prometheus's table, starting from the same square root of two, which is one bit too low. Bounds
+   * therefore print with the same digits.
    */
   private static final double[] FRACTIONS = fractions();
 
@@ -78,7 +78,7 @@ final class ExponentialSchema extends BucketSchema {
   double upperBound(int index) {
     int exponent = number < 0 ? index << -number : index >> number;
     if (index == lastIndex() - 1) {
-      // The next power of two is no finite double.
+      // The next power of two is not a finite double.
       return Double.MAX_VALUE;
     }
     int fraction = number < 0 ? 0 : (index - (exponent << number)) << (MAX_NUMBER - number);
@@ -93,7 +93,7 @@ final class ExponentialSchema extends BucketSchema {
   @Override
   int indexOf(double value) {
     int index = (int) Math.ceil(Math.scalb(Math.log(value) / Math.log(2), number));
-    // The logarithm may be off by a rounding: the bounds decide.
+    // The logarithm may have a rounding error, so check against the bounds.
     while (upperBound(index) < value) {
       index++;
     }

@@ -6,18 +6,17 @@ import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * A native histogram: how many observations fell into each bucket, as doubles, since rates and
- * averages have fractions. Empty buckets are not kept, so that equal observations in equal buckets
- * make equal histograms, and no operation needs a compaction. {@link HistogramSum} adds and
- * subtracts. Immutable.
+ * A native histogram. Counts are doubles, because rates and averages are fractional. Leading and
+ * trailing empty buckets are not stored, so equal contents make equal histograms and no operation
+ * needs a compaction step. {@link HistogramSum} adds and subtracts. Immutable.
  *
- * @param schema where the buckets begin and end
- * @param zero the bucket around zero, {@link ZeroBucket#NONE} with a custom schema
- * @param negative buckets below zero, from zero outwards, none with a custom schema
+ * @param schema the bucket boundaries
+ * @param zero the bucket around zero; {@link ZeroBucket#NONE} with a custom schema
+ * @param negative buckets below zero, from zero outwards; empty with a custom schema
  * @param positive buckets above zero, or all buckets of a custom schema
  * @param count number of observations, including NaN observations, which are in no bucket
  * @param sum sum of the observations
- * @param resetHint relation to the sample before
+ * @param resetHint relation to the previous sample
  */
 public record FloatHistogram(
     BucketSchema schema,
@@ -48,7 +47,7 @@ public record FloatHistogram(
     }
   }
 
-  /** Its memory, roughly. */
+  /** The approximate memory used. */
   public long sizeBytes() {
     return 200 + 8L * (negative.end() - negative.first() + positive.end() - positive.first());
   }
@@ -58,22 +57,24 @@ public record FloatHistogram(
     return new FloatHistogram(schema, zero, negative, positive, count, sum, hint);
   }
 
-  /** Whether both have custom buckets or both have exponential ones: others cannot be added. */
+  /** Whether both have custom buckets or both have exponential ones, which addition requires. */
   public boolean isCompatibleWith(FloatHistogram other) {
     return schema.isCustom() == other.schema.isCustom();
   }
 
-  /** Whether both hold the same, whatever their hints: PromQL's {@code ==}. */
+  /** Whether both are equal, ignoring reset hints: PromQL's {@code ==}. */
   public boolean holdsSameAs(FloatHistogram other) {
     return equals(other.withResetHint(resetHint));
   }
 
-  /** Every count and the sum times a factor. A negative one makes a gauge of a counter. */
+  /** Multiplies all counts and the sum. A negative factor turns a counter into a gauge. */
   public FloatHistogram times(double factor) {
     return scaled(value -> value * factor, factor < 0);
   }
 
-  /** Every count and the sum divided. Division by zero leaves no buckets but the one at zero. */
+  /**
+   * Divides all counts and the sum. Division by zero removes all buckets except the zero bucket.
+   */
   public FloatHistogram dividedBy(double divisor) {
     FloatHistogram quotient = scaled(value -> value / divisor, divisor < 0);
     return divisor == 0 ? quotient.withBuckets(BucketCounts.NONE, BucketCounts.NONE) : quotient;
@@ -99,8 +100,8 @@ public record FloatHistogram(
   /**
    * This histogram at a coarser resolution.
    *
-   * @param coarser an exponential schema with a lower number, or custom bounds all of which this
-   *     histogram has
+   * @param coarser an exponential schema with a lower number, or a subset of this histogram's
+   *     custom bounds
    */
   public FloatHistogram reducedTo(BucketSchema coarser) {
     if (schema.equals(coarser)) {
@@ -121,8 +122,8 @@ public record FloatHistogram(
   }
 
   /**
-   * This histogram with a zero bucket that reaches at least to {@code threshold}. It reaches to the
-   * end of the bucket around the threshold if that is in use, for a bucket cannot be cut.
+   * Widens the zero bucket to at least {@code threshold}. If the threshold is inside a populated
+   * bucket, that whole bucket is absorbed, because it cannot be split.
    */
   FloatHistogram withZeroBucketTo(double threshold) {
     if (threshold <= zero.threshold()) {
@@ -141,12 +142,12 @@ public record FloatHistogram(
     return switch (resetHint) {
       case RESET -> true;
       case NOT_RESET -> false;
-      // A gauge is treated as the counter that the query takes it for.
+      // The query treats the series as a counter, even if it is a gauge.
       case UNKNOWN, GAUGE -> CounterResets.isFallen(previous, this);
     };
   }
 
-  /** The buckets in use in the order of their values, without what the zero bucket covers. */
+  /** The populated buckets in ascending order, clipped so as not to overlap the zero bucket. */
   public List<Bucket> buckets() {
     return new BucketSequence(this).inUse();
   }
@@ -156,7 +157,7 @@ public record FloatHistogram(
     return sum / count;
   }
 
-  /** Estimate of the variance, with each observation taken to be in the middle of its bucket. */
+  /** Estimates the variance, assuming that each observation is in the middle of its bucket. */
   public double variance() {
     return new Distribution(this).variance();
   }
@@ -167,15 +168,14 @@ public record FloatHistogram(
   }
 
   /**
-   * Estimate of the value that a share {@code q} of the observations does not exceed: infinite for
-   * a {@code q} outside 0 to 1, NaN if there are no observations or it would lie among the NaN
-   * observations.
+   * Estimates the {@code q}-quantile. The result is infinite if {@code q} is outside 0 to 1, and
+   * NaN if there are no observations or the quantile falls among the NaN observations.
    */
   public double quantile(double q) {
     return new Distribution(this).quantile(q);
   }
 
-  /** Estimate of the share of observations between two values, NaN if there are none at all. */
+  /** Estimates the fraction of observations between two values; NaN for an empty histogram. */
   public double fraction(double lower, double upper) {
     return new Distribution(this).fraction(lower, upper);
   }

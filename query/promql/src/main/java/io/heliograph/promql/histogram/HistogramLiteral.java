@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A histogram as Prometheus's test files write it, {@code {{schema:0 sum:5 count:4 buckets:[1 2
- * 1]}}}: all keys may be absent and come in any order.
+ * A histogram in the syntax of Prometheus's test files, such as {@code {{schema:0 sum:5 count:4
+ * buckets:[1 2 1]}}}. All keys are optional and may be in any order.
  *
  * @param histogram the histogram
- * @param hasResetHint whether the literal spells out a counter reset hint
+ * @param hasResetHint whether the literal has an explicit counter reset hint
  */
 public record HistogramLiteral(FloatHistogram histogram, boolean hasResetHint) {
 
@@ -25,9 +25,9 @@ public record HistogramLiteral(FloatHistogram histogram, boolean hasResetHint) {
   private static final int CUSTOM = -53;
 
   /**
-   * Reads a literal from its first brace to its last.
+   * Parses a literal, including its braces.
    *
-   * @throws IllegalArgumentException if it is none
+   * @throws IllegalArgumentException if it is invalid
    */
   public static HistogramLiteral parse(String text) {
     Matcher literal = LITERAL.matcher(text.strip());
@@ -43,7 +43,7 @@ public record HistogramLiteral(FloatHistogram histogram, boolean hasResetHint) {
     return new HistogramLiteral(histogram, hasResetHint);
   }
 
-  /** The histogram that a literal stands for. */
+  /** Parses a literal and returns its histogram. */
   public static FloatHistogram histogram(String text) {
     return parse(text).histogram();
   }
@@ -96,9 +96,9 @@ public record HistogramLiteral(FloatHistogram histogram, boolean hasResetHint) {
   }
 
   /**
-   * The number that Go's float syntax writes so.
+   * Parses a number in Go's float syntax.
    *
-   * @throws NumberFormatException if it is none
+   * @throws NumberFormatException if it is invalid
    */
   public static double parseNumber(String text) {
     return switch (text.toLowerCase(ROOT)) {
@@ -109,7 +109,7 @@ public record HistogramLiteral(FloatHistogram histogram, boolean hasResetHint) {
     };
   }
 
-  /** The literal of a histogram, without the keys that have their default. */
+  /** Formats a histogram as a literal, omitting keys with default values. */
   public static String write(FloatHistogram histogram) {
     StringJoiner fields = new StringJoiner(" ", "{{", "}}");
     if (histogram.schema().number() != 0) {

@@ -3,18 +3,18 @@ package io.heliograph.promql.histogram;
 import java.util.function.IntUnaryOperator;
 
 /**
- * A sum of histograms: of two for {@code +} and {@code -}, of many for aggregations. It takes on
- * the coarsest schema and the widest zero bucket among them, or the custom bounds they have in
- * common. Digits that addition loses are kept aside until the end.
+ * A sum of histograms: two for {@code +} and {@code -}, or many for aggregations. The result has
+ * the coarsest schema and widest zero bucket of the operands, or their common custom bounds. Uses
+ * compensated summation.
  *
- * <p>The conditions that PromQL reports to its user are queried afterwards: {@link
- * #hasConflictingResets} and {@link #hasReconciledBounds}. Confined to one thread.
+ * <p>Check {@link #hasConflictingResets} and {@link #hasReconciledBounds} afterwards for the
+ * conditions that PromQL reports as annotations. Confined to one thread.
  */
 public final class HistogramSum {
 
   /**
-   * Numbers are held divided by 2^64, which is exact, so that the sum behind an average does not
-   * overflow. Only numbers below 1e-288 lose digits by it.
+   * Values are stored divided by 2^64, so that the sum for an average does not overflow. The
+   * division is exact except for values below 1e-288.
    */
   private static final double SCALE = 0x1p-64;
 
@@ -82,7 +82,7 @@ public final class HistogramSum {
     resetHint = resetHint.combinedWith(hint);
   }
 
-  /** Widens the narrower zero bucket until both are equal, which a bucket in use can delay. */
+  /** Widens the zero buckets until they are equal. Populated buckets may require several rounds. */
   private FloatHistogram alignZeroBuckets(FloatHistogram histogram) {
     FloatHistogram aligned = histogram;
     while (zeroThreshold != aligned.zero().threshold()) {

@@ -1,8 +1,8 @@
 package io.heliograph.promql.histogram;
 
-/** How observations are taken to be spread over the width of their bucket. */
+/** The assumed distribution of observations within a bucket. */
 enum Interpolation {
-  /** Evenly. */
+  /** Uniform. */
   LINEAR {
     @Override
     double valueAt(Bucket bucket, double share) {
@@ -21,8 +21,8 @@ enum Interpolation {
   },
 
   /**
-   * Evenly over the buckets that an exponential schema of higher resolution would have. Both bounds
-   * are on the same side of zero, so their ratio is positive on either.
+   * Uniform on a logarithmic scale, as if the schema had a higher resolution. Both bounds have the
+   * same sign, so their ratio is positive.
    */
   EXPONENTIAL {
     @Override
@@ -45,12 +45,12 @@ enum Interpolation {
     return schema.isCustom() || bucket.touchesZero() ? LINEAR : EXPONENTIAL;
   }
 
-  /** The value below which this share of the bucket's observations lies. */
+  /** The value below which the given fraction of the bucket's observations lies. */
   abstract double valueAt(Bucket bucket, double share);
 
-  /** The share of the bucket's observations below a value inside the bucket. */
+  /** The fraction of the bucket's observations below a value inside the bucket. */
   abstract double shareBelow(Bucket bucket, double value);
 
-  /** The value that stands for all observations between two. */
+  /** The representative value for observations between two bounds. */
   abstract double middle(double lower, double upper);
 }

@@ -1,11 +1,11 @@
 package io.heliograph.promql.histogram;
 
 /**
- * The corrections to cumulative counts that fell from one bucket to the next.
+ * The corrections to cumulative counts that decreased from one bucket to the next.
  *
- * @param lowestBound least upper bound of a changed bucket
- * @param highestBound greatest upper bound of a changed bucket
- * @param greatestDrop greatest difference to the bucket before
+ * @param lowestBound lowest upper bound of a corrected bucket
+ * @param highestBound highest upper bound of a corrected bucket
+ * @param greatestDrop largest decrease from the previous bucket
  */
 public record MonotonicityRepair(double lowestBound, double highestBound, double greatestDrop) {
 

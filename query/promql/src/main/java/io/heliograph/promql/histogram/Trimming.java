@@ -1,8 +1,8 @@
 package io.heliograph.promql.histogram;
 
 /**
- * The removal of all observations on one side of a limit. The bucket around the limit is cut by
- * interpolation. If anything was removed, the sum is estimated anew from the midpoints of the
+ * Removes all observations on one side of a limit. The bucket that contains the limit is split by
+ * interpolation. If anything was removed, the sum is re-estimated from the midpoints of the
  * remaining buckets. Confined to one thread.
  */
 record Trimming(FloatHistogram histogram, double limit, boolean keepsBelow) {
@@ -45,9 +45,8 @@ record Trimming(FloatHistogram histogram, double limit, boolean keepsBelow) {
   }
 
   /**
-   * All or nothing of a bucket without a lower or an upper bound: all if it is open towards the
-   * side that is kept. Only one that begins below zero and ends above is cut, as if it began at
-   * zero.
+   * An unbounded bucket is kept entirely if it is open towards the kept side, and dropped
+   * otherwise. Only a bucket that spans zero is split, as if it began at zero.
    */
   private double keptShareOfOpen(Bucket bucket, Bucket assumed) {
     if (keepsBelow ? bucket.upper() <= limit : bucket.lower() >= limit) {

@@ -1,9 +1,9 @@
 package io.heliograph.promql.histogram;
 
 /**
- * The bucket around zero, which holds what is too small for an exponential bucket.
+ * The bucket around zero, for values that are too small for an exponential bucket.
  *
- * @param threshold its width to either side of zero, inclusive
+ * @param threshold its width on each side of zero, inclusive
  * @param count number of observations
  */
 public record ZeroBucket(double threshold, double count) {

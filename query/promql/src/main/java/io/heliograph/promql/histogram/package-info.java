@@ -1,13 +1,12 @@
 /**
- * Arithmetic of Prometheus's native histograms, as PromQL needs it, and the estimates made from
- * classic histograms.
+ * Arithmetic on Prometheus native histograms, and estimates from classic histograms.
  *
- * <p>Starting points: {@link io.heliograph.promql.histogram.FloatHistogram} is the value, {@link
- * io.heliograph.promql.histogram.HistogramSum} adds, subtracts and averages, {@link
- * io.heliograph.promql.histogram.ClassicHistogram} stands for series with an {@code le} label.
+ * <p>Entry points: {@link io.heliograph.promql.histogram.FloatHistogram} is the value type, {@link
+ * io.heliograph.promql.histogram.HistogramSum} adds, subtracts and averages, and {@link
+ * io.heliograph.promql.histogram.ClassicHistogram} represents series with an {@code le} label.
  *
- * <p>Nothing here knows of annotations. The conditions that PromQL reports to its user can be
- * queried from the objects that found them.
+ * <p>This package creates no annotations. Its objects expose the conditions that PromQL reports to
+ * users.
  */
 @NullMarked
 package io.heliograph.promql.histogram;

@@ -3,8 +3,8 @@ package io.heliograph.promql.range;
 import io.heliograph.promql.syntax.Expr.RangeEnds;
 
 /**
- * How often a value changed in a range, or how often a counter was reset. A float behind a
- * histogram, or the other way round, is both.
+ * Counts the value changes or counter resets in a range. A switch between float and histogram
+ * counts as both.
  */
 record ChangeCount(boolean countsResets) implements RangeFunction {
 
@@ -13,7 +13,7 @@ record ChangeCount(boolean countsResets) implements RangeFunction {
     int nextFloat = 0;
     int nextHistogram = 0;
     if (window.ends() == RangeEnds.ANCHORED) {
-      // The last sample up to the start is what the first one in the range is compared with.
+      // The first sample in the range is compared with the last one at or before its start.
       int floats = upToStart(window, window.floatCount(), true);
       int histograms = upToStart(window, window.histogramCount(), false);
       if (floats == window.floatCount() && histograms == window.histogramCount()) {

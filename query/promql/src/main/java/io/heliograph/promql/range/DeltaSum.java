@@ -9,10 +9,10 @@ import io.heliograph.promql.syntax.Expr.RangeEnds;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sum of the deltas in a range: their rate, increase and delta. Each tells which time it
- * covers, so nothing is extrapolated. A delta belongs to the range in which it ends, whole, so that
- * neighbouring ranges add up to one; only where the ends of a range are smoothed, one that an end
- * cuts counts in proportion.
+ * Computes rate, increase and delta for delta temporality by summing the samples in a range. Each
+ * sample states the interval that it covers, so nothing is extrapolated. A sample belongs entirely
+ * to the range in which it ends, so adjacent ranges add up. Only with the smoothed modifier does a
+ * sample that spans a boundary count proportionally.
  *
  * @param isPerSecond whether the sum is divided by the length of the range
  */
@@ -38,7 +38,7 @@ record DeltaSum(boolean isPerSecond) implements RangeFunction {
     }
   }
 
-  /** The same of a range whose samples are summarized. */
+  /** Computes the result from a summary of the range's samples. */
   void apply(Window window, SampleSummary all) {
     set(window, all.sum());
   }
@@ -71,7 +71,7 @@ record DeltaSum(boolean isPerSecond) implements RangeFunction {
     }
   }
 
-  /** How much of a delta belongs to the range, from 0 to 1. */
+  /** The fraction of a delta sample that belongs to the range, from 0 to 1. */
   private static double share(Window window, long start, long time) {
     if (window.ends() != RangeEnds.SMOOTHED || start == 0 || start >= time) {
       return time > window.start() && time <= window.end() ? 1 : 0;

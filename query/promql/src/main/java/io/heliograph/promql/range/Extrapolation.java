@@ -1,30 +1,30 @@
 package io.heliograph.promql.range;
 
 /**
- * How much a counter or gauge changed in a whole range, from how much it did between the first and
- * the last sample there: samples seldom stand at the ends of the range.
+ * Extrapolates the change between the first and last sample of a range to the whole range, because
+ * samples rarely fall on its boundaries.
  *
- * <p>Where a sample is about as near to an end as samples are to each other, the change goes on to
- * that end; otherwise the series is taken to begin or end half way to the next sample that is
- * missing. A counter does not begin below zero.
+ * <p>If a sample is within about one sample interval of a boundary, the change is extrapolated to
+ * that boundary. Otherwise the series is assumed to start or end half an interval away. A counter
+ * is never extrapolated below zero.
  *
- * @param window that was asked for
+ * @param window the range
  * @param first time of the first sample
  * @param last time of the last sample
  * @param count number of samples
- * @param start when the counter began, 0 if that isn't known or it is no counter
+ * @param start the counter's start time; 0 if it is unknown or the series is not a counter
  */
 record Extrapolation(Window window, long first, long last, int count, long start) {
 
-  /** Distance of samples, relative to their average, from which on one is missing. */
+  /** A gap of at least this multiple of the average sample interval means a missing sample. */
   private static final double MISSING = 1.1;
 
-  /** Whether the counter began in the range: then its first sample is an increase as well. */
+  /** Whether the counter started within the range, so that its first sample is also an increase. */
   boolean beganInside() {
     return start != 0 && start > window.start() && start < first;
   }
 
-  /** Whether anything can be said. */
+  /** Whether there are enough samples for a result. */
   boolean isPossible() {
     return count > 1 || beganInside();
   }
@@ -55,7 +55,7 @@ record Extrapolation(Window window, long first, long last, int count, long start
     return sampled == 0 ? 1 : (sampled + toStart + toEnd) / sampled;
   }
 
-  /** The seconds by which to extrapolate towards an end of the range that is so far away. */
+  /** The seconds to extrapolate towards a range boundary that is {@code seconds} away. */
   static double toEnd(double seconds, double distance) {
     return seconds >= distance * MISSING ? distance / 2 : seconds;
   }

@@ -4,9 +4,9 @@ import io.heliograph.promql.series.SampleSummary;
 import io.heliograph.promql.syntax.Expr.RangeEnds;
 
 /**
- * The change of numbers in a range: rate, increase and delta.
+ * Computes rate, increase and delta for float samples.
  *
- * @param isCounter whether a fall is a reset
+ * @param isCounter whether a decrease is a counter reset
  * @param isPerSecond whether the change is divided by the length of the range
  */
 record FloatRate(boolean isCounter, boolean isPerSecond) implements RangeFunction {
@@ -34,7 +34,7 @@ record FloatRate(boolean isCounter, boolean isPerSecond) implements RangeFunctio
         window.floatAt(0));
   }
 
-  /** The same of a range whose samples are summarized. */
+  /** Computes the result from a summary of the range's samples. */
   void apply(Window window, SampleSummary all) {
     apply(
         window,
@@ -44,9 +44,7 @@ record FloatRate(boolean isCounter, boolean isPerSecond) implements RangeFunctio
         all.first());
   }
 
-  /**
-   * @param changeOfSamples from the first to the last one
-   */
+  /** @param changeOfSamples the change from the first to the last sample */
   private void apply(
       Window window, Extrapolation extrapolation, double changeOfSamples, double first) {
     if (!extrapolation.isPossible()) {
@@ -58,7 +56,7 @@ record FloatRate(boolean isCounter, boolean isPerSecond) implements RangeFunctio
     window.answer(change * (isPerSecond ? factor / window.rangeSeconds() : factor));
   }
 
-  /** From the value at the start of the range to that at its end. */
+  /** Computes the change between the values at the range's boundaries, without extrapolation. */
   private void exact(Window window) {
     RangeEdges edges = RangeEdges.of(window, window.floatCount(), window::floatTime);
     if (!edges.hasSamples()) {

@@ -4,7 +4,7 @@ import io.heliograph.promql.evaluation.Notes;
 import io.heliograph.promql.histogram.FloatHistogram;
 import io.heliograph.promql.histogram.HistogramSum;
 
-/** Sums and differences of compatible histograms, with what is to be noted of them. */
+/** Adds and subtracts compatible histograms, and records the resulting annotations. */
 record HistogramArithmetic(Notes notes) {
 
   private static final String ADDITION = "addition";

@@ -7,9 +7,9 @@ import io.heliograph.promql.syntax.Expr.RangeEnds;
 import java.util.Optional;
 
 /**
- * The change of histograms in a range: rate, increase and delta.
+ * Computes rate, increase and delta for histogram samples.
  *
- * @param isCounter whether a fall is a reset
+ * @param isCounter whether a decrease is a counter reset
  * @param isPerSecond whether the change is divided by the length of the range
  */
 record HistogramRate(boolean isCounter, boolean isPerSecond) implements RangeFunction {
@@ -51,7 +51,7 @@ record HistogramRate(boolean isCounter, boolean isPerSecond) implements RangeFun
         : Double.POSITIVE_INFINITY;
   }
 
-  /** From the first to the last sample, or empty if they can't be compared. */
+  /** The change from the first to the last sample; empty if they are incompatible. */
   private Optional<FloatHistogram> change(Window window) {
     int last = window.histogramCount() - 1;
     boolean startsAnew = isCounter && window.isHistogramReset(0, 1);
@@ -90,7 +90,7 @@ record HistogramRate(boolean isCounter, boolean isPerSecond) implements RangeFun
     }
   }
 
-  /** Whether the samples have the same kind of buckets; notes what they are, if not. */
+  /** Whether the samples have compatible schemas. Also warns of a counter or gauge mismatch. */
   private boolean isUniform(Window window, int first, int last) {
     FloatHistogram reference = window.histogramAt(last);
     boolean hasGauge = false;
@@ -112,7 +112,7 @@ record HistogramRate(boolean isCounter, boolean isPerSecond) implements RangeFun
     return true;
   }
 
-  /** From the value at the start of the range to that at its end. */
+  /** Computes the change between the values at the range's boundaries, without extrapolation. */
   private Optional<FloatHistogram> exact(Window window) {
     RangeEdges edges = RangeEdges.of(window, window.histogramCount(), window::histogramTime);
     int first = edges.first();
@@ -131,7 +131,7 @@ record HistogramRate(boolean isCounter, boolean isPerSecond) implements RangeFun
     HistogramArithmetic arithmetic = new HistogramArithmetic(window.notes());
     FloatHistogram change = arithmetic.subtract(right, left);
     if (isCounter) {
-      // A reset before the next sample is in the value at the start already.
+      // The interpolated start value already accounts for a reset before the next sample.
       boolean isPassed =
           edges.isBeforeStart()
               && window.histogramAt(first + 1).isResetSince(window.histogramAt(first));

@@ -6,7 +6,7 @@ import io.heliograph.promql.histogram.FloatHistogram;
 /**
  * The change between the last two samples of a range: irate and idelta.
  *
- * @param isCounter whether a fall is a reset and the change is given for each second
+ * @param isCounter whether a decrease is a counter reset and the result is per second
  */
 record LastChange(boolean isCounter) implements RangeFunction {
 

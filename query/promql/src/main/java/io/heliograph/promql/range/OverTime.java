@@ -20,7 +20,7 @@ final class OverTime {
     }
   }
 
-  /** When the first sample was taken, in unix seconds. */
+  /** The timestamp of the first sample, in Unix seconds. */
   static void timeOfFirst(Window window) {
     window.answer((isFloatFirst(window) ? window.floatTime(0) : window.histogramTime(0)) / 1e3);
   }
@@ -38,7 +38,7 @@ final class OverTime {
     }
   }
 
-  /** When the last sample was taken, in unix seconds. */
+  /** The timestamp of the last sample, in Unix seconds. */
   static void timeOfLast(Window window) {
     long millis =
         isFloatLast(window)
@@ -54,14 +54,12 @@ final class OverTime {
         || (floats > 0 && window.floatTime(floats - 1) > window.histogramTime(histograms - 1));
   }
 
-  /** A function of numbers alone, which notes if there are histograms besides. */
+  /** A function of float samples only. Adds an annotation if it ignores histograms. */
   static RangeFunction ofFloats(ToDoubleFunction<Window> function) {
     return ofFloats(1, function);
   }
 
-  /**
-   * @param atLeast how many numbers it takes
-   */
+  /** @param atLeast the minimum number of float samples */
   static RangeFunction ofFloats(int atLeast, ToDoubleFunction<Window> function) {
     return window -> {
       if (window.isMixed()) {
@@ -81,20 +79,21 @@ final class OverTime {
     return numbers;
   }
 
-  /** The greatest number, or the least one with a negative sign. */
+  /** The maximum for a positive sign, or the minimum for a negative one. */
   static RangeFunction extreme(int sign) {
     return ofFloats(window -> window.floatAt(greatest(window, sign, false)));
   }
 
-  /** When it last occurred, in unix seconds. */
+  /** The last timestamp of the maximum or minimum, in Unix seconds. */
   static RangeFunction timeOfExtreme(int sign) {
     return ofFloats(window -> window.floatTime(greatest(window, sign, true)) / 1e3);
   }
 
   /**
-   * Index of the greatest number, or of the least one with a negative sign. NaN is neither.
+   * The index of the maximum for a positive sign, or of the minimum for a negative one. NaN is
+   * ignored if there are other values.
    *
-   * @param takesLast of several equal ones
+   * @param takesLast whether the last of several equal values wins
    */
   private static int greatest(Window window, int sign, boolean takesLast) {
     int best = 0;
@@ -108,7 +107,7 @@ final class OverTime {
     return best;
   }
 
-  /** Mean of the squared distances to the mean. */
+  /** The population variance. */
   static double variance(Window window) {
     CompensatedSum mean = new CompensatedSum();
     CompensatedSum squares = new CompensatedSum();
@@ -120,7 +119,7 @@ final class OverTime {
     return squares.value() / window.floatCount();
   }
 
-  /** Median of the distances to the median. */
+  /** The median absolute deviation. */
   static double medianDeviation(Window window) {
     double[] numbers = floats(window);
     double median = Quantiles.of(0.5, numbers);

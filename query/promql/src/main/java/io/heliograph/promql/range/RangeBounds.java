@@ -8,34 +8,34 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Where the ranges of an expression are.
+ * The boundaries of an expression's ranges.
  *
- * @param reference where they end
+ * @param reference the time at which they end
  * @param range their length in milliseconds
- * @param lookback how far beyond its ends a sample may be that counts, if the ends aren't plain
+ * @param lookback how far outside an anchored or smoothed range a sample may be, in milliseconds
  */
 public record RangeBounds(Reference reference, long range, RangeEnds ends, long lookback) {
 
   private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
 
-  /** How much earlier than the range samples are needed. */
+  /** How far before the range samples are needed, in milliseconds. */
   public long before() {
     return ends == RangeEnds.PLAIN ? 0 : lookback;
   }
 
-  /** How much later. */
+  /** How far after the range samples are needed, in milliseconds. */
   public long after() {
     return ends == RangeEnds.SMOOTHED ? lookback : 0;
   }
 
-  /** Whether summaries are worth it: the ranges are long, with whole hours between their ends. */
+  /** Whether summaries are worthwhile: both the range and the step are at least an hour. */
   boolean isSummarizable(Steps steps) {
     return ends == RangeEnds.PLAIN
         && range >= HOUR_MILLIS
         && (steps.isInstant() || steps.interval() >= HOUR_MILLIS);
   }
 
-  /** Where ranges begin and end. */
+  /** The sorted start and end times of all ranges. */
   long[] cuts(Steps steps) {
     return IntStream.range(0, steps.count())
         .mapToLong(step -> reference.of(steps.time(step)))

@@ -4,19 +4,21 @@ import io.heliograph.promql.syntax.Expr.RangeEnds;
 import java.util.function.IntToLongFunction;
 
 /**
- * Which samples stand for the ends of a range that is anchored or smoothed.
+ * The samples that determine the boundary values of an anchored or smoothed range.
  *
- * @param first index of the last sample up to the start, or else of the first one
- * @param last index of the last sample up to the end, or of the next one if values are smoothed
- * @param isBeforeStart whether the value at the start is between the first sample and the next
- * @param isAfterEnd whether the value at the end is between the last sample and the one before
+ * @param first index of the last sample at or before the start, or else of the first sample
+ * @param last index of the last sample at or before the end, or of the next one if smoothed
+ * @param isBeforeStart whether the start value is interpolated between the first sample and the
+ *     next
+ * @param isAfterEnd whether the end value is interpolated between the last sample and the previous
+ *     one
  */
 record RangeEdges(
     int first, int last, boolean isBeforeStart, boolean isAfterEnd, boolean hasSamples) {
 
   /**
-   * @param count of samples, at least one
-   * @param times of them
+   * @param count number of samples, at least one
+   * @param times their timestamps
    */
   static RangeEdges of(Window window, int count, IntToLongFunction times) {
     boolean isSmoothed = window.ends() == RangeEnds.SMOOTHED;

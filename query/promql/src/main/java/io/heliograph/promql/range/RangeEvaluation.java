@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Applies a range function to series, each by itself. Thread-safe. */
+/** Applies a range function to each series independently. Thread-safe. */
 public final class RangeEvaluation {
 
   private static final List<String> COUNTER_SUFFIXES =
@@ -38,7 +38,8 @@ public final class RangeEvaluation {
 
   /**
    * @param scalars evaluates the scalar arguments
-   * @throws EvaluationException if the function can't be used with such ends of a range
+   * @throws EvaluationException if the function does not support the range's anchored or smoothed
+   *     modifier
    */
   public RangeEvaluation(
       QueryContext context,
@@ -58,7 +59,7 @@ public final class RangeEvaluation {
     this.ofSummaries = SummaryFunctions.of(name);
   }
 
-  /** The summaries that will do in place of samples, if the function and the ranges allow any. */
+  /** The summaries that may replace samples, if the function and the ranges allow it. */
   public Optional<Summaries> summaries() {
     return ofSummaries.isPresent() && bounds.isSummarizable(steps)
         ? Optional.of(new Summaries(bounds.cuts(steps), isOfCounters()))
@@ -153,7 +154,7 @@ public final class RangeEvaluation {
     return all.isPresent() ? all.get().count() : 0;
   }
 
-  /** Notes a rate of a metric that doesn't look like a counter. */
+  /** Adds an annotation for a rate of a metric whose name does not suggest a counter. */
   private void checkName(String metric) {
     if (isOfCounters()
         && !metric.isEmpty()

@@ -111,7 +111,7 @@ final class RangeFunctions {
     };
   }
 
-  /** Requires that a function can use samples beyond the range, if there are any. */
+  /** Checks that a function supports the range's anchored or smoothed modifier, if it has one. */
   static void check(String name, RangeEnds ends) {
     boolean isAnchored = ends == RangeEnds.ANCHORED;
     List<String> able = isAnchored ? ANCHORED : SMOOTHED;

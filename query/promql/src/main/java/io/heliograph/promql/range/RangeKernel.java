@@ -5,9 +5,10 @@ import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.series.FloatSamples;
 
 /**
- * A range function at all steps of a series at once, for the usual series: floats only, no deltas,
- * one start time, plain range ends. Its results have the same bits as those of the {@link
- * RangeFunction} of the same name, which handles all other series. Confined to one thread.
+ * Evaluates a range function at all steps of a series at once. This is the fast path for common
+ * series: floats only, no deltas, one start time and no range modifier. Its results are
+ * bit-identical to those of the {@link RangeFunction} of the same name, which handles all other
+ * series. Confined to one thread.
  */
 @FunctionalInterface
 interface RangeKernel {

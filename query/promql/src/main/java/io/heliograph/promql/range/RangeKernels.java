@@ -11,7 +11,7 @@ import java.util.Optional;
 /** The range kernels by function name. */
 final class RangeKernels {
 
-  /** Sliding windows pay if each sample is in about this many windows. */
+  /** Sliding windows are faster if each sample is in at least this many windows. */
   private static final int SLIDING_OVERLAP_MIN = 2;
 
   private RangeKernels() {}

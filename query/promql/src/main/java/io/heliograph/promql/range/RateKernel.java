@@ -66,7 +66,7 @@ final class RateKernel implements RangeKernel {
   }
 
   private double factor(int step, double first, double change) {
-    // The usual counter is too far from zero, which shows without a division.
+    // Most counters are too far from zero to be clamped, which needs no division to check.
     boolean isFarFromZero = first >= change && sampled[step] >= toStart[step];
     if (!isFarFromZero && isCounter && change > 0 && first >= 0) {
       double toZero = sampled[step] * (first / change);

@@ -4,10 +4,10 @@ import com.google.common.primitives.ImmutableIntArray;
 import io.heliograph.promql.series.FloatSamples;
 import java.util.Arrays;
 
-/** Where a counter was reset, found once for all ranges that overlap. Immutable. */
+/** The positions of a counter's resets, computed once for all overlapping ranges. Immutable. */
 final class ResetPositions {
 
-  /** So many positions are looked through faster than halved. */
+  /** Up to this many positions, a linear scan is faster than a binary search. */
   private static final int FEW = 8;
 
   private final int[] resets;
@@ -60,13 +60,13 @@ final class ResetPositions {
     return lost;
   }
 
-  /** Whether one of the samples {@code [from, to)} has a start that is before the sample before. */
+  /** Whether a sample in {@code [from, to)} has a start time that overlaps the previous sample. */
   boolean hasOverlap(int from, int to) {
     int first = firstFrom(overlaps, from);
     return first < overlaps.length && overlaps[first] < to;
   }
 
-  /** Index of the first position that is a sample or behind it. */
+  /** The index of the first position at or after a sample. */
   private static int firstFrom(int[] positions, int sample) {
     if (positions.length > FEW) {
       int found = Arrays.binarySearch(positions, sample);

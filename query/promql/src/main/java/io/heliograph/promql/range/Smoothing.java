@@ -8,9 +8,7 @@ import io.heliograph.promql.series.FloatSamples;
 import io.heliograph.promql.series.HistogramSamples;
 import io.heliograph.promql.series.StoredSeries;
 
-/**
- * Values between the samples of a series, on a line from one to the next. Confined to one thread.
- */
+/** Interpolates linearly between the samples of a series. Confined to one thread. */
 public final class Smoothing {
 
   private final Notes notes;
@@ -19,9 +17,7 @@ public final class Smoothing {
   private final HistogramSamples histograms;
   private final long lookback;
 
-  /**
-   * @param lookback how far away a sample may be, before and after
-   */
+  /** @param lookback the maximum distance of a sample, in either direction */
   public Smoothing(Notes notes, StoredSeries series, long lookback) {
     this.notes = notes;
     this.series = series;
@@ -60,7 +56,7 @@ public final class Smoothing {
   static double between(FloatSamples floats, int next, long time, boolean isCounter) {
     double before = floats.value(next - 1);
     double after = floats.value(next);
-    // A counter that was reset has risen from 0.
+    // After a reset, the counter has increased from 0.
     double from = isCounter && after < before ? 0 : before;
     long start = floats.time(next - 1);
     return from + (after - from) * (time - start) / (floats.time(next) - start);

@@ -8,7 +8,7 @@ final class StartTimes {
 
   private StartTimes() {}
 
-  /** Whether the counter began again between the two. */
+  /** Whether the counter was reset between the two samples. */
   static boolean isReset(long previousStart, long previousTime, long start, long time) {
     boolean isKnown = start != 0 && start < time;
     if (!isKnown || start < previousTime) {
@@ -17,11 +17,11 @@ final class StartTimes {
     if (start > previousTime) {
       return true;
     }
-    // Deltas begin where the one before ends; so does a counter whose begin nobody knows.
+    // A delta starts where the previous one ends, but so does a counter with an unknown start.
     return previousStart != 0 && previousStart < previousTime;
   }
 
-  /** Whether the second began before the first was taken, but is not the same counter. */
+  /** Whether the second sample has a different start time that precedes the first sample. */
   static boolean isOverlap(long previousStart, long previousTime, long start) {
     return start != 0 && start < previousTime && start != previousStart;
   }

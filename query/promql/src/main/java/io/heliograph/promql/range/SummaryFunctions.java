@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/** The range functions that summaries of the samples are enough for. */
+/** The range functions that can be computed from summaries of the samples. */
 final class SummaryFunctions {
 
-  /** Makes one value of the summary of a range. Thread-safe. */
+  /** Computes one value from the summary of a range. Thread-safe. */
   @FunctionalInterface
   interface SummaryFunction {
     void apply(Window window, SampleSummary all);
@@ -54,7 +54,7 @@ final class SummaryFunctions {
   /**
    * The summary of a window's range.
    *
-   * @param summaries oldest first, none of which crosses the begin or end of a range
+   * @param summaries oldest first; none may span the start or end of a range
    */
   static Optional<SampleSummary> in(List<SampleSummary> summaries, Window window) {
     int next = firstAfter(summaries, window.start());

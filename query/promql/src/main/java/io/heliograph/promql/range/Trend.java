@@ -5,16 +5,16 @@ import io.heliograph.promql.histogram.CompensatedSum;
 import io.heliograph.syntax.GoNumbers;
 
 /**
- * The line that the numbers in a range are nearest to (least squares).
+ * The least-squares regression line of the floats in a range.
  *
- * @param slope in units a second
- * @param value of the line at a chosen time
+ * @param slope in units per second
+ * @param value the line's value at a chosen time
  */
 record Trend(double slope, double value) {
 
   /**
-   * @param window with at least two numbers
-   * @param time at which the line's value is wanted, near the samples, for accuracy
+   * @param window must have at least two floats
+   * @param time the time for the line's value; should be near the samples, for accuracy
    */
   static Trend of(Window window, long time) {
     CompensatedSum sumX = new CompensatedSum();
@@ -43,7 +43,7 @@ record Trend(double slope, double value) {
     return Double.isInfinite(value) ? new Trend(Double.NaN, Double.NaN) : new Trend(0, value);
   }
 
-  /** The line through other samples, from sums over their seconds x and their values y. */
+  /** The regression line from sums over the samples' times x, in seconds, and values y. */
   static Trend ofSums(int count, double sumX, double sumY, double sumXy, double sumXx) {
     double covariance = sumXy - sumX * sumY / count;
     double variance = sumXx - sumX * sumX / count;
@@ -51,17 +51,17 @@ record Trend(double slope, double value) {
     return new Trend(slope, sumY / count - slope * sumX / count);
   }
 
-  /** The value so many seconds later. */
+  /** The line's value the given number of seconds later. */
   double after(double seconds) {
     return slope * seconds + value;
   }
 
   /**
-   * Double exponential smoothing: the last smoothed value.
+   * Double exponential smoothing. Returns the last smoothed value.
    *
-   * @param window with at least two numbers
-   * @param smoothing how much a new number counts against the smoothed ones, between 0 and 1
-   * @param trend how much the last change counts against the trend until then, between 0 and 1
+   * @param window must have at least two floats
+   * @param smoothing the weight of a new sample, between 0 and 1
+   * @param trend the weight of the latest change in the trend, between 0 and 1
    */
   static double smoothed(Window window, double smoothing, double trend) {
     requireShare("smoothing factor", smoothing);

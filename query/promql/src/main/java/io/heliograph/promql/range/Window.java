@@ -11,9 +11,9 @@ import io.heliograph.promql.syntax.Expr.RangeEnds;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input of a range function at one step: the samples of a series after the start of the range
- * and up to its end. With other {@link #ends} than plain ones, it has samples beyond them too.
- * Moves from step to step; confined to one thread.
+ * The input of a range function at one step: a series' samples in the left-open, right-closed
+ * range. Unless its {@link #ends} are plain, it also has samples outside the range. Moves from step
+ * to step; confined to one thread.
  */
 final class Window {
 
@@ -48,7 +48,7 @@ final class Window {
     this.endHistograms = series.histograms().cursor();
   }
 
-  /** Goes to the range of a step; false if no sample is there. */
+  /** Moves to the range of a step. Returns false if it has no samples. */
   boolean moveTo(int next) {
     step = next;
     end = bounds.reference().of(evaluationTime());
@@ -61,7 +61,7 @@ final class Window {
     return floatCount() + histogramCount() > 0;
   }
 
-  /** When the expression is evaluated, in unix milliseconds. */
+  /** The evaluation time, in Unix milliseconds. */
   long evaluationTime() {
     return steps.time(step);
   }
@@ -84,12 +84,12 @@ final class Window {
     return answers;
   }
 
-  /** Before the first time of the range, in unix milliseconds. */
+  /** The exclusive start of the range, in Unix milliseconds. */
   long start() {
     return end - bounds.range();
   }
 
-  /** The last time of the range, in unix milliseconds. */
+  /** The inclusive end of the range, in Unix milliseconds. */
   long end() {
     return end;
   }
@@ -102,7 +102,7 @@ final class Window {
     return bounds.ends();
   }
 
-  /** Whether each sample is what was counted since the one before. */
+  /** Whether the samples have delta temporality. */
   boolean areDeltas() {
     return series.areDeltas();
   }
@@ -149,7 +149,7 @@ final class Window {
     return resets.lost(series.floats(), firstFloat + 1, endFloat);
   }
 
-  /** The value at a time between a number and the one before it. */
+  /** The value interpolated at a time between a float sample and the previous one. */
   double floatBetween(int next, long at, boolean isCounter) {
     return Smoothing.between(series.floats(), firstFloat + next, at, isCounter);
   }
@@ -180,12 +180,12 @@ final class Window {
         || histogramAt(after).isResetSince(histogramAt(before));
   }
 
-  /** The histogram at a time between one and the compatible one before it. */
+  /** The histogram interpolated at a time between a sample and the compatible previous one. */
   FloatHistogram histogramBetween(int next, long at, boolean isCounter) {
     return Smoothing.between(series.histograms(), firstHistogram + next, at, isCounter, notes);
   }
 
-  /** Whether there are both; most functions have no answer then. */
+  /** Whether the range has both floats and histograms. Most functions then have no result. */
   boolean isMixed() {
     return floatCount() > 0 && histogramCount() > 0;
   }

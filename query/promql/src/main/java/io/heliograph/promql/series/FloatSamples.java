@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Samples that are numbers, in time order. Immutable, except that a {@link SeriesSource} may reuse
- * the array of values for its next series.
+ * Float samples in time order. Immutable, except that a {@link SeriesSource} may reuse the array of
+ * values for its next series.
  */
 public final class FloatSamples {
 
@@ -20,10 +20,10 @@ public final class FloatSamples {
   private final boolean hasOneStart;
 
   /**
-   * Samples of whole arrays, which are kept: nobody may write to them any more.
+   * Wraps complete arrays, which must not be modified afterwards.
    *
-   * @param times unix milliseconds, ascending
-   * @param startTimes when the counters began, in unix milliseconds; 0 where that isn't known
+   * @param times Unix milliseconds, ascending
+   * @param startTimes start times in Unix milliseconds; 0 if unknown
    */
   public FloatSamples(long[] times, double[] values, long[] startTimes) {
     this.times = times;
@@ -33,10 +33,10 @@ public final class FloatSamples {
   }
 
   /**
-   * Samples of a counter that never began again, or of which nobody knows when it did.
+   * Wraps samples that all have the same start time.
    *
    * @param values may be longer than {@code times}
-   * @param startTime as above, of all samples
+   * @param startTime in Unix milliseconds; 0 if unknown
    */
   public FloatSamples(long[] times, double[] values, long startTime) {
     this.times = times;
@@ -61,7 +61,7 @@ public final class FloatSamples {
     return startTimes[hasOneStart ? 0 : index];
   }
 
-  /** Whether start times say nothing of a counter that began again among these samples. */
+  /** Whether all samples share a start time that indicates no counter reset among them. */
   public boolean hasOneStart() {
     return hasOneStart && (times.length == 0 || startTimes[0] == 0 || startTimes[0] < times[0]);
   }
@@ -71,7 +71,7 @@ public final class FloatSamples {
     return Arrays.equals(times, other.times);
   }
 
-  /** These samples with an array of values of their own. */
+  /** Returns a copy with its own array of values. */
   FloatSamples copy() {
     double[] own = Arrays.copyOf(values, times.length);
     return hasOneStart
@@ -80,9 +80,10 @@ public final class FloatSamples {
   }
 
   /**
-   * The first sample that is less than the one before; {@link #size} if there is none.
+   * The index of the first sample that is less than its predecessor; {@link #size} if there is
+   * none.
    *
-   * @param from where to begin, >= 1
+   * @param from the index to start at, at least 1
    */
   public int firstFall(int from) {
     for (int index = from; index < times.length; index++) {
@@ -98,12 +99,12 @@ public final class FloatSamples {
     return SampleCursor.firstAfter(times, time);
   }
 
-  /** For many times, faster. */
+  /** Returns a cursor, which is faster for many lookups. */
   public SampleCursor cursor() {
     return new SampleCursor(times);
   }
 
-  /** These samples without the markers of an end. */
+  /** These samples without staleness markers. */
   public FloatSamples withoutStale() {
     if (!hasStale()) {
       return this;

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Samples that are histograms, in time order. Immutable. */
+/** Histogram samples in time order. Immutable. */
 public final class HistogramSamples {
 
   public static final HistogramSamples NONE =
@@ -16,8 +16,8 @@ public final class HistogramSamples {
   private final long[] startTimes;
 
   /**
-   * @param times unix milliseconds, ascending
-   * @param startTimes when the counters began, in unix milliseconds; 0 where that isn't known
+   * @param times Unix milliseconds, ascending
+   * @param startTimes start times in Unix milliseconds; 0 if unknown
    */
   public HistogramSamples(long[] times, List<FloatHistogram> values, long[] startTimes) {
     this.times = times.clone();
@@ -46,12 +46,12 @@ public final class HistogramSamples {
     return SampleCursor.firstAfter(times, time);
   }
 
-  /** For many times, faster. */
+  /** Returns a cursor, which is faster for many lookups. */
   public SampleCursor cursor() {
     return new SampleCursor(times);
   }
 
-  /** These samples without the markers of an end. */
+  /** These samples without staleness markers. */
   public HistogramSamples withoutStale() {
     if (times.length == 0) {
       return this;

@@ -14,14 +14,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** The labels of a series, ordered by name. A label with an empty value is no label. Immutable. */
+/** The labels of a series, sorted by name. An empty value equals an absent label. Immutable. */
 public final class Labels implements Comparable<Labels> {
 
   public static final String METRIC_NAME = "__name__";
 
   public static final Labels EMPTY = new Labels(new String[0]);
 
-  /** Names and values in turn. */
+  /** Alternating names and values. */
   private final String[] parts;
 
   private final int hash;
@@ -51,7 +51,7 @@ public final class Labels implements Comparable<Labels> {
     return value.isEmpty() ? EMPTY : new Labels(new String[] {name, value});
   }
 
-  /** Whether a text can name a label: any can but an empty one and what wasn't UTF-8. */
+  /** Whether a string is a valid label name: not empty, and decoded from valid UTF-8. */
   public static boolean isName(String text) {
     return !text.isEmpty() && text.indexOf('\ufffd') < 0;
   }
@@ -90,7 +90,7 @@ public final class Labels implements Comparable<Labels> {
     }
   }
 
-  /** These labels with another value of one; an empty one removes it. */
+  /** Returns these labels with one label set. An empty value removes the label. */
   public Labels with(String name, String value) {
     if (get(name).equals(value)) {
       return this;
@@ -98,7 +98,7 @@ public final class Labels implements Comparable<Labels> {
     return value.isEmpty() ? where(other -> !other.equals(name)) : with(of(name, value));
   }
 
-  /** These labels and others, whose values count where both have one. */
+  /** Returns the union with other labels, whose values take precedence. */
   public Labels with(Labels others) {
     String[] all = new String[parts.length + others.parts.length];
     int count = 0;
@@ -119,12 +119,12 @@ public final class Labels implements Comparable<Labels> {
     return new Labels(count == all.length ? all : Arrays.copyOf(all, count));
   }
 
-  /** These labels without some. */
+  /** Returns these labels without the given names. */
   public Labels without(Collection<String> names) {
     return where(name -> !names.contains(name));
   }
 
-  /** Only some of these labels. */
+  /** Returns only the labels with the given names. */
   public Labels only(Collection<String> names) {
     return where(names::contains);
   }
@@ -132,7 +132,8 @@ public final class Labels implements Comparable<Labels> {
   /**
    * Reduces labels to those by which series are grouped or matched.
    *
-   * @param isWithout whether the names, and the metric's, are left out; else only they are kept
+   * @param isWithout true to drop the given labels and the metric name; false to keep only the
+   *     given labels
    */
   public static UnaryOperator<Labels> projection(boolean isWithout, Collection<String> names) {
     Set<String> all = new HashSet<>(names);

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Series in memory, for tests of queries and rules. Histograms get the hints that Prometheus's
- * store gives: it says where a counter was not reset, and where it was only to queries for counts
- * and sums. Confined to one thread.
+ * An in-memory series source for tests of queries and rules. Histograms get the same hints as from
+ * Prometheus's storage, which reports the absence of a reset always, but a reset only to queries
+ * for counts and sums. Confined to one thread.
  */
 public final class MemorySeries implements SeriesSource {
 
@@ -27,7 +27,7 @@ public final class MemorySeries implements SeriesSource {
 
   private boolean tellsResets;
 
-  /** Whether histograms say where a counter was reset. */
+  /** Sets whether histogram hints report counter resets. */
   public void tellResets(boolean isWanted) {
     tellsResets = isWanted;
   }
@@ -37,10 +37,10 @@ public final class MemorySeries implements SeriesSource {
   }
 
   /**
-   * Puts a sample in the place of any that was there.
+   * Adds a sample, replacing any with the same timestamp.
    *
-   * @param time unix milliseconds
-   * @param start when the counter began, 0 if that isn't known
+   * @param time Unix milliseconds
+   * @param start the start time; 0 if unknown
    */
   public void put(Labels labels, long time, SeriesText.Value value, long start) {
     series.computeIfAbsent(labels, ignored -> new TreeMap<>()).put(time, new Sample(value, start));

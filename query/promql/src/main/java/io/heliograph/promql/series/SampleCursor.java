@@ -3,12 +3,12 @@ package io.heliograph.promql.series;
 import java.util.Arrays;
 
 /**
- * Finds samples for one time after the other. Times that rise by equal steps, over samples at equal
- * distances, cost two comparisons each; others are found as well. Confined to one thread.
+ * Looks up samples for a sequence of times. With regular steps over evenly spaced samples, a lookup
+ * costs two comparisons; otherwise it falls back to a search. Confined to one thread.
  */
 public final class SampleCursor {
 
-  /** Samples around the expected one that are looked at before all are searched. */
+  /** The number of samples on each side of the expected one to scan before a binary search. */
   private static final int NEAR = 8;
 
   private final long[] times;
@@ -33,16 +33,16 @@ public final class SampleCursor {
         && (candidate == times.length || times[candidate] > time);
   }
 
-  /** Index of the first time after another one. */
+  /** The index of the first timestamp after {@code time}. */
   static int firstAfter(long[] times, long time) {
     int found = Arrays.binarySearch(times, time);
     return found < 0 ? -found - 1 : found + 1;
   }
 
   /**
-   * The same, faster if it is near an expected index.
+   * Finds the first timestamp after {@code time}, faster if it is near an expected index.
    *
-   * @param expected 0 to the number of times
+   * @param expected from 0 to the number of timestamps
    */
   static int firstAfter(long[] times, long time, int expected) {
     int index = expected;

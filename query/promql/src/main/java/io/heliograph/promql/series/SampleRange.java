@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which samples of series matter, how, and under which labels. Times are unix milliseconds.
+ * The samples and labels that a query needs from a source. Times are Unix milliseconds.
  *
- * @param from first time that matters
- * @param to last time that matters
- * @param summaries whether summaries will do in place of numbers
- * @param labels names that the query asks for: a source that knows more of its series than the
- *     labels that it shows adds any of these that it knows
+ * @param from start of the range, inclusive
+ * @param to end of the range, inclusive
+ * @param summaries present if summaries may replace float samples
+ * @param labels label names that the query uses; a source adds any of these that it knows but
+ *     normally hides
  */
 public record SampleRange(long from, long to, Optional<Summaries> summaries, Set<String> labels) {
 
@@ -18,21 +18,21 @@ public record SampleRange(long from, long to, Optional<Summaries> summaries, Set
     labels = Set.copyOf(labels);
   }
 
-  /** Every sample matters by itself. */
+  /** A range of individual samples, without summaries. */
   public static SampleRange of(long from, long to) {
     return new SampleRange(from, to, Optional.empty(), Set.of());
   }
 
-  /** The same range of series that have other labels as well. */
+  /** Returns the same range with the given label names. */
   public SampleRange with(Set<String> names) {
     return new SampleRange(from, to, summaries, names);
   }
 
   /**
-   * Which summaries will do.
+   * The summaries that may replace samples.
    *
-   * @param cuts times in order: no summary may have samples up to one of them and later ones
-   * @param withFalls whether {@link SampleSummary#fallen} matters
+   * @param cuts sorted times; no summary may have samples both at or before a cut and after it
+   * @param withFalls whether {@link SampleSummary#fallen} is required
    */
   // Lives for one selection and is never compared.
   @SuppressWarnings("ArrayRecordComponent")

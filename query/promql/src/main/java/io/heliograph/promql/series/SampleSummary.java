@@ -1,14 +1,15 @@
 package io.heliograph.promql.series;
 
 /**
- * A summary of consecutive numbers of a series, none of which marks its end. Times are unix
+ * A summary of consecutive float samples of a series, without staleness markers. Times are Unix
  * milliseconds.
  *
- * @param count of samples, at least 1
- * @param startTime when the counter began, the same for all of them; 0 if that isn't known
- * @param min least number that is no NaN; NaN if there is none
- * @param max greatest number that is no NaN; NaN if there is none
- * @param fallen sum of the numbers that a lower one followed; NaN if that wasn't asked for
+ * @param count number of samples, at least 1
+ * @param startTime the start time of all the samples; 0 if unknown
+ * @param min minimum, ignoring NaN; NaN if there is no other value
+ * @param max maximum, ignoring NaN; NaN if there is no other value
+ * @param fallen counter reset correction: the sum of the values that were followed by a lower one;
+ *     may be NaN if it was not requested
  */
 public record SampleSummary(
     int count,

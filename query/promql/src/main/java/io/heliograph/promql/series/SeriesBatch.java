@@ -25,7 +25,7 @@ public interface SeriesBatch<T> {
     return buffering(UnaryOperator.identity(), sink);
   }
 
-  /** The same for stored series, which {@code sink} may keep. */
+  /** A buffering batch that copies stored series, so that {@code sink} may keep them. */
   static SeriesBatch<StoredSeries> copying(Consumer<StoredSeries> sink) {
     return buffering(StoredSeries::copy, sink);
   }

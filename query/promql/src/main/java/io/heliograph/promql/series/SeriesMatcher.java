@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Tells which series meet all conditions on their labels. Thread-safe. */
+/** Tests whether a series' labels satisfy all matchers. Thread-safe. */
 public final class SeriesMatcher {
 
   private record Condition(String label, Predicate<String> value) {}
@@ -23,9 +23,7 @@ public final class SeriesMatcher {
     return matches(labels::get);
   }
 
-  /**
-   * @param valueOf gives the value of a label, empty if there is none
-   */
+  /** @param valueOf returns the value of a label; empty if there is none */
   public boolean matches(UnaryOperator<String> valueOf) {
     for (Condition condition : conditions) {
       if (!condition.value.test(valueOf.apply(condition.label))) {

@@ -5,15 +5,14 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Where series are kept. Thread-safe. */
+/** The storage from which the engine reads series. Thread-safe. */
 @FunctionalInterface
 public interface SeriesSource {
 
   /**
-   * Shows all series that match, each once, with their samples in a range of time, both ends
-   * included.
+   * Passes each matching series to the sink once, with its samples in an inclusive time range.
    *
-   * @param sink keeps a series for as long as it is called only
+   * @param sink must not keep a series after the call
    */
   void select(
       List<LabelMatcher> matchers,

@@ -15,9 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A series as Prometheus's test files write it: {@code http_requests{job="api"} 0+10x5 _ stale}.
+ * A series in the syntax of Prometheus's test files: {@code http_requests{job="api"} 0+10x5 _
+ * stale}.
  *
- * @param values one for each time, empty where there is none
+ * @param values one per timestamp; empty if there is no sample
  */
 public record SeriesText(Labels labels, List<Optional<Value>> values) {
 
@@ -46,16 +47,16 @@ public record SeriesText(Labels labels, List<Optional<Value>> values) {
   }
 
   /**
-   * Reads labels and values.
+   * Parses labels and values.
    *
-   * @throws IllegalArgumentException if the text is no series
+   * @throws IllegalArgumentException if the line is not a valid series
    */
   public static SeriesText parse(String line) {
     int end = descriptionEnd(line);
     return new SeriesText(labels(line.substring(0, end)), values(line.substring(end)));
   }
 
-  /** Where the name and the labels end. */
+  /** The index at which the metric name and labels end. */
   public static int descriptionEnd(String line) {
     boolean isQuoted = false;
     int depth = 0;
@@ -76,9 +77,9 @@ public record SeriesText(Labels labels, List<Optional<Value>> values) {
   }
 
   /**
-   * Reads a name and labels, either of which may be missing.
+   * Parses a metric name and labels, both optional.
    *
-   * @throws IllegalArgumentException if the text is something else
+   * @throws IllegalArgumentException if the input is invalid
    */
   public static Labels labels(String description) {
     if (description.isBlank() || description.strip().equals("{}")) {
@@ -104,9 +105,9 @@ public record SeriesText(Labels labels, List<Optional<Value>> values) {
   }
 
   /**
-   * Reads values, each of which may stand for several.
+   * Parses values and expands their repetitions.
    *
-   * @throws IllegalArgumentException if something is no value
+   * @throws IllegalArgumentException if a value is invalid
    */
   public static List<Optional<Value>> values(String text) {
     List<Optional<Value>> values = new ArrayList<>();

@@ -2,12 +2,12 @@ package io.heliograph.promql.series;
 
 import io.heliograph.promql.histogram.FloatHistogram;
 
-/** The value of a sample that says that its series has ended. */
+/** The staleness marker: a sample value that marks the end of its series. */
 public final class Staleness {
 
   private static final long BITS = 0x7ff0000000000002L;
 
-  /** A NaN that no calculation gives. */
+  /** A NaN that no computation produces. */
   public static final double MARKER = Double.longBitsToDouble(BITS);
 
   private Staleness() {}
@@ -16,7 +16,7 @@ public final class Staleness {
     return Double.doubleToRawLongBits(value) == BITS;
   }
 
-  /** Whether a histogram marks the end: its sum does. */
+  /** Whether a histogram is a staleness marker, which is stored in its sum. */
   public static boolean isMarker(FloatHistogram histogram) {
     return isMarker(histogram.sum());
   }

@@ -3,13 +3,13 @@ package io.heliograph.promql.series;
 import java.util.List;
 
 /**
- * A series with its samples in some range of time; at one time there is one of either kind.
+ * A series with its samples in a time range. Each timestamp has either a float or a histogram.
  *
- * @param summaries of all numbers, oldest first, in place of {@code floats}; only where they will
- *     do
- * @param areDeltas whether a sample is what was counted since the one before, not since a begin
- * @param counters each by itself, if these are the samples of several in turn that nothing tells
- *     apart but when they began: their values add up. Empty if it is one
+ * @param summaries summaries of all floats, oldest first, that replace {@code floats} if the query
+ *     allows it
+ * @param areDeltas whether the samples have delta, not cumulative, temporality
+ * @param counters the individual counters, if the series interleaves several that differ only in
+ *     their start time; their values are summed. Empty for a single counter
  */
 public record StoredSeries(
     Labels labels,
@@ -24,7 +24,7 @@ public record StoredSeries(
     counters = List.copyOf(counters);
   }
 
-  /** A series with every sample, none of which is a delta. */
+  /** Creates a series without summaries or deltas. */
   public StoredSeries(Labels labels, FloatSamples floats, HistogramSamples histograms) {
     this(labels, floats, histograms, List.of(), false, List.of());
   }

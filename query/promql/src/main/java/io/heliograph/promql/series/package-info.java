@@ -1,8 +1,8 @@
 /**
- * Series as PromQL sees them: labels, and samples of floats or histograms in time order.
+ * The PromQL data model: labels, and float or histogram samples in time order.
  *
- * <p>Starting points: {@link io.heliograph.promql.series.SeriesSource} is where the engine gets
- * series from, {@link io.heliograph.promql.series.StoredSeries} is one of them. Everything but the
+ * <p>Entry points: {@link io.heliograph.promql.series.SeriesSource} supplies series to the engine,
+ * and {@link io.heliograph.promql.series.StoredSeries} is one such series. Everything except the
  * source is immutable.
  */
 @NullMarked

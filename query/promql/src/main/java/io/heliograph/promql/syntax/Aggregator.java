@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Makes one series, or a few, of many. */
+/** An aggregation operator. */
 public enum Aggregator {
   SUM,
   AVG,
@@ -31,14 +31,14 @@ public enum Aggregator {
     this.parameter = Optional.of(parameter);
   }
 
-  /** The aggregator of this name in any case. */
+  /** Looks up an aggregator by name, ignoring case. */
   public static Optional<Aggregator> of(String name) {
     return Stream.of(values())
         .filter(aggregator -> aggregator.text().equals(name.toLowerCase(Locale.ROOT)))
         .findFirst();
   }
 
-  /** As it is written. */
+  /** The keyword in PromQL. */
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }

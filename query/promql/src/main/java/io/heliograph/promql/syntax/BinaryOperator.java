@@ -19,9 +19,9 @@ public enum BinaryOperator {
   LESS_OR_EQUAL("<=", 3, Kind.COMPARISON),
   GREATER(">", 3, Kind.COMPARISON),
   GREATER_OR_EQUAL(">=", 3, Kind.COMPARISON),
-  /** Leaves of a histogram what is below a value. */
+  /** Keeps the part of a histogram below a value. */
   TRIM_UPPER("</", 3, Kind.TRIM),
-  /** Leaves of a histogram what is above a value. */
+  /** Keeps the part of a histogram above a value. */
   TRIM_LOWER(">/", 3, Kind.TRIM),
   ADD("+", 4, Kind.ARITHMETIC),
   SUBTRACT("-", 4, Kind.ARITHMETIC),
@@ -39,7 +39,7 @@ public enum BinaryOperator {
     TRIM
   }
 
-  /** How strongly a sign binds: as a multiplication, so that -2^2 is -(2^2). */
+  /** The precedence of a unary sign. It equals that of multiplication, so -2^2 is -(2^2). */
   static final int SIGN_PRECEDENCE = 5;
 
   private static final Map<String, BinaryOperator> BY_TEXT =
@@ -55,7 +55,7 @@ public enum BinaryOperator {
     this.kind = kind;
   }
 
-  /** The operator that a token is, words in any case, if it binds at least so strongly. */
+  /** The operator for a token, ignoring case, if it has at least the given precedence. */
   public static Optional<BinaryOperator> of(Token token, int precedence) {
     return token.kind() == Token.Kind.SIGN || token.kind() == Token.Kind.WORD
         ? Optional.ofNullable(BY_TEXT.get(token.text().toLowerCase(Locale.ROOT)))
@@ -63,7 +63,7 @@ public enum BinaryOperator {
         : Optional.empty();
   }
 
-  /** As it is written. */
+  /** The symbol or keyword in PromQL. */
   public String text() {
     return text;
   }
@@ -72,12 +72,12 @@ public enum BinaryOperator {
     return kind;
   }
 
-  /** How strongly its right side must bind: {@code a ^ b ^ c} is {@code a ^ (b ^ c)}. */
+  /** The minimum precedence of the right operand: {@code a ^ b ^ c} is {@code a ^ (b ^ c)}. */
   public int rightPrecedence() {
     return this == POWER ? precedence : precedence + 1;
   }
 
-  /** The result; of a comparison 1 if it is true, else 0. */
+  /** Applies the operator. A comparison returns 1 for true and 0 for false. */
   public double calculate(double left, double right) {
     return switch (this) {
       case ADD -> left + right;
@@ -91,7 +91,7 @@ public enum BinaryOperator {
     };
   }
 
-  /** As IEEE 754 has it: the JDK says that 1 to the power of NaN or infinity is NaN. */
+  /** Follows IEEE 754, whereas the JDK returns NaN for 1 to the power of NaN or infinity. */
   private static double power(double base, double exponent) {
     boolean isOne = base == 1 || (base == -1 && Double.isInfinite(exponent));
     return isOne ? 1 : Math.pow(base, exponent);

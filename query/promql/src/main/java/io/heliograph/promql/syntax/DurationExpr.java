@@ -1,6 +1,6 @@
 package io.heliograph.promql.syntax;
 
-/** How long a range, a step or an offset is; it may depend on the query's own range and step. */
+/** The duration of a range, step or offset. It may depend on the query's own range and step. */
 public sealed interface DurationExpr {
 
   /** The values that a duration can depend on, in seconds. */
@@ -13,10 +13,10 @@ public sealed interface DurationExpr {
    */
   record Literal(double seconds, boolean isDuration) implements DurationExpr {}
 
-  /** {@code step()}: the step of the query, 0 for an instant. */
+  /** {@code step()}: the query's step; 0 for an instant query. */
   record Step() implements DurationExpr {}
 
-  /** {@code range()}: from the first to the last time of the query. */
+  /** {@code range()}: the time from the query's start to its end. */
   record Range() implements DurationExpr {}
 
   record Parentheses(DurationExpr inner) implements DurationExpr {}

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Reads durations, which may be calculated. Confined to one thread.
+ * Parses duration expressions. Confined to one thread.
  *
- * @param seconds of a literal
+ * @param seconds converts a literal to seconds
  */
 record DurationParser(Tokens tokens, ToDoubleFunction<Token> seconds) {
 
@@ -25,7 +25,7 @@ record DurationParser(Tokens tokens, ToDoubleFunction<Token> seconds) {
     return duration;
   }
 
-  /** An offset: calculated only in parentheses, as {@code x offset 1m + y} is a sum. */
+  /** An offset. Arithmetic needs parentheses, because {@code x offset 1m + y} is a sum. */
   DurationExpr ofOffset() {
     boolean isNegative = tokens.takeMinus();
     DurationExpr offset = operand();

@@ -17,15 +17,15 @@ public final class Durations {
     31_536_000_000L, 604_800_000, 86_400_000, 3_600_000, 60_000, 1_000, 1
   };
 
-  /** Units that are written only if nothing is left, as 90d says more than 12w6d. */
+  /** Years and weeks are used only without a remainder, because 90d is clearer than 12w6d. */
   private static final int WHOLE_UNITS = 2;
 
-  /** The most that fits into a long as nanoseconds. */
+  /** The longest duration whose nanoseconds fit into a long. */
   private static final long MILLIS_MAX = Long.MAX_VALUE / 1_000_000;
 
   private Durations() {}
 
-  /** Reads a duration in milliseconds; empty if it has no such form or is too long. */
+  /** Parses a duration to milliseconds; empty if it is invalid or too long. */
   public static Optional<Long> millis(String text) {
     Matcher matcher = FORM.matcher(text);
     if (text.isEmpty() || !matcher.matches()) {
@@ -44,7 +44,7 @@ public final class Durations {
     }
   }
 
-  /** Writes a duration with units. */
+  /** Formats a duration with units. */
   public static String text(long millis) {
     if (millis == 0) {
       return "0s";

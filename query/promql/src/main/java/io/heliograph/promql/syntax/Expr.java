@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An expression, or a part of one. Immutable. */
+/** A node of the PromQL syntax tree. Immutable. */
 public sealed interface Expr {
 
-  /** Where it is in the query. */
+  /** The expression's position in the query. */
   Place place();
 
   /** The type that it evaluates to. */
   ValueType type();
 
-  /** The expressions that it consists of, in the order they are written in. */
+  /** The direct subexpressions, in source order. */
   default List<Expr> parts() {
     return switch (this) {
       case NumberLiteral number -> List.of();
@@ -60,7 +60,7 @@ public sealed interface Expr {
     }
   }
 
-  /** How samples at the ends of a range count. */
+  /** How a range's boundaries are treated: the anchored and smoothed modifiers. */
   enum RangeEnds {
     /** Only samples in the range count; rates are extrapolated to its ends. */
     PLAIN,
@@ -71,10 +71,10 @@ public sealed interface Expr {
   }
 
   /**
-   * Series by their labels.
+   * An instant vector selector.
    *
-   * @param name of the metric if it stands before the braces, else empty
-   * @param matchers on all labels, the metric's name included
+   * @param name the metric name before the braces; empty if there is none
+   * @param matchers all label matchers, including that on the metric name
    */
   record VectorSelector(
       String name, List<LabelMatcher> matchers, TimeShift shift, RangeEnds ends, Place place)
@@ -89,7 +89,7 @@ public sealed interface Expr {
     }
   }
 
-  /** The samples of series in a range of time. */
+  /** A range vector selector. */
   record MatrixSelector(VectorSelector series, DurationExpr range, Place place) implements Expr {
     @Override
     public ValueType type() {
@@ -98,9 +98,9 @@ public sealed interface Expr {
   }
 
   /**
-   * An expression evaluated at several times.
+   * A subquery.
    *
-   * @param step between two times; the server's default if empty
+   * @param step its resolution; empty for the server's default
    */
   record Subquery(
       Expr expression,
@@ -131,7 +131,7 @@ public sealed interface Expr {
     }
   }
 
-  /** Many series made few. */
+  /** An aggregation over series. */
   record Aggregation(
       Aggregator aggregator,
       Optional<Expr> parameter,
@@ -156,9 +156,9 @@ public sealed interface Expr {
   }
 
   /**
-   * Two expressions and what is between them.
+   * A binary expression.
    *
-   * @param isBool whether a comparison gives 0 or 1 instead of filtering
+   * @param isBool whether a comparison returns 0 or 1 instead of filtering
    * @param matching empty unless both sides are vectors
    */
   record Binary(
@@ -171,7 +171,7 @@ public sealed interface Expr {
       Place place)
       implements Expr {
 
-    /** Of sides that are scalars or vectors, with the matching as it was written. */
+    /** Creates a binary expression from scalar or vector operands and the matching as written. */
     public static Binary of(
         Expr left, BinaryOperator operator, boolean isBool, VectorMatching matching, Expr right) {
       boolean areVectors = left.type() == ValueType.VECTOR && right.type() == ValueType.VECTOR;
@@ -183,7 +183,7 @@ public sealed interface Expr {
     }
   }
 
-  /** A sign before an expression. */
+  /** A unary plus or minus. */
   record Signed(boolean isNegative, Expr expression, Place place) implements Expr {
     @Override
     public ValueType type() {

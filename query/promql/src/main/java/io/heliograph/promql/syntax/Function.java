@@ -13,16 +13,16 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A function's name and types.
+ * A function's signature.
  *
- * @param parameters types of its arguments
- * @param optional how many of the last ones may be missing
- * @param repetitions how often the last one may be repeated, besides once
+ * @param parameters the parameter types
+ * @param optional the number of trailing parameters that are optional
+ * @param repetitions the number of additional times that the last parameter may occur
  */
 public record Function(
     String name, List<ValueType> parameters, int optional, int repetitions, ValueType result) {
 
-  /** No bound on how often the last argument is there. */
+  /** The last argument may be repeated without limit. */
   public static final int ANY_NUMBER = Integer.MAX_VALUE;
 
   private static final int QUANTILES_MAX = 10;
@@ -77,7 +77,7 @@ public record Function(
     parameters = List.copyOf(parameters);
   }
 
-  /** Functions of one argument that give a vector. */
+  /** Registers functions of one argument that return a vector. */
   private static void vectors(String names, ValueType parameter) {
     Stream.of(names.split(" ")).forEach(name -> add(name, VECTOR, parameter));
   }
@@ -90,28 +90,28 @@ public record Function(
     ALL.put(function.name, function);
   }
 
-  /** The function of this name, which is in lower case and may be the one of Prometheus 2. */
+  /** Looks up a function by its lower-case name, or by its name in Prometheus 2. */
   public static Optional<Function> of(String name) {
     String current = name.equals("holt_winters") ? "double_exponential_smoothing" : name;
     return Optional.ofNullable(ALL.get(current));
   }
 
-  /** All functions by name. */
+  /** All functions, sorted by name. */
   public static List<Function> all() {
     return new ArrayList<>(ALL.values());
   }
 
-  /** Fewest arguments of a call. */
+  /** The minimum number of arguments. */
   int argumentsMin() {
     return parameters.size() - optional;
   }
 
-  /** Most arguments of a call. */
+  /** The maximum number of arguments. */
   int argumentsMax() {
     return repetitions == ANY_NUMBER ? ANY_NUMBER : parameters.size() + repetitions;
   }
 
-  /** Type of the argument at a place, from 0. */
+  /** The type of the argument at a zero-based index. */
   ValueType parameter(int place) {
     return parameters.get(Math.min(place, parameters.size() - 1));
   }

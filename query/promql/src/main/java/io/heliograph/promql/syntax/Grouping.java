@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The {@code by} or {@code without} of an aggregation.
+ * The {@code by} or {@code without} clause of an aggregation.
  *
- * @param isWithout whether a group's series agree in all other labels than these, not in these
+ * @param isWithout whether series are grouped by all labels except these
  */
 public record Grouping(boolean isWithout, List<String> labels) {
 
@@ -20,9 +20,9 @@ public record Grouping(boolean isWithout, List<String> labels) {
   }
 
   /**
-   * Reads one, if it comes next.
+   * Parses a grouping clause, if one comes next.
    *
-   * @param labels reads a list in parentheses
+   * @param labels parses a list in parentheses
    */
   public static Optional<Grouping> read(Tokens tokens, Supplier<List<String>> labels) {
     boolean isWithout = tokens.takeWord("without");
@@ -31,7 +31,7 @@ public record Grouping(boolean isWithout, List<String> labels) {
         : Optional.empty();
   }
 
-  /** As it is written. */
+  /** The clause in PromQL syntax. */
   public String text() {
     return (isWithout ? "without " : "by ") + LabelMatcher.list(labels);
   }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * A condition on a label.
  *
- * @param value text, or a regular expression that the whole text must match
+ * @param value a string, or a regular expression that must match the whole label value
  */
 public record LabelMatcher(String name, Kind kind, String value) {
 
@@ -24,7 +24,7 @@ public record LabelMatcher(String name, Kind kind, String value) {
   /** Names that need no quotes. */
   private static final Pattern PLAIN_NAME = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*");
 
-  /** How the value is compared. A label that a series lacks is as an empty one. */
+  /** How the value is compared. A missing label equals an empty one. */
   public enum Kind {
     EQUAL("="),
     NOT_EQUAL("!="),
@@ -37,21 +37,21 @@ public record LabelMatcher(String name, Kind kind, String value) {
       this.text = text;
     }
 
-    /** The comparison that a token is. */
+    /** The match operator for a token. */
     public static Optional<Kind> of(Token token) {
       return Stream.of(values()).filter(kind -> token.is(kind.text)).findFirst();
     }
 
-    /** As it is written. */
+    /** The operator in PromQL syntax. */
     public String text() {
       return text;
     }
   }
 
   /**
-   * Tells which values meet the condition, an empty one standing for none. Thread-safe.
+   * A thread-safe predicate on label values, where an empty value means a missing label.
    *
-   * @throws IllegalArgumentException if it has a malformed regular expression
+   * @throws IllegalArgumentException if the regular expression is invalid
    */
   public Predicate<String> condition() {
     return switch (kind) {
@@ -63,7 +63,7 @@ public record LabelMatcher(String name, Kind kind, String value) {
   }
 
   /**
-   * The values that meet the condition, if they are few and listed; an empty one stands for none.
+   * The matching values, if the matcher lists them literally. An empty value means a missing label.
    */
   public Optional<Set<String>> texts() {
     return switch (kind) {
@@ -79,17 +79,17 @@ public record LabelMatcher(String name, Kind kind, String value) {
         .orElseGet(() -> Regex.compile(value)::matches);
   }
 
-  /** Whether a name may stand without quotes. */
+  /** Whether a name needs no quotes. */
   static boolean isPlain(String name) {
     return PLAIN_NAME.matcher(name).matches();
   }
 
-  /** As it is written. */
+  /** The matcher in PromQL syntax. */
   public String text() {
     return quotedIfNeeded(name) + kind.text() + Literals.quoted(value);
   }
 
-  /** Names of labels in parentheses. */
+  /** Formats label names as a list in parentheses. */
   static String list(List<String> names) {
     return names.stream()
         .map(LabelMatcher::quotedIfNeeded)

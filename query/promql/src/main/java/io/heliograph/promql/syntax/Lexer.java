@@ -6,10 +6,10 @@ import io.heliograph.syntax.Token.Kind;
 import io.heliograph.syntax.Tokens;
 import java.util.regex.Pattern;
 
-/** Cuts a query into tokens. */
+/** Splits a query into tokens. */
 final class Lexer {
 
-  /** Operators between expressions beyond which a query is refused. */
+  /** The maximum number of binary operators in a query. */
   private static final int OPERATORS_MAX = 200;
 
   private static final Pattern SPACE = Pattern.compile("[ \\t\\r\\n]+");
@@ -29,7 +29,7 @@ final class Lexer {
 
   static Tokens tokens(String query, RegexBudget regexes) {
     Scanner scanner = new Scanner(query, Integer.MAX_VALUE);
-    // Between brackets a colon stands alone; elsewhere it may be part of a name.
+    // Inside brackets a colon is a separate token; elsewhere it may be part of a name.
     boolean isInBrackets = false;
     while (scanner.skip(SPACE, COMMENT)) {
       char first = scanner.letter();

@@ -5,27 +5,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes long expressions on several lines, which begin where Prometheus begins them. */
+/** Formats long expressions on several lines, with the same line breaks as Prometheus. */
 public final class LinePrinter {
 
   private static final int LINE_BYTES_MAX = 100;
 
   private LinePrinter() {}
 
-  /** The text of an expression, which is read as an equal one. */
+  /** Formats an expression. The result parses to an equal expression. */
   public static String print(Expr expression) {
     return print(expression, 0);
   }
 
-  /**
-   * @param level of indentation
-   */
+  /** @param level the indentation level */
   private static String print(Expr expression, int level) {
     String indent = "  ".repeat(level);
     String line = Printer.print(expression);
     boolean isLong = line.getBytes(UTF_8).length > LINE_BYTES_MAX;
     return switch (expression) {
-      // A short subquery is not indented there, either.
+      // Prometheus does not indent a short subquery either.
       case Expr.Subquery subquery ->
           isLong ? print(subquery.expression(), level) + Printer.timesOf(subquery) : line;
       case Expr.Signed signed ->

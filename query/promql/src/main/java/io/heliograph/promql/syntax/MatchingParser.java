@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Reads a binary operator with its modifiers. Confined to one thread. */
+/** Parses a binary operator with its modifiers. Confined to one thread. */
 record MatchingParser(Tokens tokens, SelectorParser selectors, Modifiers modifiers) {
 
-  /** Reads the operator that comes next and its right side, and checks that the sides fit. */
+  /** Parses the next operator and its right operand, and checks the operand types. */
   Expr binary(Expr left, BinaryOperator operator, Supplier<Expr> rightSide) {
     Place written = tokens.operator().place();
     boolean isBool = tokens.takeWord("bool");
@@ -41,7 +41,7 @@ record MatchingParser(Tokens tokens, SelectorParser selectors, Modifiers modifie
     return matching.filled(left.or(() -> fill("fill_left")), right);
   }
 
-  /** A value in parentheses; without them the word is a metric's name. */
+  /** Parses a fill value in parentheses. Without them, the keyword is a metric name. */
   private Optional<Double> fill(String keyword) {
     if (!tokens.peek().isWord(keyword) || !tokens.peek(1).is("(")) {
       return Optional.empty();

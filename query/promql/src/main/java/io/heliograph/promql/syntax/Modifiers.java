@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Reads what follows an operand: ranges, {@code @}, {@code offset} and their like. Confined to one
- * thread.
+ * Parses the modifiers after an operand, such as ranges, {@code @} and {@code offset}. Confined to
+ * one thread.
  */
 final class Modifiers {
 
-  /** Seconds that fit into a long of nanoseconds. */
+  /** The longest duration, in seconds, whose nanoseconds fit into a long. */
   private static final double SECONDS_MAX = Long.MAX_VALUE / 1e9;
 
   private final Tokens tokens;
@@ -29,7 +29,7 @@ final class Modifiers {
     this.durations = new DurationParser(tokens, this::seconds);
   }
 
-  /** The operand with all that follows it. */
+  /** Applies all following modifiers to the operand. */
   Expr modified(Expr operand) {
     Expr expression = operand;
     while (true) {
@@ -176,7 +176,7 @@ final class Modifiers {
                 token.place(), "unexpected " + token.described() + " (expected: a number)"));
   }
 
-  /** Whether nanoseconds can hold a duration. */
+  /** Whether a duration's nanoseconds fit into a long. */
   static boolean isInRange(double seconds) {
     return Math.abs(seconds) <= SECONDS_MAX;
   }

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads expressions. Each operator binds as in Prometheus. Confined to one thread. */
+/** Parses PromQL, with the same operator precedence as Prometheus. Confined to one thread. */
 public final class Parser {
 
-  /** Words that name no metric. */
+  /** Keywords that cannot be metric names. */
   private static final Set<String> RESERVED =
       Set.of("bool", "on", "ignoring", "group_left", "group_right");
 
@@ -29,9 +29,9 @@ public final class Parser {
   }
 
   /**
-   * Reads a query.
+   * Parses a query.
    *
-   * @throws SyntaxException if it makes no sense; its message has line and column
+   * @throws SyntaxException if it is invalid; the message has the line and column
    */
   public static Expr parse(String query) {
     Parser parser = new Parser(query, new RegexBudget());
@@ -45,18 +45,18 @@ public final class Parser {
   }
 
   /**
-   * Reads a selector, such as {@code up{job="api"}}.
+   * Parses a selector, such as {@code up{job="api"}}.
    *
-   * @throws SyntaxException if it is something else
+   * @throws SyntaxException if the input is not a selector
    */
   public static Expr.VectorSelector parseSelector(String text) {
     return parseSelector(text, new RegexBudget());
   }
 
   /**
-   * Reads one of a request's selectors.
+   * Parses one of a request's selectors.
    *
-   * @param regexes shared by all of them
+   * @param regexes the budget that all of them share
    */
   public static Expr.VectorSelector parseSelector(String text, RegexBudget regexes) {
     Parser parser = new Parser(text, regexes);

@@ -7,12 +7,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Writes expressions in one form, whatever they were written like. */
+/** Formats expressions in canonical form. */
 public final class Printer {
 
   private Printer() {}
 
-  /** The text of an expression, which is read as an equal one. */
+  /** Formats an expression. The result parses to an equal expression. */
   public static String print(Expr expression) {
     return write(expression, new StringBuilder()).toString();
   }
@@ -50,13 +50,13 @@ public final class Printer {
     return out.append(')');
   }
 
-  /** An aggregation up to its arguments. */
+  /** Formats an aggregation without its arguments. */
   public static String aggregatorOf(Expr.Aggregation aggregation) {
     return aggregation.aggregator().text()
         + aggregation.grouping().map(grouping -> " " + grouping.text() + " ").orElse("");
   }
 
-  /** An operator with its modifiers. */
+  /** Formats an operator with its modifiers. */
   public static String operatorOf(Expr.Binary binary) {
     return binary.operator().text()
         + (binary.isBool() ? " bool" : "")
@@ -97,7 +97,7 @@ public final class Printer {
     return matchers.isEmpty() && !name.isEmpty() ? name : name + "{" + matchers + "}";
   }
 
-  /** A subquery without its expression. */
+  /** Formats a subquery without its inner expression. */
   static String timesOf(Expr.Subquery subquery) {
     String step = subquery.step().map(Printer::duration).orElse("");
     TimeShift shift = subquery.shift();
@@ -139,7 +139,7 @@ public final class Printer {
     };
   }
 
-  /** A part of a calculation, where a number without units may be a factor. */
+  /** Formats an operand of a duration expression, where a number without a unit may be a factor. */
   private static String operand(DurationExpr duration) {
     return duration instanceof DurationExpr.Literal(double seconds, boolean isDuration)
         ? number(seconds, isDuration)

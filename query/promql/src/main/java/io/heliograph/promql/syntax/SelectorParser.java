@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads selectors and lists of labels. Confined to one thread. */
+/** Parses selectors and label lists. Confined to one thread. */
 record SelectorParser(Tokens tokens) {
 
   private static final String WHERE = "selector";
 
-  /** A metric's name, conditions on labels in braces, or both. */
+  /** Parses a metric name, label matchers in braces, or both. */
   Expr.VectorSelector selector() {
     Token first = tokens.peek();
     String name = "";
@@ -46,7 +46,7 @@ record SelectorParser(Tokens tokens) {
     return new LabelMatcher(name, kind.get(), tokens.string(WHERE));
   }
 
-  /** A label's name, in quotes if it has other letters than a word. */
+  /** Parses a label name, which must be quoted unless it is a plain identifier. */
   private String label(String where) {
     Token token = tokens.peek();
     if (token.kind() == Kind.STRING) {

@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Regular expressions that only list texts, as in {@code host-1|host-2|10\.0\.0\.3}. Dashboards
- * make them from the selected values, and they can be very long.
+ * Recognizes regular expressions that are only a list of literals, such as {@code
+ * host-1|host-2|10\.0\.0\.3}. Dashboards generate them from the selected values, and they can be
+ * very long.
  */
 final class TextList {
 
@@ -14,7 +15,7 @@ final class TextList {
 
   private TextList() {}
 
-  /** The texts that an expression matches, if it is such a list. */
+  /** The strings that a pattern matches, if it is such a list. */
   static Optional<Set<String>> of(String pattern) {
     Set<String> texts = new HashSet<>();
     StringBuilder text = new StringBuilder();

@@ -3,22 +3,22 @@ package io.heliograph.promql.syntax;
 import java.util.Optional;
 
 /**
- * The time at which a selector or subquery looks, if it isn't the evaluation time.
+ * The {@code @} and {@code offset} modifiers of a selector or subquery.
  *
- * @param at instead of the evaluation's time
- * @param offset how long before that
+ * @param at replaces the evaluation time
+ * @param offset subtracted from that time
  */
 public record TimeShift(Optional<At> at, Optional<DurationExpr> offset) {
 
-  /** A time that is the same whenever the expression is evaluated. */
+  /** A fixed time that is independent of the evaluation time. */
   public sealed interface At {
     /** Unix time in milliseconds. */
     record Time(long unixMillis) implements At {}
 
-    /** The first time of the query. */
+    /** The query's start time. */
     record Start() implements At {}
 
-    /** The last time of the query. */
+    /** The query's end time. */
     record End() implements At {}
   }
 

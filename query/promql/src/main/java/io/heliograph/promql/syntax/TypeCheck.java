@@ -5,7 +5,10 @@ import io.heliograph.syntax.SyntaxException;
 import io.heliograph.syntax.Tokens;
 import java.util.List;
 
-/** Refuses expressions that are well formed but make no sense. Confined to one thread. */
+/**
+ * Rejects expressions that are syntactically valid but have type or other semantic errors. Confined
+ * to one thread.
+ */
 record TypeCheck(Tokens tokens) {
 
   private static final String INFO = "info";
@@ -105,9 +108,7 @@ record TypeCheck(Tokens tokens) {
         expression.place(), what + " " + expression.type() + " (expected: " + expected + ")");
   }
 
-  /**
-   * @param mayMatchAll whether it may have no condition that a missing label fails
-   */
+  /** @param mayMatchAll whether all of its matchers may match the empty string */
   private void series(Expr.VectorSelector series, boolean mayMatchAll) {
     List<LabelMatcher> matchers = series.matchers();
     boolean isSelective = mayMatchAll;

@@ -8,12 +8,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Which series of the two sides of an operator belong together.
+ * The vector matching of a binary operator.
  *
- * @param isOn whether series are matched by {@code labels}, and not by all other labels
- * @param include labels that the result takes from the side that has one series for many
- * @param fillLeft value of the left side where only the right one has a series
- * @param fillRight the other way round
+ * @param isOn true to match on {@code labels}, false to match on all other labels
+ * @param include labels that the result takes from the "one" side
+ * @param fillLeft value of the left side where only the right side has a series
+ * @param fillRight value of the right side where only the left side has a series
  */
 public record VectorMatching(
     Cardinality cardinality,
@@ -23,12 +23,12 @@ public record VectorMatching(
     Optional<Double> fillLeft,
     Optional<Double> fillRight) {
 
-  /** How many series of each side may belong together, left side first. */
+  /** The number of series on each side that may match, left side first. */
   public enum Cardinality {
     ONE_TO_ONE,
     MANY_TO_ONE,
     ONE_TO_MANY,
-    /** Of set operators. */
+    /** Used by set operators. */
     MANY_TO_MANY
   }
 
@@ -42,10 +42,10 @@ public record VectorMatching(
   }
 
   /**
-   * Reads {@code on} or {@code ignoring} and the group behind it, if they come next.
+   * Parses {@code on} or {@code ignoring} and the following group modifier, if they come next.
    *
-   * @param labels reads a list in parentheses
-   * @param isList whether such a list comes next, and not the right side
+   * @param labels parses a list in parentheses
+   * @param isList whether such a list comes next, and not the right operand
    */
   public static VectorMatching read(
       Tokens tokens, Supplier<List<String>> labels, BooleanSupplier isList) {
@@ -65,7 +65,7 @@ public record VectorMatching(
         cardinality, isOn, matched, include, Optional.empty(), Optional.empty());
   }
 
-  /** Refuses a label that is both matched and included. */
+  /** Rejects a label that is both matched and included. */
   public void requireDisjoint(Tokens tokens, Place operator) {
     if (isOn && labels.stream().anyMatch(include::contains)) {
       throw tokens.error(operator, "a label of on() is in the group as well");
