@@ -2,12 +2,12 @@ package io.heliograph.syntax;
 
 import java.util.OptionalDouble;
 
-/** Numbers in decimal form, with an exponent or without. */
+/** Parses decimal numbers with an optional exponent. */
 public final class Decimal {
 
   private Decimal() {}
 
-  /** The number that a text is as a whole; infinity and NaN have names, in any case. */
+  /** Parses a whole string as a number. Accepts the names of infinity and NaN, ignoring case. */
   public static OptionalDouble parse(String text) {
     int digits = afterSign(text, 0);
     int end = end(text, digits);
@@ -42,7 +42,7 @@ public final class Decimal {
     return hasSign ? from + 1 : from;
   }
 
-  /** Where digits with at most one point among them end; {@code from} if there is no digit. */
+  /** The end of a run of digits with at most one point; {@code from} if there is no digit. */
   public static int end(String text, int from) {
     int whole = endOfDigits(text, from);
     if (whole == text.length() || text.charAt(whole) != '.') {

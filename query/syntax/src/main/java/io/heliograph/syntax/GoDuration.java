@@ -2,7 +2,7 @@ package io.heliograph.syntax;
 
 import java.util.OptionalLong;
 
-/** Durations as Go writes them, such as {@code 1h15m30.5s}, and with days, weeks and years. */
+/** Durations in Go syntax, such as {@code 1h15m30.5s}, extended by days, weeks and years. */
 public final class GoDuration {
 
   private static final String[] UNITS = {"d", "h", "m", "s", "ms", "us", "ns"};
@@ -12,12 +12,12 @@ public final class GoDuration {
 
   private GoDuration() {}
 
-  /** The nanoseconds that a text is as a whole; empty also if they are too many for a long. */
+  /** Parses a whole string to nanoseconds; empty if it is invalid or overflows a long. */
   public static OptionalLong nanos(String text) {
     return nanos(text, false);
   }
 
-  /** The same, but as many as a long can hold if they are more. */
+  /** Parses a whole string to nanoseconds, saturating on overflow; empty if it is invalid. */
   public static OptionalLong clamped(String text) {
     return nanos(text, true);
   }
@@ -57,7 +57,7 @@ public final class GoDuration {
     return at;
   }
 
-  /** 0 if there is no such unit. Microseconds have either of Unicode's two mu. */
+  /** Returns 0 for an unknown unit. Microseconds may use either Unicode mu character. */
   private static long unitNanos(String unit) {
     return switch (unit) {
       case "ns" -> 1;
@@ -73,7 +73,7 @@ public final class GoDuration {
     };
   }
 
-  /** Writes a duration with units; not for the least number. */
+  /** Formats a duration with units. Does not support {@code Long.MIN_VALUE}. */
   public static String text(long nanos) {
     if (nanos == 0) {
       return "0s";

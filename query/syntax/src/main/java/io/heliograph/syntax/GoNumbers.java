@@ -6,36 +6,39 @@ import java.math.RoundingMode;
 import java.util.OptionalDouble;
 
 /**
- * Numbers in the forms that Go and Prometheus write them in. Where no digits are given, there are
- * as few as tell a number from others; else halves are rounded to even digits.
+ * Formats numbers as Go and Prometheus do. Without a precision, the output is the shortest that
+ * identifies the number. With a precision, it is rounded half to even.
  */
 public final class GoNumbers {
 
   private GoNumbers() {}
 
-  /** The number that a text is; empty for NaN as well. */
+  /** Parses a number; empty if it is invalid or NaN. */
   public static OptionalDouble parse(String text) {
     OptionalDouble number = Decimal.parse(text);
     return Double.isNaN(number.orElse(0)) ? OptionalDouble.empty() : number;
   }
 
-  /** Without an exponent, however long. */
+  /** Formats without an exponent, regardless of length. */
   public static String plain(double value) {
     return text(value, Integer.MIN_VALUE, Integer.MAX_VALUE);
   }
 
-  /** Without an exponent, with so many digits behind the point: Go's {@code %.2f}. */
+  /** Formats with the given number of decimal places and no exponent: Go's {@code %.2f}. */
   public static String plain(double value, int digits) {
     return sign(value)
         + new BigDecimal(Math.abs(value)).setScale(digits, RoundingMode.HALF_EVEN).toPlainString();
   }
 
-  /** With an exponent below a ten-thousandth and from a million on: Go's {@code %g}. */
+  /** Formats with an exponent below 1e-4 and from 1e6 upwards: Go's {@code %g}. */
   public static String shortest(double value) {
     return text(value, -4, 5);
   }
 
-  /** With at most so many digits, and an exponent if the number has more: Go's {@code %.4g}. */
+  /**
+   * Formats with at most the given significant digits, and an exponent if needed: Go's {@code
+   * %.4g}.
+   */
   public static String shortest(double value, int digits) {
     int count = Math.max(1, digits);
     return Double.isFinite(value) && value != 0
@@ -43,22 +46,22 @@ public final class GoNumbers {
         : plain(value);
   }
 
-  /** Rounded to some digits, and written like any other number. */
+  /** Rounds to the given significant digits, then formats in the shortest form. */
   public static String rounded(double value, int digits) {
     return shortest(new BigDecimal(value).round(new MathContext(digits)).doubleValue());
   }
 
-  /** With an exponent below a millionth and from 10^21 on, as samples are in answers. */
+  /** Formats like a sample value in API responses: with an exponent below 1e-6 and from 1e21. */
   public static String sample(double value) {
     return text(value, -6, 20);
   }
 
-  /** Always with an exponent: Go's {@code %e}. */
+  /** Always formats with an exponent: Go's {@code %e}. */
   public static String scientific(double value) {
     return value == 0 ? plain(value) + "e+00" : text(value, 1, 0);
   }
 
-  /** Always with an exponent, and so many digits behind the point: Go's {@code %.2e}. */
+  /** Formats with an exponent and the given number of decimal places: Go's {@code %.2e}. */
   public static String scientific(double value, int digits) {
     BigDecimal rounded = digits(value, digits + 1);
     int exponent = value == 0 ? 0 : exponent(rounded);
@@ -67,15 +70,15 @@ public final class GoNumbers {
     return sign(value) + mantissa.toPlainString() + exponentText(exponent);
   }
 
-  /** As OpenMetrics has it, with a point or an exponent. */
+  /** Formats for OpenMetrics, always with a decimal point or an exponent. */
   public static String openMetrics(double value) {
     String text = shortest(value);
     return text.matches("-?[0-9]+") ? text + ".0" : text;
   }
 
   /**
-   * @param exponentMin least power of ten that is written without an exponent
-   * @param exponentMax greatest one
+   * @param exponentMin the lowest power of ten that is written without an exponent
+   * @param exponentMax the highest such power
    */
   private static String text(double value, int exponentMin, int exponentMax) {
     if (Double.isNaN(value)) {

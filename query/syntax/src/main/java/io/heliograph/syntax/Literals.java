@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Numbers and strings as Go and PromQL write them. */
+/** Number and string literals in the syntax of Go and PromQL. */
 public final class Literals {
 
   private static final String ESCAPES = "abfnrtv\\\"'";
@@ -13,7 +13,7 @@ public final class Literals {
 
   private Literals() {}
 
-  /** Reads a number as Go does: hexadecimal, octal and binary ones have a prefix. */
+  /** Parses a decimal number, or a hexadecimal or octal one with its Go prefix. */
   public static Optional<Double> number(String text) {
     String digits = text.replace("_", "").toLowerCase(Locale.ROOT);
     try {
@@ -31,7 +31,7 @@ public final class Literals {
     }
   }
 
-  /** The content of a string in quotes; empty if it has an escape that doesn't exist. */
+  /** Unquotes a string literal; empty if it has an invalid escape sequence. */
   public static Optional<String> unquoted(String quoted) {
     String inner = quoted.substring(1, quoted.length() - 1);
     if (quoted.charAt(0) == '`' || inner.indexOf('\\') < 0) {
@@ -53,7 +53,7 @@ public final class Literals {
     return Optional.of(utf8.toString(StandardCharsets.UTF_8));
   }
 
-  /** Reads what follows a backslash; returns where it ends, or -1. */
+  /** Parses the escape sequence after a backslash. Returns its end, or -1 if it is invalid. */
   private static int escape(String text, int at, ByteArrayOutputStream utf8) {
     char kind = text.charAt(at);
     int place = ESCAPES.indexOf(kind);
@@ -70,7 +70,7 @@ public final class Literals {
     };
   }
 
-  /** A byte of two or three digits, or a code point of more. */
+  /** Parses a byte of two or three digits, or a code point of more digits. */
   private static int code(String text, int at, int digits, int radix, ByteArrayOutputStream utf8) {
     int end = at + digits;
     try {
@@ -93,7 +93,7 @@ public final class Literals {
     return code >= Character.MIN_SURROGATE && code <= Character.MAX_SURROGATE;
   }
 
-  /** A string in double quotes. */
+  /** Formats a string as a double-quoted literal. */
   public static String quoted(String text) {
     StringBuilder quoted = new StringBuilder("\"");
     text.codePoints()

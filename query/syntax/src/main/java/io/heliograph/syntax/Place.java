@@ -1,17 +1,18 @@
 package io.heliograph.syntax;
 
 /**
- * A part of a query's text. All places are equal, so that expressions are that say the same.
+ * A range of characters in a query. All instances are equal, so that positions do not affect the
+ * equality of expressions.
  *
- * @param start place of its first character, from 0
- * @param end the place behind its last one
+ * @param start zero-based index of the first character
+ * @param end index after the last character
  */
 public record Place(int start, int end) {
 
-  /** The place of something that is in no query. */
+  /** The position of something that does not come from a query. */
   public static final Place NOWHERE = new Place(0, 0);
 
-  /** From the begin of this one to the end of another. */
+  /** The range from the start of this one to the end of another. */
   public Place to(Place last) {
     return new Place(start, last.end);
   }

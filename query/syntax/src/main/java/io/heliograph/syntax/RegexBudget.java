@@ -8,7 +8,7 @@ import com.google.re2j.Pattern;
  */
 public final class RegexBudget {
 
-  /** About 12 MB when compiled, and more than a list of values as long as a whole query. */
+  /** About 12 MB when compiled. Enough for a list of literals as long as a whole query. */
   public static final int PARTS_MAX = 250_000;
 
   private long parts;

@@ -6,13 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The size of a regular expression in RE2's syntax, known before it is compiled. RE2/J writes
- * counted repetitions out and has no limit: {@code ((a{1000}){1000}){1000}} would take all memory.
+ * Computes the size of a regular expression in RE2 syntax before it is compiled. RE2/J expands
+ * counted repetitions without a limit: {@code ((a{1000}){1000}){1000}} would exhaust the heap.
  * Confined to one thread.
  */
 public final class RegexSize {
 
-  /** Parts that repetitions may add to those that are written; about a megabyte. */
+  /** The maximum number of parts that repetitions may add; about one megabyte. */
   private static final int ADDED_MAX = 20_000;
 
   /** The tables and buffers that even the smallest expression has, in parts. */
@@ -23,10 +23,10 @@ public final class RegexSize {
 
   private static final Pattern COUNT = Pattern.compile("\\{(\\d{1,4})(?:,(\\d{0,4}))?}");
 
-  /** What a repetition looks past, to the part before it. */
+  /** Empty constructs. A repetition after one applies to the preceding part. */
   private static final Pattern NO_PART = Pattern.compile("\\(\\?[imsU-]*\\)|\\\\Q\\\\E");
 
-  /** One part, whatever signs are in it. */
+  /** An escape sequence is one part, even if it contains metacharacters. */
   private static final Pattern ESCAPE =
       Pattern.compile("\\\\(?:[pPx]\\{[^}]{0,64}}|.)", Pattern.DOTALL);
 
@@ -34,7 +34,7 @@ public final class RegexSize {
 
   private final String expression;
 
-  /** The parts before each group that is open. */
+  /** The part count at the start of each open group. */
   private final Deque<Integer> groups = new ArrayDeque<>();
 
   private int at;
@@ -42,7 +42,7 @@ public final class RegexSize {
   private int added;
   private int unicodeClasses;
 
-  /** The parts that a repetition at this place would repeat. */
+  /** The number of parts that a repetition at this position would repeat. */
   private int last;
 
   private RegexSize(String expression) {
@@ -50,19 +50,19 @@ public final class RegexSize {
   }
 
   /**
-   * The parts of an expression when its repetitions are written out: characters, classes, and
-   * signs. Whether it is well formed is left to the compiler.
+   * Counts an expression's parts (characters, classes and operators) after expanding repetitions.
+   * The syntax is not validated.
    *
-   * @throws IllegalArgumentException if repetitions add too many
+   * @throws IllegalArgumentException if repetitions add too many parts
    */
   public static int parts(String expression) {
     return of(expression).parts;
   }
 
   /**
-   * The memory that the compiled expression takes, in parts.
+   * The memory of the compiled expression, in parts.
    *
-   * @throws IllegalArgumentException if repetitions add too many
+   * @throws IllegalArgumentException if repetitions add too many parts
    */
   public static long cost(String expression) {
     RegexSize size = of(expression);
@@ -96,7 +96,7 @@ public final class RegexSize {
     }
   }
 
-  /** Takes characters that are one part each. */
+  /** Consumes characters that are one part each. */
   private void take(int length) {
     at += length;
     parts += length;
@@ -125,7 +125,7 @@ public final class RegexSize {
 
   private void readClass() {
     at += expression.startsWith("[^", at) ? 2 : 1;
-    // In the first place a bracket is a member.
+    // A closing bracket in the first position is a literal.
     do {
       if (!skipEscape() && !skip(NAMED_CLASS)) {
         at++;

@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Goes over a query and notes the tokens that a lexer finds there. Confined to one thread. */
+/** Scans a query for a lexer and collects the tokens. Confined to one thread. */
 public final class Scanner {
 
-  /** A number with or without a unit, as in {@code 1e-3} or {@code 1h30m}. Two letters are a mu. */
+  /**
+   * A number with an optional unit, such as {@code 1e-3} or {@code 1h30m}. The two escapes are the
+   * Unicode mu characters.
+   */
   private static final Pattern QUANTITY =
       Pattern.compile("(?:[0-9.]+[eE][+-](?=[0-9]))?[0-9a-zA-Z_.\u00b5\u03bc]+");
 
@@ -19,8 +22,8 @@ public final class Scanner {
   private int at;
 
   /**
-   * @param lengthMax of the query, in UTF-16 code units
-   * @throws SyntaxException if it is longer
+   * @param lengthMax the maximum query length, in UTF-16 code units
+   * @throws SyntaxException if the query is longer
    */
   public Scanner(String query, int lengthMax) {
     this.query = query;
@@ -31,7 +34,7 @@ public final class Scanner {
     }
   }
 
-  /** Goes over all that is one of these; false at the end. */
+  /** Skips any of the separators. Returns false at the end of the query. */
   public boolean skip(Pattern... separators) {
     int before;
     do {
@@ -43,13 +46,13 @@ public final class Scanner {
     return at < query.length();
   }
 
-  /** Where it ends what matches here; here if that is something else. */
+  /** The end of the pattern's match at the current position; that position if there is no match. */
   private int end(Pattern pattern) {
     matcher.usePattern(pattern).region(at, query.length()).useTransparentBounds(true);
     return matcher.lookingAt() ? matcher.end() : at;
   }
 
-  /** Place of the next character, from 0. */
+  /** The zero-based index of the next character. */
   public int at() {
     return at;
   }
@@ -74,7 +77,7 @@ public final class Scanner {
     return query.substring(at, end(QUANTITY));
   }
 
-  /** Takes what matches; false if something else comes next. */
+  /** Consumes a token that matches the pattern. Returns false if there is no match. */
   public boolean take(Kind kind, Pattern pattern) {
     int end = end(pattern);
     if (end == at) {
@@ -85,16 +88,16 @@ public final class Scanner {
     return true;
   }
 
-  /** Takes the text that comes next. */
+  /** Consumes {@code text}, which must come next, as a token. */
   public void take(Kind kind, String text, String content) {
     tokens.add(new Token(kind, text, content, new Place(at, at + text.length())));
     at += text.length();
   }
 
   /**
-   * The text of the string that comes next, with its quotes.
+   * Returns the string literal that comes next, with its quotes.
    *
-   * @param mayHaveLines whether a line may end between other quotes than backquotes
+   * @param mayHaveLines whether it may contain line breaks even if it is not in backquotes
    */
   public String string(boolean mayHaveLines) {
     char quote = letter();
@@ -111,20 +114,20 @@ public final class Scanner {
   }
 
   /**
-   * The error for input that is no token.
+   * The error for input that is not a valid token.
    *
-   * @param hint about valid input; may be empty
+   * @param hint describes valid input; may be empty
    */
   public SyntaxException unexpected(String hint) {
     return error("unexpected '" + Character.toString(query.codePointAt(at)) + "'" + hint);
   }
 
-  /** A mistake that begins here. */
+  /** Creates an error at the current position. */
   public SyntaxException error(String problem) {
     return new SyntaxException(query, new Place(at, query.length()), problem);
   }
 
-  /** The tokens so far, and behind them the end of the query. */
+  /** Appends the end token and returns all tokens. */
   public List<Token> tokens() {
     tokens.add(new Token(Kind.END, "", "", new Place(query.length(), query.length())));
     return tokens;

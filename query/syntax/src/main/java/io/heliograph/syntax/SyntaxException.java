@@ -1,6 +1,6 @@
 package io.heliograph.syntax;
 
-/** A query that makes no sense. The message says where, and mostly what was expected there. */
+/** Thrown for an invalid query. The message gives the position, and usually the expected input. */
 public final class SyntaxException extends IllegalArgumentException {
 
   private static final long serialVersionUID = 1L;
@@ -24,27 +24,27 @@ public final class SyntaxException extends IllegalArgumentException {
     this.problem = problem;
   }
 
-  /** The same with another message. */
+  /** Returns a copy with another message. */
   public SyntaxException worded(String message) {
     return new SyntaxException(message, line, column, problem);
   }
 
-  /** The problem, without the place. */
+  /** The problem, without the position. */
   public String problem() {
     return problem;
   }
 
-  /** The line that is wrong, from 1. */
+  /** The one-based line of the error. */
   public int line() {
     return line;
   }
 
-  /** The character of the line that is wrong, from 1, in UTF-16 code units. */
+  /** The one-based column of the error, in UTF-16 code units. */
   public int column() {
     return column;
   }
 
-  /** Line and column of a place in a query, as in {@code 1:5}. */
+  /** Formats a position in a query as line and column, such as {@code 1:5}. */
   public static String position(String query, int place) {
     return line(query, place) + ":" + column(query, place);
   }

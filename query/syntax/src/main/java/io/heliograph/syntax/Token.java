@@ -1,16 +1,16 @@
 package io.heliograph.syntax;
 
 /**
- * A word, a literal or a sign of a query.
+ * A word, literal or symbol in a query.
  *
- * @param text as it was written
- * @param content the text, or what it says without quotes if the language has names in them
+ * @param text the source text
+ * @param content the text, unquoted if the language has quoted names
  */
 public record Token(Kind kind, String text, String content, Place place) {
 
   /** The kind of a token. No language has all of them. */
   public enum Kind {
-    /** A name or a keyword; which of them depends on where it stands. */
+    /** A name or a keyword, depending on the context. */
     WORD,
     /** An attribute's name with its scope, such as {@code span.http.method}. */
     ATTRIBUTE,
@@ -31,12 +31,12 @@ public record Token(Kind kind, String text, String content, Place place) {
     return kind == Kind.SIGN && text.equals(sign);
   }
 
-  /** Whether it is a keyword, which may be in any case. */
+  /** Whether the token is the given keyword, ignoring case. */
   public boolean isWord(String keyword) {
     return kind == Kind.WORD && text.equalsIgnoreCase(keyword);
   }
 
-  /** For messages. */
+  /** Describes the token for error messages. */
   public String described() {
     return kind == Kind.END ? "end" : "'" + text + "'";
   }

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A query's tokens and the place that its parser has come to. Confined to one thread. */
+/** A query's tokens and the parser's current position. Confined to one thread. */
 public final class Tokens {
 
-  /** Expressions within each other beyond which a query is refused. */
+  /** The maximum nesting depth of expressions. */
   private static final int DEPTH_MAX = 100;
 
   private final String query;
@@ -21,9 +21,9 @@ public final class Tokens {
   private int operators;
 
   /**
-   * @param tokens the last of which is the end
-   * @param operatorsMax beyond which the query is refused: in a chain of them each is a level of
-   *     the tree, and a walk of the tree needs that much stack
+   * @param tokens must end with the end token
+   * @param operatorsMax the maximum number of operators; each one in a chain adds a level to the
+   *     tree, and traversing the tree needs stack for each level
    */
   public Tokens(String query, List<Token> tokens, int operatorsMax) {
     this(query, tokens, operatorsMax, new RegexBudget());
@@ -39,34 +39,34 @@ public final class Tokens {
     this.operatorsMax = operatorsMax;
   }
 
-  /** The next token, which stays. */
+  /** Returns the next token without consuming it. */
   public Token peek() {
     return peek(0);
   }
 
-  /** The one that is so many behind that. */
+  /** Returns the token {@code ahead} positions after the next one, without consuming it. */
   public Token peek(int ahead) {
     return tokens.get(Math.min(next + ahead, tokens.size() - 1));
   }
 
-  /** Takes the next token. */
+  /** Consumes the next token. */
   public Token next() {
     Token token = peek();
     next = Math.min(next + 1, tokens.size() - 1);
     return token;
   }
 
-  /** From a place to the token that was taken last. */
+  /** The range from {@code first} to the last consumed token. */
   public Place since(Place first) {
     return first.to(tokens.get(Math.max(0, next - 1)).place());
   }
 
-  /** Takes the next token if it is this sign. */
+  /** Consumes the next token if it is this symbol. */
   public boolean take(String sign) {
     return takeIf(peek().is(sign));
   }
 
-  /** Takes the next token if it is this keyword. */
+  /** Consumes the next token if it is this keyword. */
   public boolean takeWord(String keyword) {
     return takeIf(peek().isWord(keyword));
   }
@@ -78,7 +78,7 @@ public final class Tokens {
     return isWanted;
   }
 
-  /** Takes the plus or minus that a number may have; whether it is a minus. */
+  /** Consumes an optional plus or minus, and returns whether it was a minus. */
   public boolean takeMinus() {
     boolean isMinus = take("-");
     if (!isMinus) {
@@ -87,20 +87,20 @@ public final class Tokens {
     return isMinus;
   }
 
-  /** Takes this sign. */
+  /** Consumes this symbol, or throws. */
   public void expect(String sign, String where) {
     if (!take(sign)) {
       throw unexpected(where, "'" + sign + "'");
     }
   }
 
-  /** Takes the parentheses of a call without arguments. */
+  /** Consumes the parentheses of a call without arguments. */
   public void expectNoArguments(String where) {
     expect("(", where);
     expect(")", where);
   }
 
-  /** Takes a part in parentheses. */
+  /** Parses a part in parentheses. */
   public <T> T inParentheses(String where, Supplier<T> part) {
     expect("(", where);
     T taken = part.get();
@@ -108,7 +108,7 @@ public final class Tokens {
     return taken;
   }
 
-  /** Takes a token of this kind. */
+  /** Consumes a token of this kind, or throws. */
   public Token expect(Kind kind, String where, String expected) {
     if (peek().kind() != kind) {
       throw unexpected(where, expected);
@@ -116,7 +116,7 @@ public final class Tokens {
     return next();
   }
 
-  /** Takes a string and gives its content. */
+  /** Consumes a string literal and returns its content. */
   public String string(String where) {
     Token token = expect(Kind.STRING, where, "a string");
     return Literals.unquoted(token.text())
@@ -124,10 +124,9 @@ public final class Tokens {
   }
 
   /**
-   * Takes a string.
+   * Consumes and validates a string literal.
    *
-   * @param check reads what the string says, and throws {@link IllegalArgumentException} if that is
-   *     wrong
+   * @param check throws {@link IllegalArgumentException} if the content is invalid
    */
   public String string(String where, Consumer<String> check) {
     Token token = peek();
@@ -140,7 +139,7 @@ public final class Tokens {
     return content;
   }
 
-  /** Takes a string that is a regular expression, checks it and counts it. */
+  /** Consumes a regular expression, validates it and counts it against the query's limit. */
   public String regex(String where, Consumer<String> check) {
     return string(where, check.andThen(regexes::add));
   }
@@ -154,7 +153,7 @@ public final class Tokens {
     }
   }
 
-  /** Takes one or more items with commas between. */
+  /** Parses one or more comma-separated items. */
   public <T> List<T> items(Supplier<T> item) {
     List<T> items = new ArrayList<>();
     do {
@@ -163,12 +162,12 @@ public final class Tokens {
     return items;
   }
 
-  /** Takes one or more items with commas between, and the parentheses around them. */
+  /** Parses one or more comma-separated items in parentheses. */
   public <T> List<T> list(String where, Supplier<T> item) {
     return inParentheses(where, () -> items(item));
   }
 
-  /** Takes items up to a sign, and that. There may be none, and a comma behind the last one. */
+  /** Parses zero or more comma-separated items and a closing symbol. Allows a trailing comma. */
   public <T> List<T> itemsUntil(String end, String where, Supplier<T> item) {
     List<T> items = new ArrayList<>();
     while (!peek().is(end)) {
@@ -181,19 +180,19 @@ public final class Tokens {
     return items;
   }
 
-  /** An expression within the last one begins. */
+  /** Enters a nested expression, and checks the depth limit. */
   public void begin() {
     if (++depth > DEPTH_MAX) {
       throw error(peek().place(), "more than " + DEPTH_MAX + " expressions in another");
     }
   }
 
-  /** As many expressions end as began last. */
+  /** Leaves the given number of nested expressions. */
   public void end(int expressions) {
     depth -= expressions;
   }
 
-  /** Takes a part that may have others like it within. */
+  /** Parses a part one nesting level deeper. */
   public <T> T nested(Supplier<T> part) {
     begin();
     T taken = part.get();
@@ -201,7 +200,7 @@ public final class Tokens {
     return taken;
   }
 
-  /** Takes an operator. */
+  /** Consumes an operator and counts it against the limit. */
   public Token operator() {
     if (++operators > operatorsMax) {
       throw error(peek().place(), "more than " + operatorsMax + " operators");
@@ -209,7 +208,7 @@ public final class Tokens {
     return next();
   }
 
-  /** The next token makes no sense. */
+  /** Creates the error for an unexpected next token. */
   public SyntaxException unexpected(String where, String expected) {
     Token token = peek();
     String problem = "unexpected " + token.described() + " in " + where;

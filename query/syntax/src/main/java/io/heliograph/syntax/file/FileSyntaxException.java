@@ -1,6 +1,6 @@
 package io.heliograph.syntax.file;
 
-/** A file that can't be understood. The message begins with the place. */
+/** Thrown for a file that cannot be parsed. The message starts with the position. */
 public final class FileSyntaxException extends IllegalArgumentException {
 
   private static final long serialVersionUID = 1L;
@@ -18,7 +18,7 @@ public final class FileSyntaxException extends IllegalArgumentException {
     return place;
   }
 
-  /** The message without the place. */
+  /** The message without the position. */
   public String problem() {
     return problem;
   }

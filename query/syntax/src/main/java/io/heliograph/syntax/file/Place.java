@@ -4,10 +4,10 @@ import java.util.Optional;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 
 /**
- * A place in a file.
+ * A position in a file.
  *
- * @param line from 1
- * @param column from 1
+ * @param line one-based
+ * @param column one-based
  */
 public record Place(int line, int column) {
 
@@ -15,13 +15,13 @@ public record Place(int line, int column) {
     return mark.map(at -> new Place(at.getLine() + 1, at.getColumn() + 1)).orElse(new Place(1, 1));
   }
 
-  /** The place of the character at an index of a text. */
+  /** The position of the character at an index in a string. */
   static Place of(String text, int index) {
     String[] lines = text.substring(0, index).split("\r\n|\r|\n", -1);
     return new Place(lines.length, lines[lines.length - 1].length() + 1);
   }
 
-  /** As editors read it, such as {@code 12:5}. */
+  /** Formats as line and column, such as {@code 12:5}. */
   @Override
   public String toString() {
     return line + ":" + column;

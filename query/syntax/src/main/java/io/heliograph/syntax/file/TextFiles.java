@@ -25,10 +25,10 @@ public final class TextFiles {
   private TextFiles() {}
 
   /**
-   * The text of a file, without a byte order mark. A code page is rejected, not guessed: a rule
-   * with a wrong letter in a label value would never match.
+   * Decodes a file and removes any byte order mark. A legacy code page is rejected, not guessed: a
+   * rule with a wrong character in a label value would never match.
    *
-   * @throws FileSyntaxException with the place of the first byte that is not of the encoding
+   * @throws FileSyntaxException with the position of the first invalid byte
    */
   public static String decode(byte[] bytes) {
     Charset encoding = encodingOf(bytes);
@@ -81,7 +81,9 @@ public final class TextFiles {
         text.length() - (text.endsWith(END_OF_FILE) ? 1 : 0));
   }
 
-  /** By the byte order mark, or by the zeros of a first character that is ASCII. */
+  /**
+   * Detects the encoding from the byte order mark, or the zero bytes of a first ASCII character.
+   */
   private static Charset encodingOf(byte[] bytes) {
     if (bytes.length < 2) {
       return UTF_8;

@@ -12,18 +12,18 @@ import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 
 /**
- * Fields of a YAML file. Accessors take a field that is absent or null as an empty one, and throw a
- * {@link FileSyntaxException} for one of another kind. Immutable.
+ * A mapping in a YAML file. Accessors treat an absent or null field as empty, and throw a {@link
+ * FileSyntaxException} for a field of the wrong type. Immutable.
  */
 public final class YamlMapping {
 
-  /** A key that brings the fields of another mapping along. */
+  /** The YAML merge key, which includes the fields of another mapping. */
   private static final String MERGE = "<<";
 
   /**
    * A key and its value.
    *
-   * @param place of the key
+   * @param place the position of the key
    */
   public record Field(String name, Place place, YamlValue value) {}
 
@@ -36,9 +36,9 @@ public final class YamlMapping {
   }
 
   /**
-   * Reads a file's text.
+   * Parses a file with a single document.
    *
-   * @throws FileSyntaxException if it is no YAML, no mapping, or several documents
+   * @throws FileSyntaxException if it is not valid YAML, is not a mapping, or has several documents
    */
   public static YamlMapping parse(String text) {
     List<YamlMapping> documents = parseAll(text);
@@ -49,9 +49,9 @@ public final class YamlMapping {
   }
 
   /**
-   * Reads the documents of a file's text, without the empty ones.
+   * Parses all documents of a file, skipping empty ones.
    *
-   * @throws FileSyntaxException if it is no YAML, or a document is no mapping
+   * @throws FileSyntaxException if it is not valid YAML, or a document is not a mapping
    */
   public static List<YamlMapping> parseAll(String text) {
     return YamlText.documents(text).stream()
@@ -103,15 +103,15 @@ public final class YamlMapping {
     return place;
   }
 
-  /** Where a field's value begins; the mapping's place if there is none. */
+  /** The position of a field's value; that of the mapping if there is no value. */
   public Place place(String field) {
     return value(field).map(YamlValue::place).orElse(place);
   }
 
   /**
-   * Refuses fields of other names.
+   * Rejects unknown fields.
    *
-   * @throws FileSyntaxException if there is one
+   * @throws FileSyntaxException if a field's name is not in the list
    */
   public void requireOnly(List<String> names) {
     fields.forEach((name, field) -> {
@@ -128,7 +128,7 @@ public final class YamlMapping {
         .filter(value -> !value.isNull());
   }
 
-  /** A text, or what is written where a number or something else stands. */
+  /** A scalar as written, even if it looks like a number; empty if it is absent. */
   public String text(String field) {
     return value(field).map(YamlValue::text).orElse("");
   }
@@ -153,10 +153,10 @@ public final class YamlMapping {
   }
 
   /**
-   * A scalar in a syntax of the caller.
+   * Parses a scalar with a custom parser.
    *
-   * @param parser returns empty for invalid text
-   * @param expected describes valid text in the error
+   * @param parser returns empty for invalid input
+   * @param expected describes valid input in the error message
    */
   public <T> Optional<T> parsed(
       String field, Function<String, Optional<T>> parser, String expected) {
@@ -165,12 +165,12 @@ public final class YamlMapping {
         .map(text -> parser.apply(text).orElseThrow(() -> error(field, text, expected)));
   }
 
-  /** A list of texts. */
+  /** A list of strings. */
   public List<String> texts(String field) {
     return items(field).stream().map(YamlValue::text).toList();
   }
 
-  /** The fields within a field. */
+  /** A nested mapping. */
   public YamlMapping mapping(String field) {
     return value(field).map(YamlMapping::new).orElseGet(() -> new YamlMapping(place));
   }
@@ -188,7 +188,7 @@ public final class YamlMapping {
     return value.map(YamlValue::items).orElse(List.of());
   }
 
-  /** Names with a text each. */
+  /** A mapping from names to strings. */
   public SortedMap<String, String> pairs(String field) {
     SortedMap<String, String> pairs = new TreeMap<>();
     YamlMapping mapping = mapping(field);

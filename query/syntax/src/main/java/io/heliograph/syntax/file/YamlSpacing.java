@@ -31,7 +31,9 @@ final class YamlSpacing {
     return MISREAD.matcher(scalar).find();
   }
 
-  /** Indentation that mixes tabs and spaces stays: its meaning depends on the editor. */
+  /**
+   * Indentation that mixes tabs and spaces is left unchanged: its meaning depends on the editor.
+   */
   static String repair(String text) {
     String ends = LINE_END.matcher(text).replaceAll(blanks -> spaces(blanks.group()));
     String tab = SPACE_INDENTATION.matcher(ends).find() ? "\t" : "  ";

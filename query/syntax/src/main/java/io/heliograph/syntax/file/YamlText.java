@@ -65,7 +65,7 @@ public final class YamlText {
     }
   }
 
-  /** A file that is right as it is stays unchanged, including the white space in its values. */
+  /** Repairs spacing only if necessary. A valid file keeps all white space in its values. */
   private static String normalized(String text) {
     String repaired = YamlSpacing.repair(text);
     return repaired.equals(text)

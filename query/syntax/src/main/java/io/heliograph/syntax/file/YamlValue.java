@@ -72,7 +72,7 @@ public final class YamlValue {
     return text;
   }
 
-  /** The items of a list. Any other value is a list of itself. */
+  /** The items of a list. Any other value is treated as a list of one item. */
   public List<YamlValue> items() {
     return node instanceof SequenceNode list
         ? list.getValue().stream().map(YamlValue::new).toList()
@@ -88,7 +88,7 @@ public final class YamlValue {
     return new YamlMapping(this);
   }
 
-  /** An error at the place of this value. */
+  /** Creates an error at the position of this value. */
   public FileSyntaxException error(String problem) {
     return new FileSyntaxException(place(), problem);
   }
