@@ -29,12 +29,12 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Everything that is answered over HTTP and is a client of the gRPC API. Thread-safe. */
+/** Installs all HTTP query APIs. Each is a client of the gRPC API. Thread-safe. */
 public final class Gateway {
 
   private static final String API_ROOT = "/api/heliograph/v1";
 
-  /** The API as its clients know it. */
+  /** The gRPC services that are exposed as JSON. */
   private static final List<ServiceDescriptor> API =
       List.of(
           TraceServiceGrpc.getServiceDescriptor(),
@@ -53,8 +53,8 @@ public final class Gateway {
   private final InstantSource clock;
 
   /**
-   * @param channel reaches the API, best within the process
-   * @param clock tells what recent is
+   * @param channel to the gRPC API, preferably in process
+   * @param clock provides the current time for default ranges
    */
   public Gateway(Channel channel, InstantSource clock) {
     this.channel = channel;
@@ -62,14 +62,14 @@ public final class Gateway {
   }
 
   /**
-   * Adds all paths to a server.
+   * Adds all routes to a server.
    *
-   * @param readiness answers whether queries find all that was acknowledged
+   * @param readiness reports whether queries see all acknowledged data
    */
   public void install(ServerBuilder builder, RuleEngine rules, HttpService readiness) {
     new ApiPaths(channel).install(builder);
     builder.serviceUnder(API_ROOT, new ApiGateway(channel, API));
-    // Lines of JSON and the skeleton's columns compress well, and are no types that are by default.
+    // JSON lines and skeleton columns compress well, but are not among the default types.
     builder.decoratorUnder(
         API_ROOT, EncodingService.builder().encodableContentTypes(type -> true).newDecorator());
     new JaegerApi(channel, clock).install(builder);
@@ -79,7 +79,7 @@ public final class Gateway {
     new ZipkinPaths(channel, clock).install(builder);
   }
 
-  /** The gRPC services of other systems' APIs, for the server that has these paths. */
+  /** The gRPC services of the compatible APIs, for the server that has these routes. */
   public List<BindableService> grpcServices() {
     return Stream.concat(
             new JaegerApi(channel, clock).grpcServices().stream(),

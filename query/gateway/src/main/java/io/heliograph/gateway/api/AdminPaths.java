@@ -14,7 +14,7 @@ import io.heliograph.api.v1.WatchIngestRequest;
 import io.heliograph.gateway.bridge.StreamFormat;
 import io.heliograph.query.call.ApiErrors;
 
-/** The short forms of the admin and access services. */
+/** The REST routes of the admin and access services. */
 final class AdminPaths {
 
   private AdminPaths() {}

@@ -29,8 +29,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /api/heliograph/v1/{Service}/{Method}}: every call of the API with JSON in and JSON
- * out; a streamed answer is newline-delimited JSON.
+ * {@code POST /api/heliograph/v1/{Service}/{Method}}: every API method, with JSON requests and
+ * responses. A streaming response is newline-delimited JSON.
  *
  * <p>A stream that fails after its first line ends with a line {@code {"error": ...}}. Thread-safe.
  */
@@ -39,25 +39,25 @@ public final class ApiGateway implements HttpService {
   /** Filters are small; a larger body is a mistake. */
   private static final long MAX_REQUEST_BYTES = 1 << 20;
 
-  /** A document of 1 MiB as a text within JSON, each of its quotes escaped. */
+  /** Fits a 1 MiB document as a JSON string, with every quote escaped. */
   private static final long MAX_DOCUMENT_BYTES = 3 << 20;
 
-  /** Several for each of as many conditions as a filter can have. */
+  /** Allows several values for each condition of the largest permitted filter. */
   private static final int MAX_REQUEST_VALUES = 20_000;
 
   private final CallBridge bridge;
   private final Map<String, MethodDescriptor<Message, Message>> methods = new HashMap<>();
 
   /**
-   * @param channel reaches {@code services}, in process
-   * @param services as generated
+   * @param channel an in-process channel to {@code services}
+   * @param services the generated descriptors
    */
   public ApiGateway(Channel channel, List<ServiceDescriptor> services) {
     this.bridge = new CallBridge(channel);
     for (ServiceDescriptor service : services) {
       String shortName = service.getName().replaceFirst(".*\\.", "");
       for (MethodDescriptor<?, ?> method : service.getMethods()) {
-        @SuppressWarnings("unchecked") // every method of the API takes and gives messages
+        @SuppressWarnings("unchecked") // every API method takes and returns protobuf messages
         MethodDescriptor<Message, Message> descriptor = (MethodDescriptor<Message, Message>) method;
         methods.put(shortName + "/" + descriptor.getBareMethodName(), descriptor);
       }
@@ -91,8 +91,8 @@ public final class ApiGateway implements HttpService {
   }
 
   /**
-   * Whether a browser sends it for a page of another origin. Browsers ask whether such a page may
-   * send JSON, but not whether it may send something without a type.
+   * Whether a browser sent the request cross-origin. Browsers send a CORS preflight for JSON, but
+   * not for a body without a content type.
    */
   private static boolean isOfAnotherPage(HttpRequest request) {
     String site = request.headers().get(HttpHeaderNames.SEC_FETCH_SITE, "none");
@@ -101,7 +101,7 @@ public final class ApiGateway implements HttpService {
 
   private HttpResponse call(
       ServiceRequestContext context, MethodDescriptor<Message, Message> method, String json) {
-    // Read, the smallest value takes a hundred times the memory that it had as text.
+    // Once parsed, the smallest value takes about 100 times its size in memory.
     if (JsonText.hasMoreValuesThan(MAX_REQUEST_VALUES, json)) {
       return refused("too many values (expected: at most " + MAX_REQUEST_VALUES + ")");
     }
@@ -121,7 +121,7 @@ public final class ApiGateway implements HttpService {
     return GrpcErrors.answer(error.getStatus(), error.getTrailers());
   }
 
-  /** The parser's words, without the class of what the JSON library threw. */
+  /** The parser's message, without the JSON library's exception class name. */
   private static String reason(InvalidProtocolBufferException error) {
     return String.valueOf(error.getMessage()).replaceFirst("^[\\w.]+Exception: ", "");
   }

@@ -5,8 +5,8 @@ import io.grpc.Channel;
 import io.heliograph.gateway.bridge.CallBridge;
 
 /**
- * The short HTTP forms: mostly {@code GET} with path and query parameters, for browsers and curl.
- * Each is one call of the API, and the comment of that call in {@code proto/} names it.
+ * The REST routes, or "short forms": mostly {@code GET} with path and query parameters, for
+ * browsers and curl. Each maps to one API method, whose comment in {@code proto/} names the route.
  * Thread-safe.
  */
 public final class ApiPaths {
@@ -17,7 +17,7 @@ public final class ApiPaths {
     this.bridge = new CallBridge(channel);
   }
 
-  /** Adds the paths to a server. */
+  /** Adds the routes to a server. */
   public void install(ServerBuilder builder) {
     ShortForms forms = new ShortForms(builder, bridge);
     TracePaths.addTo(forms);

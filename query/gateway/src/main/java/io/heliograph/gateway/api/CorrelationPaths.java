@@ -6,7 +6,7 @@ import io.heliograph.api.v1.CorrelateSeriesRequest;
 import io.heliograph.api.v1.CorrelationServiceGrpc;
 import io.heliograph.api.v1.GetChangesRequest;
 
-/** The short forms of the correlation service. */
+/** The REST routes of the correlation service. */
 final class CorrelationPaths {
 
   private CorrelationPaths() {}

@@ -11,7 +11,7 @@ import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** The short forms for incidents and what is usual. */
+/** The REST routes for incidents and baselines. */
 final class DetectionPaths {
 
   private static final String KIND_PREFIX = "SPAN_KIND_";

@@ -9,7 +9,7 @@ import io.heliograph.api.v1.SecretServiceGrpc;
 import io.heliograph.api.v1.WatchDocumentsRequest;
 import io.heliograph.gateway.bridge.StreamFormat;
 
-/** The short forms for documents and secrets, except the paths of a single one. */
+/** The REST routes for documents and secrets, except those for a single resource. */
 final class DocumentPaths {
 
   private DocumentPaths() {}

@@ -25,8 +25,8 @@ import io.heliograph.gateway.bridge.GrpcErrors;
 import io.heliograph.gateway.bridge.MessageJson;
 
 /**
- * {@code /api/heliograph/v1/documents/{kind}/{name}}: a document's JSON as a resource of HTTP, its
- * version as the entity tag. Thread-safe.
+ * {@code /api/heliograph/v1/documents/{kind}/{name}}: a document's JSON as an HTTP resource, with
+ * its version as the ETag. Thread-safe.
  */
 final class DocumentResource implements HttpService {
 

@@ -8,16 +8,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The entity tags in a header: versions of a document in quotes. Immutable.
+ * The ETags in a header, which are quoted document versions. Immutable.
  *
- * @param header its name
+ * @param header the header name
  * @param tags without quotes; {@code *} for any
  */
 record EntityTags(String header, List<String> tags) {
 
   private static final String ANY = "*";
 
-  /** Tags may be weak: a proxy weakens the tag of an answer that it compresses. */
+  /** Accepts weak tags, because a proxy weakens the tag of a response that it compresses. */
   static EntityTags of(ServiceRequestContext context, AsciiString header) {
     String value = context.request().headers().get(header, "");
     return new EntityTags(
@@ -38,10 +38,10 @@ record EntityTags(String header, List<String> tags) {
   }
 
   /**
-   * The version that a request wants to change.
+   * Returns the version that a conditional request is based on.
    *
-   * @param mayBeNew whether it may want a new document; its version is 0
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the request doesn't say
+   * @param mayBeNew whether the request may create a document, which gives version 0
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the request names no version
    */
   static long baseVersion(ServiceRequestContext context, boolean mayBeNew) {
     EntityTags changed = of(context, HttpHeaderNames.IF_MATCH);
@@ -54,7 +54,7 @@ record EntityTags(String header, List<String> tags) {
         return Long.parseUnsignedLong(changed.tags.getFirst());
       }
     } catch (NumberFormatException e) {
-      // Told below.
+      // Reported below.
     }
     throw ApiErrors.invalid(
         changed.header,

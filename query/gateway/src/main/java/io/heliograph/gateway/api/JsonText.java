@@ -1,13 +1,13 @@
 package io.heliograph.gateway.api;
 
-/** Checks of a JSON text that do not parse it into objects. */
+/** Checks on JSON input that do not parse it into objects. */
 final class JsonText {
 
   private JsonText() {}
 
   /**
-   * Whether a text has more objects, arrays, members and elements than {@code most}. It need not be
-   * valid.
+   * Whether the input has more than {@code most} objects, arrays, members and elements. It need not
+   * be valid JSON.
    */
   static boolean hasMoreValuesThan(int most, String json) {
     int values = 1;

@@ -14,7 +14,7 @@ import io.heliograph.gateway.bridge.SpanFilters;
 import io.heliograph.gateway.bridge.StreamFormat;
 import io.heliograph.query.call.ApiErrors;
 
-/** The short forms of the log service. */
+/** The REST routes of the log service. */
 final class LogPaths {
 
   private LogPaths() {}
@@ -45,7 +45,7 @@ final class LogPaths {
     return traceId.isEmpty() ? search.build() : search.setFilter(ofTrace(traceId)).build();
   }
 
-  /** A browser that connects again keeps the address, and says in a header how far it came. */
+  /** A reconnecting browser reuses the URL and sends its position in Last-Event-ID. */
   private static TailLogsRequest tail(ShortRequest asked) {
     String cursor = asked.query().text("cursor");
     return TailLogsRequest.newBuilder()
@@ -59,7 +59,7 @@ final class LogPaths {
     return SpanFilters.field("trace_id", Comparison.COMPARISON_EQUAL, SpanFilters.text(traceId));
   }
 
-  /** The records of one trace are read as a story, others from the latest back. */
+  /** The default is oldest first for the records of one trace, and otherwise newest first. */
   private static SearchLogsRequest.Order order(String text, boolean isOfTrace) {
     return switch (text) {
       case "newest" -> SearchLogsRequest.Order.ORDER_NEWEST;

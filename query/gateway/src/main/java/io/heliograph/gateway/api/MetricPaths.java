@@ -5,7 +5,7 @@ import io.heliograph.api.v1.ListMetricsRequest;
 import io.heliograph.api.v1.MetricServiceGrpc;
 import io.heliograph.gateway.bridge.StreamFormat;
 
-/** The short forms of the metric service; PromQL is asked as Prometheus is. */
+/** The REST routes of the metric service. PromQL queries use the Prometheus API. */
 final class MetricPaths {
 
   private MetricPaths() {}

@@ -24,10 +24,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.function.Function;
 
-/** {@code /api/heliograph/v1/notes}: notes are made and changed with forms. Thread-safe. */
+/** {@code /api/heliograph/v1/notes}: notes, with form-encoded request bodies. Thread-safe. */
 final class NoteResource {
 
-  /** The longest text, percent-encoded, and room to spare. */
+  /** Fits the longest note text when percent-encoded, with room to spare. */
   private static final long BODY_BYTES_MAX = 64 << 10;
 
   private final CallBridge bridge;
@@ -69,7 +69,7 @@ final class NoteResource {
   }
 
   private static ShortRequest form(ServiceRequestContext context, String body) {
-    // Browsers let a page of any site post a form, and name its origin.
+    // CSRF protection: any site can make a browser post a form, but the browser sends Origin.
     if (context.request().headers().contains(HttpHeaderNames.ORIGIN)) {
       throw ApiErrors.invalid("origin", "a form of a page (expected: a call of NoteService)");
     }
@@ -77,7 +77,7 @@ final class NoteResource {
       throw ApiErrors.invalid(
           "request", "JSON (expected: a form such as text=deployed, or a call of NoteService)");
     }
-    // A semicolon is part of a text; Armeria would end the field there.
+    // Keep semicolons in values; Armeria would treat them as field separators.
     QueryParams fields = QueryParams.fromQueryString(body.replace(";", "%3B"));
     return new ShortRequest(
         context, new Parameters(fields.toBuilder().add(context.queryParams()).build()));
@@ -135,13 +135,13 @@ final class NoteResource {
     return time(name, given.text(name));
   }
 
-  /** Unix nanoseconds; 0 for an empty text. */
+  /** Parses a time to Unix nanoseconds; 0 for an empty string. */
   private static long time(String name, String text) {
     try {
       if (text.chars().allMatch(Character::isDigit)) {
         return text.isEmpty() ? 0 : Long.parseLong(text);
       }
-      // The plus of an offset is a space when curl -d has sent it.
+      // The plus sign of a UTC offset arrives as a space when sent with curl -d.
       Instant time = Instant.parse(text.replace(' ', '+'));
       if (time.isAfter(Instant.EPOCH)) {
         return ChronoUnit.NANOS.between(Instant.EPOCH, time);

@@ -13,7 +13,7 @@ import io.heliograph.api.v1.SecretServiceGrpc;
 import io.heliograph.gateway.bridge.CallBridge;
 import io.heliograph.gateway.bridge.GrpcErrors;
 
-/** {@code /api/heliograph/v1/secrets/{name}}, which can be put and deleted alone. Thread-safe. */
+/** {@code /api/heliograph/v1/secrets/{name}}, which supports only PUT and DELETE. Thread-safe. */
 final class SecretResource implements HttpService {
 
   private static final long BODY_BYTES_MAX = 256 << 10;

@@ -12,8 +12,8 @@ import io.heliograph.gateway.bridge.StreamFormat;
 import java.util.function.Function;
 
 /**
- * Adds paths to a server that answer {@code GET} with one call of the API each. A parameter that a
- * path does not know is refused. Confined to the thread that builds the server.
+ * Adds {@code GET} routes that each map to one API call. Unknown parameters are rejected. Confined
+ * to the thread that builds the server.
  */
 final class ShortForms {
 
@@ -27,13 +27,13 @@ final class ShortForms {
     this.bridge = bridge;
   }
 
-  /** A path whose answer is one message as JSON. */
+  /** Adds a route that returns one message as JSON. */
   <ReqT extends Message, RespT extends Message> ShortForms unary(
       String path, MethodDescriptor<ReqT, RespT> method, Function<ShortRequest, ReqT> request) {
     return get(path, asked -> bridge.unary(asked.context(), method, complete(asked, request)));
   }
 
-  /** A path whose answer is a stream in the format that the request wants. */
+  /** Adds a route that streams in the format that the request selects. */
   <ReqT extends Message, RespT extends Message> ShortForms stream(
       String path,
       MethodDescriptor<ReqT, RespT> method,
@@ -45,7 +45,7 @@ final class ShortForms {
             bridge.stream(asked.context(), method, complete(asked, request), format.apply(asked)));
   }
 
-  /** A path whose answer is a stream of messages, a line of JSON each. */
+  /** Adds a route that streams newline-delimited JSON. */
   <ReqT extends Message, RespT extends Message> ShortForms lines(
       String path, MethodDescriptor<ReqT, RespT> method, Function<ShortRequest, ReqT> request) {
     return stream(path, method, request, asked -> new StreamFormat.JsonLines());

@@ -8,10 +8,10 @@ import io.heliograph.gateway.bridge.Parameters;
 import java.util.Optional;
 
 /**
- * A request to a short form.
+ * A request to a REST route.
  *
- * @param context with the values in the path
- * @param query the parameters behind the path
+ * @param context holds the path parameters
+ * @param query the query parameters
  */
 record ShortRequest(ServiceRequestContext context, Parameters query) {
 
@@ -29,7 +29,7 @@ record ShortRequest(ServiceRequestContext context, Parameters query) {
     return path("trace_id");
   }
 
-  /** The time range where the request gives a bound; else the call chooses one. */
+  /** The time range, if the request has a bound. Otherwise the API method picks a default. */
   Optional<TimeRange> rangeIfGiven() {
     return Optional.of(query.range())
         .filter(range -> !range.equals(range.getDefaultInstanceForType()));

@@ -15,7 +15,7 @@ import io.heliograph.api.v1.TraceCohort;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.gateway.bridge.StreamFormat;
 
-/** The short forms of the trace service. */
+/** The REST routes of the trace service. */
 final class TracePaths {
 
   private TracePaths() {}
@@ -88,7 +88,7 @@ final class TracePaths {
         .build();
   }
 
-  /** With another trace where one is named, else with others of its kind. */
+  /** Compares with another trace if one is named, and otherwise with a cohort. */
   private static CompareTracesRequest comparison(ShortRequest asked) {
     CompareTracesRequest.Builder request =
         CompareTracesRequest.newBuilder().setTraceId(asked.traceId());

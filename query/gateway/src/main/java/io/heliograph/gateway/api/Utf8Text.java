@@ -7,16 +7,16 @@ import io.heliograph.query.call.ApiErrors;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 
-/** Text that must come back as it was sent. */
+/** Strict UTF-8 decoding, for text that must be returned exactly as it was sent. */
 final class Utf8Text {
 
   private Utf8Text() {}
 
   /**
-   * Reads a body.
+   * Decodes a request body.
    *
-   * @param field which it is, for messages
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if it is no UTF-8
+   * @param field the field name for error messages
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the body is not valid UTF-8
    */
   static String of(HttpData body, String field) {
     try {

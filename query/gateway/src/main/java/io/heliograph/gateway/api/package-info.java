@@ -1,8 +1,9 @@
 /**
- * Heliograph's own API over HTTP: every call as JSON, and short forms for browsers and curl.
+ * Heliograph's native API over HTTP: every method as JSON, and REST routes ("short forms") for
+ * browsers and curl.
  *
- * <p>Starting points: {@link io.heliograph.gateway.api.ApiGateway} and {@link
- * io.heliograph.gateway.api.ApiPaths}.
+ * <p>Starting points: {@link io.heliograph.gateway.api.ApiGateway} and
+ * {@link io.heliograph.gateway.api.ApiPaths}.
  */
 @NullMarked
 package io.heliograph.gateway.api;

@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Calls of the API that are made one after the other to answer one request, by plain code on a
- * virtual thread. They end when the request does. Confined to that thread.
+ * Makes blocking API calls on a virtual thread to serve one request. The calls are cancelled when
+ * the request ends. Confined to that thread.
  */
 public final class ApiCalls {
 
@@ -36,16 +36,16 @@ public final class ApiCalls {
     this.channel = channel;
   }
 
-  /** Makes an HTTP answer of several calls. */
+  /** Builds an HTTP response from several calls. */
   @FunctionalInterface
   public interface Body {
     HttpResponse answer(ApiCalls calls);
   }
 
   /**
-   * Answers an HTTP request.
+   * Serves an HTTP request.
    *
-   * @param failure makes the answer if a call fails
+   * @param failure builds the response if a call fails
    */
   public static HttpResponse answer(
       Channel channel,
@@ -94,18 +94,18 @@ public final class ApiCalls {
   }
 
   /**
-   * Makes a call with one answer.
+   * Makes a unary call.
    *
-   * @throws StatusRuntimeException if it fails
+   * @throws StatusRuntimeException if the call fails
    */
   public <ReqT, RespT> RespT unary(MethodDescriptor<ReqT, RespT> method, ReqT request) {
     return ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, request);
   }
 
   /**
-   * Makes a call with one answer, and notes what that lacks.
+   * Makes a unary call and records its warnings.
    *
-   * @throws StatusRuntimeException if it fails
+   * @throws StatusRuntimeException if the call fails
    */
   public <ReqT, RespT> RespT unary(
       MethodDescriptor<ReqT, RespT> method,
@@ -116,20 +116,20 @@ public final class ApiCalls {
     return response;
   }
 
-  /** Notes whether an answer was made of all that there is. */
+  /** Records the warnings of a response. */
   public void note(QueryStatistics statistics) {
     warnings.addAll(statistics.getWarningsList());
   }
 
-  /** Why there may be more than the calls have found; empty if there is nothing else. */
+  /** Why the results so far may be incomplete; empty if they are complete. */
   public Set<String> warnings() {
     return warnings;
   }
 
   /**
-   * To be called when nothing was found.
+   * Checks that an empty result is complete. Call it when nothing was found.
    *
-   * @throws StatusRuntimeException UNAVAILABLE if it may be where nobody could look
+   * @throws StatusRuntimeException UNAVAILABLE if some data could not be searched
    */
   public void requireWhole() {
     if (!warnings.isEmpty()) {
@@ -146,10 +146,10 @@ public final class ApiCalls {
   }
 
   /**
-   * Makes a call with a stream of answers. Unless the caller reads it to its end, the call stays
-   * open until the request ends.
+   * Makes a streaming call. Unless the caller reads it to the end, the call stays open until the
+   * request ends.
    *
-   * @return throws a StatusRuntimeException where the call fails
+   * @return an iterator that throws StatusRuntimeException if the call fails
    */
   public <ReqT, RespT> Iterator<RespT> stream(MethodDescriptor<ReqT, RespT> method, ReqT request) {
     return ClientCalls.blockingServerStreamingCall(channel, method, CallOptions.DEFAULT, request);

@@ -11,14 +11,16 @@ import java.io.UncheckedIOException;
 import java.util.Base64;
 import java.util.List;
 
-/** Values of attributes as texts, for APIs that have nothing else. */
+/** Formats attribute values for APIs that support only strings. */
 public final class AttributeText {
 
   private static final JsonFactory JSON = new JsonFactory();
 
   private AttributeText() {}
 
-  /** Lists and maps are JSON, bytes Base64; no value is an empty text. */
+  /**
+   * Lists and maps become JSON, bytes become Base64, and an unset value becomes an empty string.
+   */
   public static String of(AnyValue value) {
     return switch (value.getValueCase()) {
       case STRING_VALUE -> value.getStringValue();
@@ -31,7 +33,7 @@ public final class AttributeText {
     };
   }
 
-  /** Attributes as the text of one JSON object. */
+  /** Formats attributes as one JSON object. */
   public static String of(List<KeyValue> attributes) {
     return json(out -> writeMembers(out, attributes));
   }
@@ -77,7 +79,7 @@ public final class AttributeText {
     out.writeEndObject();
   }
 
-  /** JSON has no number for what is not finite. */
+  /** Writes NaN and infinities as strings, because JSON has no such numbers. */
   public static void writeDouble(JsonGenerator out, double value) throws IOException {
     if (Double.isFinite(value)) {
       out.writeNumber(GoNumbers.sample(value));

@@ -7,8 +7,8 @@ import io.grpc.Metadata;
 import io.netty.util.AttributeKey;
 
 /**
- * Passes on that an HTTP request bypasses the result cache, by {@code Cache-Control: no-cache} or
- * {@code nocache=1}.
+ * Forwards an HTTP request's {@code Cache-Control: no-cache} or {@code nocache=1}, which bypass the
+ * result cache.
  */
 public final class CacheBypass {
 
@@ -22,7 +22,7 @@ public final class CacheBypass {
 
   private CacheBypass() {}
 
-  /** Looks for the parameter in a posted form. The URL needs no such call. */
+  /** Checks a posted form for the parameter. The URL is checked automatically. */
   public static void readForm(ServiceRequestContext context, QueryParams form) {
     if (isRequested(form)) {
       require(context);

@@ -24,14 +24,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the messages of a gRPC call into an HTTP answer. A stream asks for its next message only
- * when the client has taken the last, and a client that goes away cancels the call. Thread-safe.
+ * Converts the messages of a gRPC call to an HTTP response. Streams apply backpressure: the next
+ * message is requested only after the client has consumed the previous one. A client disconnect
+ * cancels the call. Thread-safe.
  */
 public final class CallBridge {
 
   private static final String TENANT_HEADER = "x-scope-orgid";
 
-  /** With the credentials: the API decides for the gateway as for any other client. */
+  /** Includes credentials, because the API authorizes the gateway like any other client. */
   private static final List<String> FORWARDED_HEADERS =
       List.of(
           TENANT_HEADER,
@@ -44,29 +45,29 @@ public final class CallBridge {
   private final Channel channel;
 
   /**
-   * @param channel reaches the services, in process
+   * @param channel an in-process channel to the services
    */
   public CallBridge(Channel channel) {
     this.channel = channel;
   }
 
-  /** The tenant that calls for this request are made for. */
+  /** The tenant of a request. */
   public static String tenant(ServiceRequestContext context) {
     return context.request().headers().get(TENANT_HEADER, "default");
   }
 
-  /** The HTTP form of a unary call's answer. */
+  /** Converts the result of a unary call to an HTTP response. */
   public interface UnaryFormat<RespT extends Message> {
 
     HttpResponse answer(RespT message);
 
-    /** The API's own form, unless another is given. */
+    /** Defaults to the native API's error format. */
     default HttpResponse failure(Status status, Metadata trailers) {
       return GrpcErrors.answer(status, trailers);
     }
   }
 
-  /** A call with one answer, as a JSON object. */
+  /** Makes a unary call and responds with a JSON object. */
   public <ReqT extends Message, RespT extends Message> HttpResponse unary(
       ServiceRequestContext context, MethodDescriptor<ReqT, RespT> method, ReqT request) {
     return unary(
@@ -78,7 +79,7 @@ public final class CallBridge {
                 HttpStatus.OK, MediaType.JSON_UTF_8, HttpData.wrap(MessageJson.write(message))));
   }
 
-  /** A call with one answer, in the given format. */
+  /** Makes a unary call and responds in the given format. */
   public <ReqT extends Message, RespT extends Message> HttpResponse unary(
       ServiceRequestContext context,
       MethodDescriptor<ReqT, RespT> method,
@@ -88,9 +89,9 @@ public final class CallBridge {
   }
 
   /**
-   * A call with one answer, in the given format.
+   * Makes a unary call and responds in the given format.
    *
-   * @param options with a deadline if the call shall end before the server ends it
+   * @param options may set a deadline shorter than the server's time limit
    */
   public <ReqT extends Message, RespT extends Message> HttpResponse unary(
       ServiceRequestContext context,
@@ -105,7 +106,7 @@ public final class CallBridge {
     return HttpResponse.of(answer);
   }
 
-  /** A call with a stream of answers, in the given format. */
+  /** Makes a streaming call and responds in the given format. */
   public <ReqT extends Message, RespT extends Message> HttpResponse stream(
       ServiceRequestContext context,
       MethodDescriptor<ReqT, RespT> method,
@@ -125,7 +126,9 @@ public final class CallBridge {
     return writer;
   }
 
-  /** The call has the request's own end for a deadline, so that a subscription can do without. */
+  /**
+   * Cancels the call with the request instead of setting a deadline, so subscriptions have none.
+   */
   private static <ReqT extends Message, RespT extends Message> void begin(
       ServiceRequestContext context,
       ClientCall<ReqT, RespT> call,
@@ -140,7 +143,7 @@ public final class CallBridge {
     }
   }
 
-  /** Metadata of a call made for this request. */
+  /** The gRPC metadata for calls made on behalf of a request. */
   static Metadata forwarded(ServiceRequestContext context) {
     RequestHeaders given = context.request().headers();
     Metadata metadata = new Metadata();

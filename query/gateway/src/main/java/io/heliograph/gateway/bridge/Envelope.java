@@ -8,16 +8,16 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The envelope of an answer of Prometheus's API, and of Loki's, which has the same form. */
+/** The response envelope of the Prometheus API, which Loki's API also uses. */
 public final class Envelope {
 
-  /** Warnings, and infos, beyond which they are only counted. */
+  /** Warnings or infos beyond this number are only counted. */
   private static final int MOST_NOTES = 10;
 
   private Envelope() {}
 
   /**
-   * @param data writes the member of this name
+   * @param data writes the value of the data field
    */
   public static byte[] success(JsonText.Part data) {
     return success(data, List.of(), List.of());
@@ -27,7 +27,7 @@ public final class Envelope {
     return JsonText.value(successOf(data, warnings, infos));
   }
 
-  /** The same, for a caller that has its own generator. */
+  /** The success envelope, for a caller that has its own generator. */
   public static JsonText.Part successOf(
       JsonText.Part data, List<String> warnings, List<String> infos) {
     return JsonText.objectOf(out -> {

@@ -5,7 +5,7 @@ import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Durations as Go reads and writes them, such as {@code 1h30m0s} or {@code 1.5ms}. */
+/** Parses and formats Go durations, such as {@code 1h30m0s} or {@code 1.5ms}. */
 public final class GoDurations {
 
   private static final long SECOND = 1_000_000_000;
@@ -14,13 +14,13 @@ public final class GoDurations {
 
   private GoDurations() {}
 
-  /** In nanoseconds, at most the last that there are; empty if the text is no duration. */
+  /** Parses a duration to nanoseconds, saturating on overflow; empty if it is invalid. */
   public static Optional<Long> nanos(String text) {
     OptionalLong nanos = GoDuration.clamped(text);
     return nanos.isPresent() ? Optional.of(nanos.getAsLong()) : Optional.empty();
   }
 
-  /** The text of a number of nanoseconds: one unit below a second, whole ones above. */
+  /** Formats nanoseconds as Go does: one unit below a second, else hours, minutes and seconds. */
   public static String text(long nanos) {
     if (nanos < 0) {
       return "-" + text(Math.max(-nanos, 0));

@@ -8,8 +8,8 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Semaphore;
 
 /**
- * The answer to one gRPC call on Armeria's server: messages that are sent no faster than the client
- * takes them. Confined to the call's thread, but for what gRPC tells of the client.
+ * Sends the response to one gRPC call on Armeria's server, with backpressure. Confined to the
+ * call's thread, except for gRPC's callbacks.
  */
 public final class GrpcAnswer<T> {
 
@@ -21,7 +21,7 @@ public final class GrpcAnswer<T> {
 
   private final ServerCallStreamObserver<T> observer;
 
-  /** Has a permit for each time that the client became ready or went away. */
+  /** Gets a permit each time the client becomes ready or disconnects. */
   private final Semaphore changes = new Semaphore(0);
 
   private GrpcAnswer(ServerCallStreamObserver<T> observer) {
@@ -30,7 +30,7 @@ public final class GrpcAnswer<T> {
     observer.setOnCancelHandler(changes::release);
   }
 
-  /** Begins to answer; called where gRPC calls the service's method. */
+  /** Starts the work. Must be called on the thread that gRPC calls the service method on. */
   public static <T> void start(Channel channel, StreamObserver<T> observer, Work<T> work) {
     GrpcAnswer<T> answer = new GrpcAnswer<>((ServerCallStreamObserver<T>) observer);
     ApiCalls.start(channel, ServiceRequestContext.current(), calls -> answer.run(calls, work));
@@ -50,7 +50,7 @@ public final class GrpcAnswer<T> {
   /**
    * Sends a message when the client is ready for it.
    *
-   * @throws io.grpc.StatusRuntimeException CANCELLED if the client has gone
+   * @throws io.grpc.StatusRuntimeException CANCELLED if the client has disconnected
    */
   public void send(T message) {
     while (!observer.isReady() && !observer.isCancelled()) {

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The one place where a gRPC status becomes an HTTP status and a JSON error. */
+/** Maps gRPC statuses to HTTP statuses and JSON errors. */
 public final class GrpcErrors {
 
   private GrpcErrors() {}
@@ -50,18 +50,18 @@ public final class GrpcErrors {
     };
   }
 
-  /** An error in the API's own form. */
+  /** An error response in the native API's format. */
   public static HttpResponse answer(Status status) {
     return answer(status, null);
   }
 
-  /** An error in the API's own form. */
+  /** An error response in the native API's format, with details from the trailers. */
   public static HttpResponse answer(Status status, @Nullable Metadata trailers) {
     return HttpResponse.of(
         httpStatus(status), MediaType.JSON_UTF_8, HttpData.ofUtf8(json(status, trailers)));
   }
 
-  /** The answer, or the API's form of the status that it is refused with. */
+  /** Returns the supplier's response, or an error response if it throws a gRPC status. */
   public static HttpResponse checked(Supplier<HttpResponse> answer) {
     try {
       return answer.get();
@@ -70,7 +70,7 @@ public final class GrpcErrors {
     }
   }
 
-  /** An error as plain text, which clients show as it is. */
+  /** An error as plain text, which clients display unchanged. */
   public static HttpResponse text(StatusRuntimeException failure) {
     Status status = failure.getStatus();
     return HttpResponse.of(httpStatus(status), MediaType.PLAIN_TEXT_UTF_8, description(status));
@@ -81,7 +81,7 @@ public final class GrpcErrors {
         Objects.requireNonNullElse(status.getDescription(), status.getCode().name()));
   }
 
-  /** The answer in plain text to a path, or a method, that there is not. */
+  /** The plain text response to an unknown path or method. */
   public static HttpResponse notServed(ServiceRequestContext context, HttpRequest request) {
     return text(
         Status.NOT_FOUND
@@ -89,12 +89,12 @@ public final class GrpcErrors {
             .asRuntimeException());
   }
 
-  /** The answer to a request with another method than the only one that the path has. */
+  /** The 405 response for a route that allows one method. */
   public static HttpResponse methodNotAllowed(HttpMethod allowed) {
     return methodNotAllowed(allowed.name());
   }
 
-  /** The same for a path that has several, separated by commas. */
+  /** The 405 response for a route that allows several methods, separated by commas. */
   public static HttpResponse methodNotAllowed(String allowed) {
     return HttpResponse.of(
         ResponseHeaders.of(

@@ -3,7 +3,7 @@ package io.heliograph.gateway.bridge;
 import com.linecorp.armeria.common.HttpHeaders;
 import java.util.Collection;
 
-/** Says what an answer lacks whose own form, which is another system's, has no place for it. */
+/** Flags an incomplete result in a header, for compatible APIs that have no field for warnings. */
 public final class IncompleteHeader {
 
   public static final String NAME = "x-heliograph-incomplete";
@@ -11,9 +11,9 @@ public final class IncompleteHeader {
   private IncompleteHeader() {}
 
   /**
-   * The header or trailer of an answer, none if it is complete.
+   * Returns the header or trailer; empty if the result is complete.
    *
-   * @param warnings what it lacks, a sentence each
+   * @param warnings one sentence per reason that the result is incomplete
    */
   public static HttpHeaders of(Collection<String> warnings) {
     return warnings.isEmpty()

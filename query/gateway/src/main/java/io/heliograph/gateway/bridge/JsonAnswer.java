@@ -23,23 +23,23 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
- * An answer whose JSON is sent while it is written, no faster than the client takes it, so that one
- * of any size takes bounded memory. Until the first piece has gone it can still become an error;
- * later the connection is cut, so that nobody takes a part for the whole. Where not everything was
- * looked at, an {@link IncompleteHeader} says why. Confined to the request's thread.
+ * Streams a JSON response with backpressure, so a response of any size uses bounded memory. A
+ * failure before the first chunk becomes an error response. A later failure aborts the response, so
+ * that clients do not mistake it for a complete one. An incomplete result has an
+ * {@link IncompleteHeader} with the reason. Confined to the request's thread.
  */
 public final class JsonAnswer extends OutputStream {
 
   private static final int PIECE_BYTES = 1 << 16;
 
-  /** Closing the JSON does not end the answer. */
+  /** Closing the generator does not end the response. */
   private static final JsonFactory JSON =
       JsonFactory.builder()
           .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
           .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
           .build();
 
-  /** Asks what a request wants to know, and writes one JSON value. */
+  /** Makes the API calls for a request, and writes one JSON value. */
   @FunctionalInterface
   public interface Work {
     void run(ApiCalls calls, JsonAnswer answer) throws IOException;
@@ -53,7 +53,7 @@ public final class JsonAnswer extends OutputStream {
   private boolean isBegun;
 
   /**
-   * @param warnings what the answer lacks so far
+   * @param warnings a live view of the reasons that the result is incomplete
    */
   JsonAnswer(HttpResponseWriter response, Set<String> warnings) {
     this.response = response;
@@ -66,9 +66,9 @@ public final class JsonAnswer extends OutputStream {
   }
 
   /**
-   * Answers an HTTP request.
+   * Serves an HTTP request.
    *
-   * @param errorType of what {@code errors} makes of a failed call
+   * @param errorType the content type of the body that {@code errors} builds for a failed call
    */
   public static HttpResponse start(
       Channel channel,
@@ -94,12 +94,12 @@ public final class JsonAnswer extends OutputStream {
     return response;
   }
 
-  /** The generator that writes the answer. */
+  /** The generator that writes the response body. */
   public JsonGenerator json() {
     return json;
   }
 
-  /** The status of an answer that has not begun. */
+  /** Sets the status. Has no effect once the first chunk has been sent. */
   public void status(HttpStatus status) {
     this.status = status;
   }
@@ -109,7 +109,7 @@ public final class JsonAnswer extends OutputStream {
     write(new byte[] {(byte) value}, 0, 1);
   }
 
-  /** Sends a piece, and waits until the client has taken it. */
+  /** Sends a chunk, and waits until the client has consumed it. */
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
     if (!isBegun) {
@@ -145,7 +145,7 @@ public final class JsonAnswer extends OutputStream {
     response.close();
   }
 
-  /** Answers with an error, or cuts the answer off if it has begun. */
+  /** Sends an error response, or aborts the response if it has started. */
   void fail(Status failure, MediaType type, HttpData error) {
     if (isBegun) {
       response.close(failure.asRuntimeException());

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Answers in JSON that are written at once, in UTF-8, and what several have in them. */
+/** Writes buffered JSON responses in UTF-8, and fragments that several APIs share. */
 public final class JsonText {
 
   private static final JsonFactory JSON = new JsonFactory();
 
   private JsonText() {}
 
-  /** A part of an answer. */
+  /** Writes a fragment of JSON. */
   @FunctionalInterface
   public interface Part {
     void write(JsonGenerator out) throws IOException;
   }
 
-  /** One value of any kind. */
+  /** Serializes one JSON value. */
   public static byte[] value(Part value) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(1024);
     try (JsonGenerator out = JSON.createGenerator(bytes)) {
@@ -37,7 +37,7 @@ public final class JsonText {
     return value(objectOf(members));
   }
 
-  /** The part that is an object with these members. */
+  /** Wraps members in an object. */
   public static Part objectOf(Part members) {
     return out -> {
       out.writeStartObject();

@@ -41,7 +41,7 @@ public final class MessageJson {
     }
   }
 
-  /** The OTLP JSON of a message that has OTLP's rules all the way down; null for any other. */
+  /** The OTLP JSON of a message that follows OTLP's rules throughout; null for other messages. */
   private static @Nullable OtlpJsonWriter otlp(Message message) {
     return switch (message) {
       case ResourceSpans spans -> {

@@ -4,15 +4,15 @@ import com.google.protobuf.Message;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Long lists in pieces for streamed answers. */
+/** Splits long lists across the messages of a streaming response. */
 public final class MessageParts {
 
-  /** The most bytes of a long list in one message: clients refuse messages above 4 MiB. */
+  /** The target size of a list in one message. Clients reject messages above 4 MiB. */
   private static final int PART_BYTES = 1 << 20;
 
   private MessageParts() {}
 
-  /** A list in pieces that fit into messages; one of them if it is empty. */
+  /** Splits a list into parts that fit into messages. An empty list gives one empty part. */
   public static <T extends Message> List<List<T>> of(List<T> all) {
     List<List<T>> parts = new ArrayList<>();
     int from = 0;

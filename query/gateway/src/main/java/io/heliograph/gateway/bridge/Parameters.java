@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The query parameters of one request. Each name that is asked for is known from then on; the rest
- * is refused by {@link #refuseOthers()}. Confined to one thread.
+ * The query parameters of one request. Reading a parameter marks it as known, and
+ * {@link #refuseOthers()} rejects the rest. Confined to one thread.
  *
- * <p>A parameter that makes no sense is an INVALID_ARGUMENT that names it.
+ * <p>An invalid parameter causes an INVALID_ARGUMENT that names it.
  */
 public final class Parameters {
 
@@ -22,7 +22,7 @@ public final class Parameters {
     this.given = given;
   }
 
-  /** Empty where there is none. */
+  /** Empty if absent. */
   public String text(String name) {
     known.add(name);
     return given.get(name, "");
@@ -42,7 +42,7 @@ public final class Parameters {
     };
   }
 
-  /** A uint64; 0 where there is none. */
+  /** A uint64; 0 if absent. */
   public long number(String name) {
     String text = text(name);
     try {
@@ -52,7 +52,7 @@ public final class Parameters {
     }
   }
 
-  /** A uint32; 0 where there is none. */
+  /** A uint32; 0 if absent. */
   public int count(String name) {
     String text = text(name);
     try {
@@ -75,8 +75,8 @@ public final class Parameters {
   }
 
   /**
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT when there is a parameter that was not
-   *     asked for
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the request has a parameter that was
+   *     not read
    */
   public void refuseOthers() {
     for (String name : given.names()) {

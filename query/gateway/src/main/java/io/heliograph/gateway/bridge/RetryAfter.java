@@ -16,8 +16,8 @@ import io.grpc.Status;
 import java.util.Optional;
 
 /**
- * Gives an HTTP answer the header Retry-After if a call that was made for it is refused with
- * RetryInfo, whatever form the API gives its errors. Immutable.
+ * Adds Retry-After to an HTTP response if one of its calls is rejected with RetryInfo, regardless
+ * of the API's error format. Immutable.
  */
 public final class RetryAfter implements ClientInterceptor {
 
@@ -32,7 +32,7 @@ public final class RetryAfter implements ClientInterceptor {
     return ClientInterceptors.intercept(channel, new RetryAfter(request));
   }
 
-  /** After how many whole seconds a refused call may succeed; empty if it does not say. */
+  /** The retry delay of a rejected call, rounded up to seconds; empty if it has none. */
   public static Optional<Long> seconds(Status status, Metadata trailers) {
     if (status.isOk()) {
       return Optional.empty();

@@ -9,7 +9,7 @@ import io.opentelemetry.proto.common.v1.AnyValue;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The API's filters, made of parts. */
+/** Builders for the API's filters. */
 public final class SpanFilters {
 
   private SpanFilters() {}
@@ -44,17 +44,17 @@ public final class SpanFilters {
             .setComparison(Comparison.COMPARISON_EXISTS));
   }
 
-  /** The span itself has an attribute like this. */
+  /** Compares an attribute of the span itself. */
   public static Filter attribute(String key, Comparison comparison, AnyValue value) {
     return attribute(key, AttributeLevel.ATTRIBUTE_LEVEL_ITEM, comparison, value);
   }
 
-  /** The span, its resource, its scope or one of its events or links has an attribute like this. */
+  /** Compares an attribute of the span, its resource, its scope, or one of its events or links. */
   public static Filter anywhere(String key, Comparison comparison, AnyValue value) {
     return attribute(key, AttributeLevel.ATTRIBUTE_LEVEL_UNSPECIFIED, comparison, value);
   }
 
-  /** There is an attribute like this on a level. */
+  /** Compares an attribute at one level. */
   public static Filter attribute(
       String key, AttributeLevel level, Comparison comparison, AnyValue value) {
     return condition(
@@ -65,7 +65,7 @@ public final class SpanFilters {
             .setValue(value));
   }
 
-  /** A field that is no attribute is like this. */
+  /** Compares an intrinsic field. */
   public static Filter field(String intrinsic, Comparison comparison, AnyValue value) {
     return condition(
         Condition.newBuilder().setIntrinsic(intrinsic).setComparison(comparison).setValue(value));
@@ -83,10 +83,7 @@ public final class SpanFilters {
     return AnyValue.newBuilder().setIntValue(number).build();
   }
 
-  /**
-   * A pattern that matches a text in upper or lower case: Zipkin knows all names in lower case
-   * only.
-   */
+  /** A pattern that matches a string ignoring case, because Zipkin lowercases all names. */
   public static AnyValue ignoringCase(String text) {
     return text("(?i)" + Pattern.quote(text));
   }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * How the messages of a stream become one HTTP body. One object serves one answer; confined to the
- * call.
+ * Converts the messages of a stream to one HTTP body. An instance serves one response, and is
+ * confined to its call.
  */
 public abstract class StreamFormat {
 
@@ -27,8 +27,8 @@ public abstract class StreamFormat {
   public abstract HttpData message(Message message);
 
   /**
-   * The last bytes of the body, once the call has ended. Empty if a reader could mistake an
-   * incomplete answer for a whole one: the connection is cut instead.
+   * The last bytes of the body after a successful call. Empty if a reader could mistake an
+   * incomplete result for a complete one; the response is then aborted.
    */
   public Optional<HttpData> end() {
     return Optional.of(HttpData.empty());
@@ -36,13 +36,13 @@ public abstract class StreamFormat {
 
   /**
    * The last bytes of a body whose call failed after its first message. Empty if a reader could
-   * take the body for whole: the connection is cut instead.
+   * mistake the body for a complete one; the response is then aborted.
    */
   public Optional<HttpData> failure(Status status) {
     return Optional.empty();
   }
 
-  /** One message as JSON a line; a failure is a last line. */
+  /** One JSON message per line. A failure is written as the last line. */
   public static final class JsonLines extends StreamFormat {
 
     @Override
@@ -61,7 +61,7 @@ public abstract class StreamFormat {
     }
   }
 
-  /** One message as a server-sent event. */
+  /** One server-sent event per message. */
   public static final class ServerSentEvents extends StreamFormat {
 
     private final Function<Message, String> ids;
@@ -72,7 +72,7 @@ public abstract class StreamFormat {
     }
 
     /**
-     * @param ids gives a message's, which a client that connects again sends as Last-Event-ID
+     * @param ids returns a message's event ID, which a reconnecting client sends as Last-Event-ID
      */
     public ServerSentEvents(Function<Message, String> ids) {
       this.ids = ids;
@@ -95,7 +95,7 @@ public abstract class StreamFormat {
     }
   }
 
-  /** The skeleton's bytes, as they come. */
+  /** The skeleton's bytes, unchanged. */
   public static final class Skeleton extends StreamFormat {
 
     @Override
@@ -109,7 +109,7 @@ public abstract class StreamFormat {
     }
   }
 
-  /** OTLP protobuf TracesData: parts that follow one another are one message. */
+  /** OTLP protobuf TracesData. The concatenated parts parse as one message. */
   public static final class TracesProtobuf extends StreamFormat {
 
     private boolean isIncomplete;
@@ -137,9 +137,9 @@ public abstract class StreamFormat {
   }
 
   /**
-   * One OTLP JSON document over all parts: {@code TracesData} or {@code MetricsData}. An incomplete
-   * document says so in members behind it, which readers of OTLP skip: {@code statistics}, {@code
-   * seriesLeftOut}.
+   * One OTLP JSON document for all parts: {@code TracesData} or {@code MetricsData}. An incomplete
+   * document ends with extra fields that OTLP readers ignore: {@code statistics} and
+   * {@code seriesLeftOut}.
    */
   public static final class OtlpJsonDocument extends StreamFormat {
 

@@ -1,8 +1,8 @@
 /**
- * From an HTTP request to a call of the gRPC API and back: parameters, answers, errors.
+ * Translates between HTTP and the gRPC API: parameters, responses and errors.
  *
- * <p>Starting points: {@link io.heliograph.gateway.bridge.CallBridge} makes the calls, {@link
- * io.heliograph.gateway.bridge.StreamFormat} is what a streamed answer looks like.
+ * <p>Starting points: {@link io.heliograph.gateway.bridge.CallBridge} makes the calls, and
+ * {@link io.heliograph.gateway.bridge.StreamFormat} formats streaming responses.
  */
 @NullMarked
 package io.heliograph.gateway.bridge;

@@ -12,9 +12,8 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * Everything that clients of Jaeger, and Jaeger itself, can ask. Over HTTP it is below {@code
- * /jaeger}, which clients have for Jaeger's own address; the gRPC services have Jaeger's names.
- * Thread-safe.
+ * Jaeger's query APIs and its remote storage API. HTTP routes are under {@code /jaeger}, which
+ * clients use as Jaeger's base URL. The gRPC services have Jaeger's names. Thread-safe.
  */
 public final class JaegerApi {
 
@@ -22,15 +21,15 @@ public final class JaegerApi {
   private final InstantSource clock;
 
   /**
-   * @param channel reaches the API, best within the process
-   * @param clock tells what recent is
+   * @param channel to the gRPC API, preferably in process
+   * @param clock provides the current time for default ranges
    */
   public JaegerApi(Channel channel, InstantSource clock) {
     this.channel = channel;
     this.clock = clock;
   }
 
-  /** Adds the paths to a server. */
+  /** Adds the routes to a server. */
   public void install(ServerBuilder builder) {
     new ApiV3Paths(channel).install(builder);
     new UiPaths(channel, clock).install(builder);

@@ -1,9 +1,9 @@
 /**
- * Jaeger's APIs for queries over the traces that are here.
+ * Jaeger's query APIs over the stored traces.
  *
- * <p>Starting point: {@link io.heliograph.gateway.jaeger.JaegerApi}. Below it {@code rpc} has the
- * APIs that are defined in protobuf, {@code ui} the JSON of its page, {@code traces} what they
- * share.
+ * <p>Starting point: {@link io.heliograph.gateway.jaeger.JaegerApi}. The subpackage {@code rpc} has
+ * the protobuf APIs, {@code ui} the JSON API of the Jaeger UI, and {@code traces} their shared
+ * code.
  */
 @NullMarked
 package io.heliograph.gateway.jaeger;

@@ -50,7 +50,7 @@ final class DeleteParameters {
         .setLogql(query)
         .setRange(
             TimeRange.newBuilder()
-                // The first day of 1970 is how Loki's clients ask for no lower bound.
+                // Loki's clients send a time on the first day of 1970 for no lower bound.
                 .setStartUnixNano(start < DAY_NANOS ? 0 : start)
                 // Loki's end is inclusive.
                 .setEndUnixNano(LongMath.saturatedAdd(Math.max(0, end), 1)))

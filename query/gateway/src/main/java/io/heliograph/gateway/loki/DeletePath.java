@@ -18,7 +18,7 @@ import io.heliograph.gateway.bridge.GrpcErrors;
 import io.heliograph.gateway.bridge.IncompleteHeader;
 import java.time.InstantSource;
 
-/** Deletes the lines that a query selects, and answers when they are gone. Thread-safe. */
+/** Deletes the lines that a query selects, and responds once they are deleted. Thread-safe. */
 final class DeletePath implements HttpService {
 
   private static final Metadata.Key<String> CONSISTENCY =
@@ -45,7 +45,7 @@ final class DeletePath implements HttpService {
         request.aggregate().thenApply(body -> answer(context, body.contentUtf8())));
   }
 
-  /** The parameters of a form count too: ignoring an {@code end} there would delete too much. */
+  /** Includes form parameters, because ignoring an {@code end} there would delete too much. */
   private HttpResponse answer(ServiceRequestContext context, String form) {
     QueryParams given =
         QueryParams.fromQueryString(form).toBuilder().add(context.queryParams()).build();

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The fields of lines besides their streams' labels: labels stored with them, and labels that a
- * parser found in their texts. Confined to one thread.
+ * Collects the fields of lines other than stream labels: structured metadata and parsed labels.
+ * Confined to one thread.
  */
 final class DetectedFields {
 
@@ -30,17 +30,17 @@ final class DetectedFields {
     return field;
   }
 
-  /** Adds the labels that were stored with a line. */
+  /** Adds a line's structured metadata. */
   void addStored(QueriedLine line) {
     line.getMetadataMap().forEach(this::add);
   }
 
-  /** Adds the labels that were found in a line of pairs. */
+  /** Adds the labels parsed from a logfmt line. */
   void addLogfmt(QueriedLine line) {
     line.getParsedMap().forEach((name, value) -> add(name, value).parsers.add("logfmt"));
   }
 
-  /** Adds the labels that were found in a line of JSON, and where they are in it. */
+  /** Adds the labels parsed from a JSON line, with their JSON paths. */
   void addJson(QueriedLine line) {
     Map<String, List<String>> paths = JsonPaths.of(line.getLine());
     line.getParsedMap()
@@ -51,13 +51,13 @@ final class DetectedFields {
         });
   }
 
-  /** The values of a field, at most so many. */
+  /** Returns up to {@code limit} values of a field. */
   List<String> values(String name, int limit) {
     Field field = fields.get(name);
     return field == null ? List.of() : field.values.stream().limit(limit).toList();
   }
 
-  /** Writes the fields, at most so many. */
+  /** Writes up to {@code limit} fields. */
   void write(JsonGenerator out, int limit) throws IOException {
     out.writeStartArray();
     for (Map.Entry<String, Field> field : fields.entrySet().stream().limit(limit).toList()) {
@@ -73,7 +73,7 @@ final class DetectedFields {
     out.writeNumberField("cardinality", field.values.size());
     out.writeFieldName("parsers");
     if (field.parsers.isEmpty()) {
-      // Clients take it for a label that needs no parser.
+      // Clients interpret null as a label that needs no parser.
       out.writeNull();
     } else {
       JsonText.writeTexts(out, List.copyOf(field.parsers));

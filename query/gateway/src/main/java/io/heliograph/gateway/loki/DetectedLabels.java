@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Tells which labels are worth choosing streams by. */
+/** Lists the labels that are useful for selecting streams. */
 final class DetectedLabels {
 
-  /** Labels that are, whatever their values are like. */
+  /** Labels that are always listed, regardless of their values. */
   private static final Set<String> ALWAYS = Set.of("cluster", "namespace", "instance", "pod");
 
   private static final Set<String> BITS = Set.of("0", "1");
@@ -22,7 +22,7 @@ final class DetectedLabels {
 
   private DetectedLabels() {}
 
-  /** Labels with how many values they have. */
+  /** Lists the labels with their cardinality. */
   static HttpResponse labels(ApiCalls calls, LokiParameters parameters) {
     ListLogStreamsResponse streams =
         StreamPaths.streams(calls, parameters.text(LokiParameters.QUERY), parameters.range());
@@ -48,7 +48,7 @@ final class DetectedLabels {
     });
   }
 
-  /** Whether values are more than numbers and IDs. */
+  /** Whether the values are 0/1 flags, or include something other than numbers and UUIDs. */
   private static boolean isTelling(Set<String> values) {
     return BITS.containsAll(values) || !values.stream().allMatch(DetectedLabels::isId);
   }

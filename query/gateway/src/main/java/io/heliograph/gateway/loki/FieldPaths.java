@@ -11,7 +11,7 @@ import io.heliograph.logql.syntax.Stage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells which fields the latest lines of a query have, whether it parses them or not. */
+/** Detects the fields of a query's latest lines, whether or not the query parses them. */
 final class FieldPaths {
 
   private static final int LINES_PRESET = 100;
@@ -19,7 +19,7 @@ final class FieldPaths {
 
   private static final String JSON = "| json";
 
-  /** Parses what is no JSON. */
+  /** Parses the lines that are not JSON. */
   private static final String LOGFMT =
       "| json | __error__ = \"JSONParserErr\" | drop __error__, __error_details__ | logfmt";
 
@@ -63,7 +63,7 @@ final class FieldPaths {
       }
     }
     if (!isAllJson) {
-      // The same lines, of which some are left out now.
+      // Read the same time range again; the query now skips JSON lines.
       request.getRangeBuilder().setStartUnixNano(lines.getLast().getTimeUnixNano());
       lines(calls, request.setQuery(query + " " + LOGFMT)).forEach(fields::addLogfmt);
     }

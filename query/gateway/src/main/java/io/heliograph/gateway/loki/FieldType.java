@@ -29,7 +29,7 @@ enum FieldType {
     };
   }
 
-  /** The narrowest type that more than half of the values have: now and then one is garbage. */
+  /** The narrowest type of more than half of the values, so that a few bad values are ignored. */
   static FieldType of(Collection<String> values) {
     for (FieldType type : values()) {
       if (2 * values.stream().filter(type::has).count() > values.size()) {

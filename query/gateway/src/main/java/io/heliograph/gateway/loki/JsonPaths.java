@@ -12,8 +12,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Where a line of JSON has what becomes a label: the keys from the outermost on, by the label's
- * name. Confined to one thread.
+ * Maps the labels of a JSON line to their key paths, outermost key first. Confined to one thread.
  */
 final class JsonPaths {
 

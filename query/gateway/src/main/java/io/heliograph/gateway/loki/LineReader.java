@@ -10,12 +10,12 @@ import io.heliograph.gateway.bridge.ApiCalls;
 import java.util.Iterator;
 
 /**
- * Reads lines that are at least an interval apart. The lines between are skipped by asking for
- * later ones. Confined to the request's thread.
+ * Reads lines that are at least an interval apart. It skips the lines in between by narrowing the
+ * range of the next query. Confined to the request's thread.
  */
 final class LineReader {
 
-  /** Lines asked for at a time if some of them may be left out. */
+  /** The batch size when lines may be skipped. */
   private static final int PART_LINES = 1_000;
 
   private final ApiCalls calls;
@@ -23,7 +23,7 @@ final class LineReader {
   private final long intervalNanos;
   private final LineStreams streams;
 
-  /** Where the next line may be. */
+  /** The remaining range, in which the next line may be. */
   private final TimeRange.Builder due;
 
   private LineReader(
@@ -38,8 +38,8 @@ final class LineReader {
   /**
    * Reads lines.
    *
-   * @param intervalNanos from one line to the next at least; 0 for every line
-   * @param streams takes the lines
+   * @param intervalNanos the minimum time between lines; 0 for every line
+   * @param streams receives the lines
    */
   static void read(
       ApiCalls calls, QueryLogsRequest request, long intervalNanos, LineStreams streams) {
@@ -55,7 +55,7 @@ final class LineReader {
     return streams.size() < request.getLimit() && due.getStartUnixNano() < due.getEndUnixNano();
   }
 
-  /** Returns how many lines there were. */
+  /** Reads one batch and returns the number of lines received. */
   private int readPart(int lines) {
     Iterator<QueryLogsResponse> parts =
         calls.stream(

@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Lines put together by their labels, in the order in which they were added. Confined to one
- * thread.
- */
+/** Groups lines into streams by their labels, in insertion order. Confined to one thread. */
 final class LineStreams {
 
   private final boolean isCategorized;
@@ -25,8 +22,8 @@ final class LineStreams {
   private int size;
 
   /**
-   * @param isCategorized whether a stream has only the labels that its lines have in common by
-   *     their origin, and each line its own beside it; else a stream has them all
+   * @param isCategorized if true, a stream has only the stream labels and each line carries its
+   *     own; otherwise all labels identify the stream
    */
   LineStreams(boolean isCategorized) {
     this.isCategorized = isCategorized;
@@ -53,7 +50,7 @@ final class LineStreams {
     return labels;
   }
 
-  /** Notes what lines cost that were added. */
+  /** Adds the statistics of a response. */
   void note(QueryStatistics cost) {
     statistics
         .addAllWarnings(cost.getWarningsList())
@@ -70,7 +67,7 @@ final class LineStreams {
           out.writeStartObject();
           out.writeStringField("resultType", "streams");
           if (isCategorized) {
-            // Clients read the lines by this flag, so that it stands before them.
+            // The flag must precede the lines, because clients need it to parse them.
             out.writeFieldName("encodingFlags");
             JsonText.writeTexts(out, List.of(QueryPaths.CATEGORIZED));
           }
@@ -82,10 +79,10 @@ final class LineStreams {
   }
 
   /**
-   * The lines as a message of a tail.
+   * Encodes the lines as a tail message.
    *
-   * @param dropped lines before them that the client was too slow for
-   * @param warnings why an unknown number of lines before them was skipped
+   * @param dropped the number of earlier lines dropped because the client was too slow
+   * @param warnings why an unknown number of earlier lines was skipped
    */
   byte[] frame(long dropped, List<String> warnings) {
     return JsonText.object(out -> {
@@ -101,7 +98,7 @@ final class LineStreams {
     });
   }
 
-  /** Nobody knows their labels: one entry stands for all, and has their number for a label. */
+  /** The labels of dropped lines are unknown, so one entry reports their count as a label. */
   private void writeDropped(JsonGenerator out, long dropped, List<String> warnings)
       throws IOException {
     Map<String, String> labels = new TreeMap<>();

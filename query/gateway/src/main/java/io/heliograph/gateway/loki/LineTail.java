@@ -23,7 +23,7 @@ final class LineTail {
   private final TailRequest request;
   private final WebSocketWriter out;
 
-  /** Lines that were there, without the number of their stream. */
+  /** The stored lines already sent, without their stream index. */
   private final Set<QueriedLine> earlier = new HashSet<>();
 
   LineTail(ApiCalls calls, TailRequest request, WebSocketWriter out) {
@@ -32,11 +32,11 @@ final class LineTail {
     this.out = out;
   }
 
-  /** Sends lines until the client leaves. */
+  /** Sends lines until the client disconnects. */
   void send() {
     Iterator<TailLogLinesResponse> arriving =
         calls.stream(LogServiceGrpc.getTailLogLinesMethod(), request.later());
-    // The first message says that nothing is missed from now on.
+    // The first message confirms the subscription: no later line is missed.
     arriving.next();
     sendEarlier();
     while (arriving.hasNext()) {
@@ -62,7 +62,7 @@ final class LineTail {
     return line.toBuilder().clearStreamIndex().build();
   }
 
-  /** Lines that came while the earlier ones were read are in both answers. */
+  /** Skips duplicates: lines that arrived while the stored ones were read are in both results. */
   private void sendArrived(TailLogLinesResponse arrived) {
     LineStreams streams = new LineStreams(request.isCategorized());
     for (QueriedLine line : arrived.getLinesList()) {
@@ -73,7 +73,7 @@ final class LineTail {
     send(streams, arrived.getDropped(), arrived.getWarningsList());
   }
 
-  /** Waits until the client has taken the lines: one that is too slow misses some. */
+  /** Waits until the client has consumed the lines. A slow client misses some. */
   private void send(LineStreams streams, long dropped, List<String> warnings) {
     if (streams.size() > 0 || dropped > 0 || !warnings.isEmpty()) {
       out.write(WebSocketFrame.ofText(streams.frame(dropped, warnings)));

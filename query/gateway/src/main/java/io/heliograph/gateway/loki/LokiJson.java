@@ -11,15 +11,15 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
 
-/** The common parts of answers in JSON. */
+/** Shared parts of JSON responses. */
 final class LokiJson {
 
   private LokiJson() {}
 
   /**
-   * An answer without an envelope.
+   * A response without an envelope.
    *
-   * @param members of the object that it is
+   * @param members writes the fields of the top-level object
    */
   static HttpResponse object(JsonText.Part members) {
     return object(HttpStatus.OK, members);
@@ -30,16 +30,16 @@ final class LokiJson {
   }
 
   /**
-   * An answer in the envelope that most have.
+   * A response in the standard envelope.
    *
-   * @param warnings what it lacks, a sentence each
+   * @param warnings one sentence per reason that the result is incomplete
    */
   static HttpResponse success(List<String> warnings, JsonText.Part data) {
     return HttpResponse.of(
         HttpStatus.OK, MediaType.JSON_UTF_8, Envelope.success(data, warnings, List.of()));
   }
 
-  /** The time and the value of a sample: seconds as a number, and a text. */
+  /** Writes a sample: its time in seconds as a number, and its value as a string. */
   static void writeSample(JsonGenerator out, long unixNanos, String value) throws IOException {
     out.writeStartArray();
     out.writeNumber(

@@ -23,13 +23,13 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * The parameters of a request in the forms that Loki knows. An empty one is none, and unknown ones
+ * Parses request parameters in Loki's formats. Empty parameters count as absent, and unknown ones
  * are ignored. Immutable.
  *
- * <p>A parameter that makes no sense is an INVALID_ARGUMENT that names it.
+ * <p>An invalid parameter causes an INVALID_ARGUMENT that names it.
  *
- * @param now when the request came
- * @param isCategorized whether lines are wanted with their own labels apart from their stream's
+ * @param now when the request arrived
+ * @param isCategorized whether to return each line's own labels separately from the stream labels
  */
 record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
 
@@ -42,10 +42,10 @@ record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
   /** A whole number with more digits is in nanoseconds. */
   private static final int SECONDS_DIGITS = 10;
 
-  /** Steps that a range has if nobody says how long one is. */
+  /** The default number of steps in a range. */
   private static final int STEPS = 250;
 
-  /** Empty where there is none. */
+  /** Empty if absent. */
   String text(String name) {
     return given.get(name, "");
   }
@@ -62,7 +62,7 @@ record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
     return ApiErrors.parsed(QUERY, () -> Parser.parse(text(QUERY)));
   }
 
-  /** A query that must be for lines; all lines if there is none. */
+  /** Parses a log query. An absent query selects all lines. */
   LogQuery selection() {
     if (text(QUERY).isEmpty()) {
       return Parser.parseLogQuery("{}");
@@ -73,7 +73,7 @@ record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
     throw ApiErrors.invalid(QUERY, "makes numbers (expected: a selector of lines)");
   }
 
-  /** A whole number; the preset if there is none, or 0. */
+  /** A non-negative integer; {@code preset} if absent or 0. */
   int count(String name, int preset) {
     return value(name, text -> count(name, text)).filter(count -> count > 0).orElse(preset);
   }
@@ -85,7 +85,7 @@ record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
         return count;
       }
     } catch (NumberFormatException e) {
-      // Reported below, as a negative one is.
+      // Reported below, like a negative number.
     }
     throw ApiErrors.invalid(name, "'" + text + "' (expected: a whole number)");
   }
@@ -108,12 +108,12 @@ record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
     return ChronoUnit.NANOS.between(Instant.EPOCH, time);
   }
 
-  /** Unix nanoseconds; now if there is none. */
+  /** Unix nanoseconds; the current time if absent. */
   long time(String name) {
     return value(name, text -> time(name, text)).orElseGet(this::nowUnixNanos);
   }
 
-  /** Whole numbers count nanoseconds, or seconds if they are small; others count seconds. */
+  /** Parses integers as nanoseconds, or seconds if short; decimals as seconds; else RFC 3339. */
   private static long time(String name, String text) {
     try {
       if (text.matches("-?[0-9]+")) {
@@ -131,7 +131,7 @@ record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
     }
   }
 
-  /** A number of seconds, or a duration such as 5m, in nanoseconds; empty where there is none. */
+  /** Parses seconds, or a duration such as 5m, to nanoseconds; empty if absent. */
   Optional<Long> duration(String name) {
     return value(name, text -> duration(name, text));
   }
@@ -146,7 +146,7 @@ record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
     throw ApiErrors.invalid(name, "'" + text + "' (expected: seconds, or a duration such as 5m)");
   }
 
-  /** From {@code start} to {@code end}; the last hour if there are none. */
+  /** From {@code start} to {@code end}; by default the last hour. */
   TimeRange range() {
     return range(HOUR);
   }
@@ -154,7 +154,7 @@ record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
   /**
    * From {@code start} to {@code end}.
    *
-   * @param preset how long before the end the start is if nothing says so
+   * @param preset the default length of the range
    */
   TimeRange range(Duration preset) {
     long end = Math.max(0, time("end"));
@@ -163,14 +163,14 @@ record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
     if (start > end) {
       throw ApiErrors.invalid("end", "before the start (expected: start <= end)");
     }
-    // An end of 0 would be none.
+    // An end of 0 would mean unbounded.
     return TimeRange.newBuilder()
         .setStartUnixNano(Math.max(0, start))
         .setEndUnixNano(Math.max(1, end))
         .build();
   }
 
-  /** Nanoseconds from one value of a series to the next. */
+  /** The step in nanoseconds. */
   long step(TimeRange range) {
     long length = range.getEndUnixNano() - range.getStartUnixNano();
     long step =

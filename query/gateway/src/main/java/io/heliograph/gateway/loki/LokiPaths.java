@@ -18,9 +18,8 @@ import java.util.Arrays;
 import java.util.Set;
 
 /**
- * Loki's HTTP API for queries below {@code /loki}, which clients take for the address of a server.
- * Parameters are in the address, in a form that is posted, or in both; unknown ones are ignored, as
- * there. Thread-safe.
+ * Loki's HTTP query API under {@code /loki}, which clients use as Loki's base URL. Parameters may
+ * be in the URL, a posted form, or both. As in Loki, unknown parameters are ignored. Thread-safe.
  */
 public final class LokiPaths {
 
@@ -28,28 +27,28 @@ public final class LokiPaths {
   private static final String API = ROOT + "/loki/api/v1";
   private static final Set<HttpMethod> METHODS = Set.of(HttpMethod.GET, HttpMethod.POST);
 
-  /** How a client says that it knows lines with their own labels apart. */
+  /** The header with which a client requests categorized labels. */
   private static final String ENCODING_FLAGS = "x-loki-response-encoding-flags";
 
   private final Channel channel;
   private final InstantSource clock;
 
   /**
-   * @param channel reaches the API, in process
-   * @param clock tells what recent is
+   * @param channel an in-process channel to the gRPC API
+   * @param clock provides the current time for default ranges
    */
   public LokiPaths(Channel channel, InstantSource clock) {
     this.channel = channel;
     this.clock = clock;
   }
 
-  /** Makes an answer by calls of the API. */
+  /** A route handler, which builds a response from API calls. */
   @FunctionalInterface
   private interface Path {
     HttpResponse answer(ApiCalls calls, LokiParameters parameters);
   }
 
-  /** Adds the paths to a server. */
+  /** Adds the routes to a server. */
   public void install(ServerBuilder builder) {
     add(builder, "/query", QueryPaths::instant);
     add(builder, "/query_range", QueryPaths::range);
@@ -70,14 +69,14 @@ public final class LokiPaths {
         API + "/tail",
         new TailPath(channel, context -> parameters(context, QueryParams.of())).service());
     installDeletion(builder);
-    // Where Grafana looks for rules that Loki's ruler evaluates. Ours are below /prometheus.
+    // Grafana looks here for the rules of Loki's ruler. Our rules are under /prometheus.
     builder.route().get(ROOT + "/prometheus/api/v1/rules").build(ServerFacts.none("groups"));
     builder.route().get(ROOT + "/prometheus/api/v1/alerts").build(ServerFacts.none("alerts"));
     builder.service(ROOT + "/ready", (context, request) -> text(HttpStatus.OK, "ready"));
     builder.serviceUnder(ROOT, LokiPaths::notServed);
   }
 
-  /** A deletion is done when it is answered, so none is ever listed or can be cancelled. */
+  /** Deletions are synchronous, so none is ever listed or can be cancelled. */
   private void installDeletion(ServerBuilder builder) {
     String path = API + "/delete";
     builder.route().post(path).put(path).build(new DeletePath(channel, clock));
@@ -124,7 +123,7 @@ public final class LokiPaths {
   }
 
   private static HttpResponse notServed(ServiceRequestContext context, HttpRequest request) {
-    // By these words Grafana knows that rules cannot be edited here.
+    // Grafana recognizes this wording to mean that rules cannot be edited here.
     return text(HttpStatus.NOT_FOUND, "page not found: " + request.method() + " " + context.path());
   }
 

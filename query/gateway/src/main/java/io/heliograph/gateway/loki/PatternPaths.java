@@ -14,10 +14,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Tells which kinds of messages streams have, and when. */
+/** Serves log patterns with their counts over time. */
 final class PatternPaths {
 
-  /** The most that the API has. */
+  /** The API's maximum. */
   private static final int PATTERNS_MAX = 1_000;
 
   private static final int BUCKETS_MAX = 200;
@@ -73,7 +73,7 @@ final class PatternPaths {
     out.writeEndObject();
   }
 
-  /** The level that most of the messages have; mostly all have the same. */
+  /** The most frequent level of a pattern's lines. Usually all have the same. */
   private static String level(List<Long> counts) {
     return LEVELS.get(counts.indexOf(Collections.max(counts)));
   }

@@ -16,17 +16,17 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.syntax.SyntaxException;
 import java.util.stream.Stream;
 
-/** Answers queries in LogQL. */
+/** Serves LogQL queries. */
 final class QueryPaths {
 
-  /** The flag of answers whose lines have their own labels apart from their stream's. */
+  /** The encoding flag that separates each line's own labels from the stream labels. */
   static final String CATEGORIZED = "categorize-labels";
 
   private static final int LINES_PRESET = 100;
 
   private QueryPaths() {}
 
-  /** Values at one time. Lines have no such answer. */
+  /** Runs an instant query, which must be a metric query. */
   static HttpResponse instant(ApiCalls calls, LokiParameters parameters) {
     if (parameters.query() instanceof LogQuery) {
       throw ApiErrors.invalid(
@@ -41,7 +41,7 @@ final class QueryPaths {
         false);
   }
 
-  /** Lines, or values at many times. */
+  /** Runs a log query or a metric range query. */
   static HttpResponse range(ApiCalls calls, LokiParameters parameters) {
     TimeRange range = parameters.range();
     QueryLogsRequest.Builder request = QueryLogsRequest.newBuilder().setRange(range);
@@ -91,7 +91,7 @@ final class QueryPaths {
     return streams.answer();
   }
 
-  /** The query with each of its parts where it is easily seen. */
+  /** Pretty-prints a query. */
   static HttpResponse format(ApiCalls calls, LokiParameters parameters) {
     try {
       String printed = LinePrinter.print(Parser.parse(parameters.text(LokiParameters.QUERY)));

@@ -7,15 +7,15 @@ import io.heliograph.gateway.bridge.JsonText;
 import io.heliograph.syntax.GoNumbers;
 import java.io.IOException;
 
-/** Writes the series that a query made. */
+/** Writes the series of a metric query. */
 final class SeriesJson {
 
   private SeriesJson() {}
 
   /**
-   * Writes the members {@code resultType} and {@code result}.
+   * Writes the fields {@code resultType} and {@code result}.
    *
-   * @param isRange whether values at many times were asked for: then a number is a series, too
+   * @param isRange whether it is a range query, in which a scalar is also written as a series
    */
   static void write(JsonGenerator out, QueryResponse response, boolean isRange) throws IOException {
     out.writeStringField("resultType", isRange ? "matrix" : response.getType());

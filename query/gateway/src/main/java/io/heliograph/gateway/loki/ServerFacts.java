@@ -5,13 +5,13 @@ import com.linecorp.armeria.server.HttpService;
 import io.heliograph.gateway.bridge.JsonText;
 import java.util.List;
 
-/** The answers by which clients discover the server's features. */
+/** The responses that clients use to discover the server's features. */
 final class ServerFacts {
 
-  /** The version of Loki whose language and API these are. */
+  /** The Loki version whose language and API are implemented. */
   private static final String VERSION = "3.8.0";
 
-  /** Lines that one answer has at most. */
+  /** The maximum number of lines per response. */
   private static final int LINES_MAX = 10_000;
 
   private ServerFacts() {}
@@ -25,7 +25,7 @@ final class ServerFacts {
     });
   }
 
-  /** Grafana's app for logs chooses its views by these limits. */
+  /** Grafana's Logs Drilldown chooses its views based on these limits. */
   static HttpResponse limits() {
     return LokiJson.object(out -> {
       out.writeObjectFieldStart("limits");

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.heliograph.api.v1.QueryStatistics;
 import java.io.IOException;
 
-/** Writes what an answer cost. Loki's other counters have no counterpart here and are left out. */
+/** Writes query statistics. Loki's other counters have no equivalent and are omitted. */
 final class StatisticsJson {
 
   private static final double NANOS_PER_SECOND = 1e9;
@@ -12,9 +12,9 @@ final class StatisticsJson {
   private StatisticsJson() {}
 
   /**
-   * Writes the member {@code stats}.
+   * Writes the field {@code stats}.
    *
-   * @param entries lines or series of the answer
+   * @param entries the number of lines or series in the result
    */
   static void write(JsonGenerator out, QueryStatistics statistics, int entries) throws IOException {
     double seconds = statistics.getElapsedNanos() / NANOS_PER_SECOND;

@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Tells which streams there are, and which labels they have. */
+/** Lists streams and their labels. */
 final class StreamPaths {
 
-  /** How far back labels are looked for if the request doesn't say. */
+  /** The default lookback for labels. */
   private static final Duration LABELS_PRESET = Duration.ofHours(6);
 
   private StreamPaths() {}
@@ -61,7 +61,7 @@ final class StreamPaths {
         streams.getStatistics().getWarningsList(), out -> JsonText.writeTexts(out, sorted));
   }
 
-  /** The streams that one of some selectors means, or all. */
+  /** Lists the streams that match any of the selectors, or all streams if there is none. */
   static HttpResponse series(ApiCalls calls, LokiParameters parameters) {
     List<String> selectors = new ArrayList<>(parameters.texts("match[]"));
     selectors.addAll(parameters.texts("match"));

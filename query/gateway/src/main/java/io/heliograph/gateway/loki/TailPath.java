@@ -19,22 +19,22 @@ import java.util.function.Function;
 /** Serves the WebSockets that {@link LineTail} sends lines over. Thread-safe. */
 final class TailPath {
 
-  /** Keeps proxies from closing a connection that has nothing to say, and finds dead ones. */
+  /** Pings keep proxies from closing idle connections, and detect dead ones. */
   private static final long PING_SECONDS = 10;
 
   private final Channel channel;
   private final Function<ServiceRequestContext, LokiParameters> reader;
 
   /**
-   * @param channel reaches the API, in process
-   * @param reader reads the parameters of a request
+   * @param channel an in-process channel to the gRPC API
+   * @param reader parses the parameters of a request
    */
   TailPath(Channel channel, Function<ServiceRequestContext, LokiParameters> reader) {
     this.channel = channel;
     this.reader = reader;
   }
 
-  /** An invalid request is answered before there is a WebSocket. The port checks the origin. */
+  /** Rejects an invalid request before the WebSocket upgrade. The port's gate checks the origin. */
   HttpService service() {
     return WebSocketService.builder(this::open)
         .allowedOrigins("*")
@@ -56,7 +56,7 @@ final class TailPath {
         context
             .eventLoop()
             .scheduleAtFixedRate(() -> ping(out), PING_SECONDS, PING_SECONDS, SECONDS);
-    // A client says nothing but that it leaves.
+    // Clients send no messages; only the close matters.
     var _ =
         client
             .subscribe()
@@ -70,7 +70,7 @@ final class TailPath {
   }
 
   private static void ping(WebSocketWriter out) {
-    // One that is closed has its pings cancelled soon.
+    // If the socket is closed, its pings are about to be cancelled.
     var _ = out.tryWrite(WebSocketFrame.ofPing());
   }
 

@@ -8,11 +8,11 @@ import io.heliograph.logql.syntax.Printer;
 import io.heliograph.query.call.ApiErrors;
 
 /**
- * Lines that a client wants to see as they arrive. Immutable.
+ * A live tail request. Immutable.
  *
- * @param earlier asks for the stored lines
- * @param later asks for new lines
- * @param isCategorized whether lines are wanted with their own labels apart from their stream's
+ * @param earlier the query for stored lines
+ * @param later the subscription to new lines
+ * @param isCategorized whether to return each line's own labels separately from the stream labels
  */
 record TailRequest(QueryLogsRequest earlier, TailLogLinesRequest later, boolean isCategorized) {
 

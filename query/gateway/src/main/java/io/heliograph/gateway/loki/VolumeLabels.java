@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * By which labels the volume of streams is told.
+ * The labels by which log volume is grouped.
  *
- * @param chosen the labels that count; all if there are none
- * @param areNeeded whether only streams count that have them all
- * @param isByName whether each label is told for itself, whatever its value is
+ * @param chosen the labels to group by; all if empty
+ * @param areNeeded whether only streams with all chosen labels count
+ * @param isByName whether to group by label name, regardless of the value
  */
 record VolumeLabels(Set<String> chosen, boolean areNeeded, boolean isByName) {
 

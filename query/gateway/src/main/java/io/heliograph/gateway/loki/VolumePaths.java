@@ -7,12 +7,12 @@ import io.heliograph.query.call.ApiErrors;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells how many bytes of text the lines have, by the labels of their streams. */
+/** Reports log volume in bytes, by stream labels. */
 final class VolumePaths {
 
   private static final int SERIES_PRESET = 100;
 
-  /** Parts of a range; each is asked for by itself. */
+  /** The maximum number of steps. Each needs its own query. */
   private static final int PARTS_MAX = 1_000;
 
   private VolumePaths() {}
@@ -30,7 +30,7 @@ final class VolumePaths {
         .matrix(parameters.count("limit", SERIES_PRESET));
   }
 
-  /** Parts that meet at multiples of the step, so that other ranges have the same parts. */
+  /** Splits a range at multiples of the step, so that different ranges have the same parts. */
   private static List<TimeRange> parts(TimeRange range, long step) {
     long end = range.getEndUnixNano();
     if ((end - range.getStartUnixNano()) / step >= PARTS_MAX) {

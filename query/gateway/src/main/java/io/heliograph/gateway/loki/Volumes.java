@@ -39,7 +39,7 @@ final class Volumes {
     }
   }
 
-  /** Adds streams whose lines count for a time. */
+  /** Adds the bytes of streams at a timestamp. */
   void add(ListLogStreamsResponse streams, long unixNanos) {
     warnings.addAll(streams.getStatistics().getWarningsList());
     for (LogStream stream : streams.getStreamsList()) {
@@ -54,9 +54,9 @@ final class Volumes {
   }
 
   /**
-   * The only value of each sum.
+   * Responds with the single value of each series.
    *
-   * @param limit most sums; the largest are told
+   * @param limit the maximum number of series; the largest are returned
    */
   HttpResponse vector(int limit) {
     return answer(
@@ -69,9 +69,9 @@ final class Volumes {
   }
 
   /**
-   * All values of each sum.
+   * Responds with all values of each series.
    *
-   * @param limit most sums; the largest are told
+   * @param limit the maximum number of series; the largest are returned
    */
   HttpResponse matrix(int limit) {
     return answer(

@@ -1,8 +1,8 @@
 /**
- * Loki's HTTP API for queries, as Grafana and other clients use it.
+ * Loki's HTTP query API, as used by Grafana and other clients.
  *
- * <p>Starting point: {@link io.heliograph.gateway.loki.LokiPaths}. A path's handler is plain code
- * that makes calls of the gRPC API on the request's own virtual thread.
+ * <p>Starting point: {@link io.heliograph.gateway.loki.LokiPaths}. Route handlers make blocking
+ * calls to the gRPC API on the request's own virtual thread.
  */
 @NullMarked
 package io.heliograph.gateway.loki;

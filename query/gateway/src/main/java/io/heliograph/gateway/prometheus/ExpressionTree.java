@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A PromQL expression as the tree that Prometheus gives to its UI and to editors, made of what
- * {@link PrometheusJson#writeTree} writes. A length of time that is calculated is a tree as well.
+ * Converts a PromQL expression to the syntax tree that Prometheus serves to its UI and editors, as
+ * values for {@link PrometheusJson#writeTree}. A duration expression is also a tree.
  */
 final class ExpressionTree {
 
@@ -156,7 +156,7 @@ final class ExpressionTree {
     return type.name().toLowerCase(Locale.ROOT);
   }
 
-  /** A length of time in milliseconds, or the tree of one that is calculated. */
+  /** A duration in milliseconds, or the tree of a duration expression. */
   private static Map<String, Object> length(String name, Optional<DurationExpr> duration) {
     Optional<DurationExpr> calculated =
         duration.filter(length -> !(length instanceof DurationExpr.Literal));

@@ -26,9 +26,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The newest sample of each series, for a Prometheus that scrapes: as text, or as delimited {@code
- * io.prometheus.client.MetricFamily} messages, the only format that has native histograms.
- * Histograms with listed bounds are left out, since their classic series say the same.
+ * Writes the newest sample of each series for federation: as text, or as delimited
+ * {@code io.prometheus.client.MetricFamily} messages, the only format with native histograms. Histograms
+ * with explicit bounds are omitted, because their classic series have the same data.
  */
 final class Federation {
 
@@ -88,7 +88,7 @@ final class Federation {
         .equals(Optional.of(PROTOBUF));
   }
 
-  /** An empty instance keeps a scraper that honours labels from putting its own there. */
+  /** Adds an empty instance label, so that a scraper with honor_labels does not add its own. */
   private static Map<String, String> labels(QueriedSeries series) {
     Map<String, String> labels = new TreeMap<>(series.getLabelsMap());
     labels.remove(NAME);
@@ -160,7 +160,7 @@ final class Federation {
       SampleFields.writeBuckets(
           out, 9, buckets.getNegativeOffset(), buckets.getNegativeCountsList());
     }
-    // Also without counts: a span is what tells an empty native histogram from a classic one.
+    // Write a span even without counts: it marks an empty histogram as native, not classic.
     SampleFields.writeBuckets(
         out, 12, buckets.getPositiveOffset(), buckets.getPositiveCountsList());
     out.end();

@@ -14,19 +14,18 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Writes what metrics are, by the names that they have in Prometheus. Metrics that get the same
- * name may be different things.
+ * Writes metric metadata by Prometheus name. Different metrics may map to the same name.
  *
- * @param name the only one that is wanted; empty for all
- * @param limit most names; 0 for all
- * @param limitPerName most things of one name; 0 for all
+ * @param name the requested name; empty for all
+ * @param limit the maximum number of names; 0 for unlimited
+ * @param limitPerName the maximum number of entries per name; 0 for unlimited
  */
 record MetadataJson(String name, int limit, int limitPerName) {
 
-  /** A metric in the words of Prometheus. */
+  /** A metric's metadata in Prometheus terms. */
   private record Metadata(String type, String unit, String help) {
 
-    /** The answer for a metric without metadata. */
+    /** The entry for a metric without metadata. */
     static final Metadata UNKNOWN = new Metadata("unknown", "", "");
 
     static Metadata of(Metric metric, PrometheusOrigin origin) {

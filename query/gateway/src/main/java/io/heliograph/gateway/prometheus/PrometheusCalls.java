@@ -29,8 +29,8 @@ import io.heliograph.gateway.bridge.RetryAfter;
 import java.util.function.Function;
 
 /**
- * Makes calls of the API for paths of Prometheus's API, whose answers and failures have the form
- * that clients of Prometheus know. Thread-safe.
+ * Makes API calls for Prometheus routes, and formats responses and errors as Prometheus does.
+ * Thread-safe.
  */
 final class PrometheusCalls {
 
@@ -40,19 +40,19 @@ final class PrometheusCalls {
   private final CallBridge bridge;
 
   /**
-   * @param channel reaches the services, in process
+   * @param channel an in-process channel to the services
    */
   PrometheusCalls(Channel channel) {
     this.bridge = new CallBridge(channel);
   }
 
-  /** A path's work. Its exception becomes the answer. */
+  /** A route handler. A gRPC status that it throws becomes an error response. */
   @FunctionalInterface
   interface Path {
     HttpResponse answer(ServiceRequestContext context, PrometheusParameters parameters);
   }
 
-  /** Parameters are in the address, in a form that is posted, or in both. */
+  /** Parameters may be in the URL, a posted form, or both. */
   static HttpService service(Path path) {
     return (context, request) ->
         request.method() == HttpMethod.POST
@@ -153,7 +153,7 @@ final class PrometheusCalls {
         .formatted(violation.getField(), violation.getDescription());
   }
 
-  /** The answer to a path, or a method, that there is not. */
+  /** The response to an unknown path or method. */
   static HttpResponse notServed(ServiceRequestContext context, HttpRequest request) {
     return error(
         HttpStatus.NOT_FOUND,
@@ -161,12 +161,12 @@ final class PrometheusCalls {
         "not served: " + request.method() + " " + context.path());
   }
 
-  /** An answer that needs no call; see {@link PrometheusJson#writeTree}. */
+  /** A response that needs no API call; see {@link PrometheusJson#writeTree}. */
   static HttpResponse tree(Object data) {
     return json(HttpStatus.OK, Envelope.success(out -> PrometheusJson.writeTree(out, data)));
   }
 
-  /** The same whose data is an object with these members. */
+  /** A response whose data is an object with these fields. */
   static HttpResponse object(JsonText.Part members) {
     return json(HttpStatus.OK, Envelope.success(JsonText.objectOf(members)));
   }

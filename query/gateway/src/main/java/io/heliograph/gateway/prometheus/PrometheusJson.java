@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The common parts of the answers of Prometheus's HTTP API. */
+/** Shared parts of Prometheus HTTP API responses. */
 final class PrometheusJson {
 
-  /** The warning of an answer that a limit cuts. */
+  /** The warning for a result that was truncated by a limit. */
   static final String TRUNCATED = "results truncated due to limit";
 
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -43,7 +43,7 @@ final class PrometheusJson {
     out.writeEndArray();
   }
 
-  /** Seconds with three digits behind the point, or none. */
+  /** Writes Unix seconds with three decimal places, or none for a whole second. */
   static void writeTime(JsonGenerator out, long unixNanos) throws IOException {
     long millis = Math.abs(unixNanos / NANOS_PER_MILLI);
     String seconds = (unixNanos <= -NANOS_PER_MILLI ? "-" : "") + millis / 1000;
@@ -52,8 +52,8 @@ final class PrometheusJson {
   }
 
   /**
-   * Writes texts, numbers and truth values, and lists and maps of them: maps in the order of their
-   * keys, an empty {@code Optional} as null, and what is no number in JSON as text.
+   * Writes strings, numbers, booleans, lists and maps. Maps are sorted by key, an empty
+   * {@code Optional} is null, and NaN and infinities are strings.
    */
   static void writeTree(JsonGenerator out, Object value) throws IOException {
     switch (value) {

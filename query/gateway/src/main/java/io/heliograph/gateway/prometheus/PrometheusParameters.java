@@ -14,10 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The parameters of a request in the forms that Prometheus knows. An empty one is none, and unknown
+ * Parses request parameters in Prometheus's formats. Empty parameters count as absent, and unknown
  * ones are ignored. Immutable.
  *
- * <p>A parameter that makes no sense is an INVALID_ARGUMENT that names it.
+ * <p>An invalid parameter causes an INVALID_ARGUMENT that names it.
  */
 record PrometheusParameters(QueryParams given) {
 
@@ -26,13 +26,13 @@ record PrometheusParameters(QueryParams given) {
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final long MILLIS_MAX = Long.MAX_VALUE / NANOS_PER_MILLI;
 
-  /** A whole name that is escaped, and each escape in it: an underscore or a code point. */
+  /** Match an escaped name, and each escape in it: an underscore or a code point. */
   private static final Pattern ESCAPED_NAME =
       Pattern.compile("U__((?:[^_]|__|_[0-9a-fA-F]{1,5}_)*+)");
 
   private static final Pattern ESCAPE = Pattern.compile("__|_([0-9a-fA-F]+)_");
 
-  /** Empty where there is none. */
+  /** Empty if absent. */
   String text(String name) {
     return given.get(name, "");
   }
@@ -41,7 +41,7 @@ record PrometheusParameters(QueryParams given) {
     return given.getAll(SELECTORS);
   }
 
-  /** A whole number that is not negative; 0 where there is none. */
+  /** A non-negative integer; 0 if absent. */
   int count(String name) {
     String text = text(name);
     try {
@@ -50,24 +50,24 @@ record PrometheusParameters(QueryParams given) {
         return count;
       }
     } catch (NumberFormatException e) {
-      // Reported below, as a negative one is.
+      // Reported below, like a negative number.
     }
     throw ApiErrors.invalid(name, "'" + text + "' (expected: a number, or 0 for none)");
   }
 
   /**
-   * Unix seconds or a date, as unix nanoseconds in whole milliseconds; empty where there is none.
+   * Parses Unix seconds or RFC 3339 to Unix nanoseconds, in whole milliseconds; empty if absent.
    */
   Optional<Long> time(String name) {
     return Optional.of(text(name)).filter(text -> !text.isEmpty()).map(text -> time(name, text));
   }
 
-  /** The same of a parameter that must be there. */
+  /** Parses a required time. */
   long requiredTime(String name) {
     return time(name, text(name));
   }
 
-  /** Times beyond what nanoseconds can hold are the last ones that they can. */
+  /** Clamps times that would overflow in nanoseconds. */
   private static long time(String name, String text) {
     return Math.clamp(unixMillis(name, text), -MILLIS_MAX, MILLIS_MAX) * NANOS_PER_MILLI;
   }
@@ -78,7 +78,7 @@ record PrometheusParameters(QueryParams given) {
       return Math.round(seconds.getAsDouble() * 1e3);
     }
     try {
-      // Clients write the last time that Prometheus knows, whose year has more than four digits.
+      // Clients send Prometheus's maximum time, whose year has more than four digits.
       return OffsetDateTime.parse(text.replaceFirst("^(?=\\d{5,}-)", "+"))
           .toInstant()
           .toEpochMilli();
@@ -87,14 +87,14 @@ record PrometheusParameters(QueryParams given) {
     }
   }
 
-  /** A number of seconds, or a duration such as 5m, in nanoseconds; empty where there is none. */
+  /** Parses seconds, or a duration such as 5m, to nanoseconds; empty if absent. */
   Optional<Long> duration(String name) {
     return Optional.of(text(name))
         .filter(text -> !text.isEmpty())
         .map(text -> duration(name, text));
   }
 
-  /** The same of a parameter that must be there. */
+  /** Parses a required duration. */
   long requiredDuration(String name) {
     return duration(name, text(name));
   }
@@ -114,7 +114,7 @@ record PrometheusParameters(QueryParams given) {
   TimeRange range() {
     long start = Math.max(0, time("start").orElse(0L));
     TimeRange.Builder range = TimeRange.newBuilder().setStartUnixNano(start);
-    // The API's range has no end if that is 0, and must not end before it starts.
+    // In the API, an end of 0 means unbounded, and the end must not precede the start.
     time("end")
         .filter(end -> end / NANOS_PER_MILLI < MILLIS_MAX)
         .map(end -> Math.max(end + NANOS_PER_MILLI, Math.max(start, 1)))
@@ -122,7 +122,7 @@ record PrometheusParameters(QueryParams given) {
     return range.build();
   }
 
-  /** A label's name as it is in paths, where one that isn't plain is escaped. */
+  /** Unescapes a label name from a URL path, where UTF-8 names use the U__ escaping. */
   static String labelName(String text) {
     Matcher escaped = ESCAPED_NAME.matcher(text);
     return escaped.matches()

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The table of all paths that Prometheus's clients ask. Unknown parameters are ignored, as there.
- * Remote write and OTLP below the same root are the receiver's.
+ * The route table of the Prometheus API. As in Prometheus, unknown parameters are ignored. The OTLP
+ * receiver serves remote write and OTLP under the same root.
  */
 public final class PrometheusPaths {
 
@@ -23,7 +23,7 @@ public final class PrometheusPaths {
   private static final Set<HttpMethod> BY_GET = Set.of(HttpMethod.GET);
   private static final Set<HttpMethod> BY_FORM = Set.of(HttpMethod.GET, HttpMethod.POST);
 
-  /** The version of Prometheus whose language and API these are: clients ask for it. */
+  /** The Prometheus version whose language and API are implemented. Clients check it. */
   private static final Map<String, String> BUILD =
       Map.of(
           "version", "3.14.0",
@@ -33,7 +33,7 @@ public final class PrometheusPaths {
           "buildDate", "",
           "goVersion", "");
 
-  /** The fixed answers of a server that scrapes nothing and has no flags of Prometheus. */
+  /** Fixed responses: this server scrapes nothing and has no Prometheus flags. */
   private static final Map<String, Object> CONSTANT =
       Map.of(
           "/targets",
@@ -60,8 +60,8 @@ public final class PrometheusPaths {
   private final HttpService readiness;
 
   /**
-   * @param clock tells what recent is
-   * @param readiness answers whether queries find all that was acknowledged
+   * @param clock provides the current time for default ranges
+   * @param readiness reports whether queries see all acknowledged data
    */
   public PrometheusPaths(
       Channel channel, InstantSource clock, RuleEngine rules, HttpService readiness) {
@@ -71,7 +71,7 @@ public final class PrometheusPaths {
     this.readiness = readiness;
   }
 
-  /** Adds the paths to a server. */
+  /** Adds the routes to a server. */
   public void install(ServerBuilder builder) {
     add(builder, BY_FORM, "/query", queries::query);
     add(builder, BY_FORM, "/query_range", queries::queryRange);

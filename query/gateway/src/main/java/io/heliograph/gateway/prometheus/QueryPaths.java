@@ -30,16 +30,16 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The answers about series and their store, each by a call of the API. Thread-safe. */
+/** Serves the query, metadata and status routes, each with one API call. Thread-safe. */
 final class QueryPaths {
 
-  /** Entries of lists that nobody limits. */
+  /** The maximum length of a list, which is also the default. */
   private static final int MOST_ENTRIES = 100_000;
 
   private static final int MOST_METRICS = 10_000;
   private static final int MOST_EXEMPLARS = 10_000;
 
-  /** The range that the state of the store is told of: about what Prometheus has in its head. */
+  /** The range that the TSDB status covers: about the length of Prometheus's head block. */
   private static final Duration RECENT = Duration.ofHours(2);
 
   private final PrometheusCalls calls;

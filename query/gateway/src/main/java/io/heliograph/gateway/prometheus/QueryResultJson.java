@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes the answer to a query.
+ * Writes a query result.
  *
- * @param isRange whether it was asked for several times: then there are only series
- * @param limit most series; 0 for all
- * @param statistics which are wanted: {@code true} for sums, {@code all} for each step's and each
- *     part's too, or none
+ * @param isRange whether it is a range query, whose result is always a matrix
+ * @param limit the maximum number of series; 0 for unlimited
+ * @param statistics {@code true} for totals, {@code all} to add each step and subexpression, or
+ *     empty for none
  */
 record QueryResultJson(boolean isRange, int limit, String statistics) {
 
@@ -80,7 +80,7 @@ record QueryResultJson(boolean isRange, int limit, String statistics) {
     out.writeEndArray();
   }
 
-  /** Unlike a sample's time, times that stand alone have no more digits than they need. */
+  /** Unlike sample timestamps, standalone times have no trailing zeros. */
   private static String seconds(long unixNanos) {
     long millis = unixNanos / NANOS_PER_MILLI;
     return GoNumbers.sample(millis / 1e3);
@@ -116,7 +116,7 @@ record QueryResultJson(boolean isRange, int limit, String statistics) {
     out.writeEndObject();
   }
 
-  /** An addition to Prometheus's answer: where the time of a query went. */
+  /** An extension to Prometheus's response: the time spent in each subexpression. */
   private static void writeParts(JsonGenerator out, List<EvaluatedPart> parts) throws IOException {
     out.writeArrayFieldStart("parts");
     for (EvaluatedPart part : parts) {

@@ -30,15 +30,15 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /**
- * Remote read: {@code prometheus.ReadRequest} is answered with {@code ReadResponse}, the type of
- * response that every client knows. Field numbers are those of Prometheus's {@code prompb}.
+ * Remote read: responds to a {@code prometheus.ReadRequest} with a {@code ReadResponse}, the
+ * response type that every client supports. Field numbers are from Prometheus's {@code prompb}.
  */
 final class RemoteRead {
 
   private static final int REQUEST_BYTES_MAX = 1 << 20;
   private static final int MOST_QUERIES = 100;
 
-  /** Of all results before compression: the protocol has them in one message. */
+  /** The limit on all results before compression. The protocol puts them in one message. */
   private static final int RESPONSE_BYTES_MAX = 64 << 20;
 
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -70,7 +70,8 @@ final class RemoteRead {
   }
 
   /**
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if it is no request that is served
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the request is malformed or
+   *     unsupported
    */
   static List<ReadSamplesRequest> queries(byte[] body) {
     try {
@@ -111,7 +112,7 @@ final class RemoteRead {
       selector.add(matcher(UnknownFieldSet.parseFrom(matcher)));
     }
     long start = Math.clamp(number(query, 1), 0, MILLIS_MAX) * NANOS_PER_MILLI;
-    // The last millisecond is included; a range of the API has no end if that is 0.
+    // The last millisecond is included. In the API, an end of 0 would mean unbounded.
     long end = (Math.clamp(number(query, 2), 0, MILLIS_MAX) + 1) * NANOS_PER_MILLI;
     return ReadSamplesRequest.newBuilder()
         .addSelectors(selector.toString())

@@ -28,7 +28,7 @@ final class ResultSeriesJson {
 
   private static final int CHUNK_BYTES_MAX = 1 << 18;
 
-  /** Chunks grow once a result has so many. */
+  /** Chunks grow once a result has this many. */
   private static final int CHUNKS_WANTED = 4;
 
   /** Estimates of encoded sizes. */
@@ -157,7 +157,7 @@ final class ResultSeriesJson {
     out.writeEndArray();
   }
 
-  /** 0: the upper bound belongs to the bucket, 1: the lower one, 2: none, 3: both. */
+  /** The boundary rule. Inclusive bounds: 0 upper, 1 lower, 2 neither, 3 both. */
   private static int rule(QueriedBucket bucket) {
     if (bucket.getLowerInclusive()) {
       return bucket.getUpperInclusive() ? 3 : 1;

@@ -6,23 +6,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The running rules, which the query API does not show: the server hands them in. Thread-safe. */
+/**
+ * The state of the running rules. The query API does not expose it, so the server provides it.
+ * Thread-safe.
+ */
 public interface RuleEngine {
 
   /** The groups of a tenant, ordered by file and name; none if it has no rules. */
   List<GroupStatus> groups(String tenant);
 
-  /** Names the silence that now covers a tenant's alert with these labels. */
+  /** Returns a lookup from an alert's labels to the tenant's active silence that matches them. */
   Function<Labels, Optional<String>> silences(String tenant);
 
-  /** The addresses of the Alertmanagers that are told of alerts. */
+  /** The URLs of the Alertmanagers that receive alerts. */
   List<String> alertmanagers();
 
   /**
-   * Reads all rule files again, and blocks meanwhile.
+   * Reloads all rule files. Blocks until done.
    *
-   * @throws io.heliograph.alerting.rulefile.RuleFileException if a tenant's files are wrong; its
-   *     rules stay as they are
+   * @throws io.heliograph.alerting.rulefile.RuleFileException if a tenant's files are invalid; that
+   *     tenant keeps its current rules
    */
   void reload();
 }

@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The rules that a request selects. A parameter that makes no sense is an INVALID_ARGUMENT.
+ * The rule filter of a request. An invalid parameter causes INVALID_ARGUMENT.
  *
  * @param type {@code alert}, {@code record}, or empty for both
- * @param names of rules; any if there are none
- * @param groups names of groups; any if there are none
- * @param files of groups; any if there are none
- * @param matchers of which one must match a rule's labels, if there are any
+ * @param names rule names; empty for any
+ * @param groups group names; empty for any
+ * @param files group files; empty for any
+ * @param matchers if not empty, at least one must match a rule's labels
  */
 record RuleFilter(
     String type,
@@ -33,15 +33,15 @@ record RuleFilter(
     List<SeriesMatcher> matchers) {
 
   /**
-   * A part of a long list.
+   * The pagination parameters.
    *
-   * @param limit most groups; 0 for all
-   * @param token of the first group; empty for the very first
+   * @param limit the maximum number of groups; 0 for unlimited
+   * @param token of the page's first group; empty for the first page
    */
   record Page(int limit, String token) {}
 
   /**
-   * The groups of a page with the rules that are asked for.
+   * The groups of a page, with their matching rules.
    *
    * @param nextToken of the next page; empty if there is none
    */
@@ -88,9 +88,9 @@ record RuleFilter(
   }
 
   /**
-   * Chooses the groups that have a selected rule.
+   * Selects the groups that have a matching rule.
    *
-   * @throws io.grpc.StatusRuntimeException if the page begins with a group that isn't there
+   * @throws io.grpc.StatusRuntimeException if the page token names a group that does not exist
    */
   Selection select(List<GroupStatus> all, Page page) {
     List<GroupStatus> selected = new ArrayList<>();

@@ -26,14 +26,14 @@ final class RuleJson {
   private final Function<Labels, Optional<String>> silences;
 
   /**
-   * @param silences names the silence that covers an alert with these labels
+   * @param silences looks up the silence that matches an alert's labels
    */
   RuleJson(Function<Labels, Optional<String>> silences) {
     this.silences = silences;
   }
 
   /**
-   * @param hasAlerts whether rules have their alerts
+   * @param hasAlerts whether to include each rule's alerts
    */
   void write(JsonGenerator out, GroupStatus status, boolean hasAlerts) throws IOException {
     out.writeStartObject();
@@ -113,7 +113,7 @@ final class RuleJson {
       out.writeStringField("value", GoNumbers.scientific(alert.value()));
       Optional<String> silence = silences.apply(alert.labels());
       if (silence.isPresent()) {
-        // Prometheus knows no silences; Alertmanager calls it so.
+        // Prometheus has no silences; the field name is Alertmanager's.
         out.writeArrayFieldStart("silencedBy");
         out.writeString(silence.get());
         out.writeEndArray();

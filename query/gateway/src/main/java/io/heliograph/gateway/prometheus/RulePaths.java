@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** The answers about rules, alerts and Alertmanagers, and the reload of rule files. Thread-safe. */
+/** Serves rules, alerts and Alertmanagers, and reloads rule files. Thread-safe. */
 final class RulePaths {
 
   private final RuleEngine rules;
@@ -94,7 +94,7 @@ final class RulePaths {
     }
   }
 
-  /** Leads the links of templates, which are written as Prometheus's, to our page. */
+  /** Redirects the Prometheus-style graph links of templates to Heliograph's UI. */
   static HttpResponse graph(ServiceRequestContext context, HttpRequest request) {
     QueryParams graph = context.queryParams();
     return HttpResponse.ofRedirect(

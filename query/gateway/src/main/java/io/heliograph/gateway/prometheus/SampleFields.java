@@ -13,7 +13,7 @@ final class SampleFields {
 
   private SampleFields() {}
 
-  /** The tag of a field that is a message, a text or a packed list. */
+  /** The tag of a message, string or packed field. */
   static int nested(int field) {
     return field << WireType.BITS | WireType.LENGTH_DELIMITED;
   }
@@ -30,7 +30,7 @@ final class SampleFields {
     return unixNanos / NANOS_PER_MILLI;
   }
 
-  /** Labels are field 1 of a series in both; receivers want them ordered by name. */
+  /** Labels are field 1 of a series in both messages. Receivers require them sorted by name. */
   static void writeLabels(WireWriter out, Map<String, String> labels) {
     new TreeMap<>(labels)
         .forEach((name, value) ->
@@ -38,9 +38,9 @@ final class SampleFields {
   }
 
   /**
-   * The buckets on one side of zero, as one span.
+   * Writes the buckets on one side of zero as a single bucket span.
    *
-   * @param field of the spans; the counts are two behind it
+   * @param field the field number of the spans; the counts are in field + 2
    */
   static void writeBuckets(WireWriter out, int field, int offset, List<Double> counts) {
     out.begin(nested(field)).sint32(integer(1), offset).varint(integer(2), counts.size()).end();

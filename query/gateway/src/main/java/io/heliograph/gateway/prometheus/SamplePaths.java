@@ -19,12 +19,12 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * The paths by which another Prometheus takes samples: remote read and federation. Errors are plain
- * text, which it logs. Thread-safe.
+ * Serves remote read and federation. Errors are plain text, which the calling Prometheus logs.
+ * Thread-safe.
  */
 final class SamplePaths {
 
-  /** How old a sample may be to be a series' present value. */
+  /** The maximum age of a series' current sample. */
   private static final Duration LOOKBACK = Duration.ofMinutes(5);
 
   private final Channel channel;
@@ -69,9 +69,10 @@ final class SamplePaths {
   }
 
   /**
-   * Neither protocol can say that an answer lacks something, so such an answer is none.
+   * Fails on an incomplete result, because neither protocol can flag one.
    *
-   * @throws io.grpc.StatusRuntimeException UNAVAILABLE then, or what the call throws
+   * @throws io.grpc.StatusRuntimeException UNAVAILABLE if the result is incomplete, or the call's
+   *     error
    */
   static List<QueriedSeries> read(ApiCalls calls, ReadSamplesRequest request) {
     ReadSamplesResponse response = calls.unary(MetricServiceGrpc.getReadSamplesMethod(), request);

@@ -32,7 +32,7 @@ final class ServerState {
             Map.entry("CWD", status.getDataDirectory()),
             Map.entry("hostname", ""),
             Map.entry("serverTime", now),
-            // Settings are read once, and a server with wrong ones does not start.
+            // Settings are read once, and a server with invalid settings does not start.
             Map.entry("reloadConfigSuccess", true),
             Map.entry("lastConfigTime", start),
             Map.entry("corruptionCount", store.getSetAsideFramesCount()),
@@ -44,7 +44,7 @@ final class ServerState {
             Map.entry("storageRetention", Durations.text(store.getRetentionNanos() / 1_000_000))));
   }
 
-  /** How far the metric store is in the ingest log, from its checkpoint to the log's end. */
+  /** The metric store's replay progress, between its checkpoint and the end of the ingest log. */
   static byte[] replay(GetWatermarkResponse watermark) {
     StoreWatermark store =
         watermark.getStoresList().stream()

@@ -18,8 +18,8 @@ import java.util.stream.Collector;
 import java.util.stream.Collectors;
 
 /**
- * Writes how many series there are, by the names that metrics and attributes have in Prometheus.
- * Metrics or attributes that get the same name count together.
+ * Writes cardinality statistics by Prometheus metric and label name. Metrics or attributes that map
+ * to the same name are added up.
  */
 final class TsdbStatusJson {
 

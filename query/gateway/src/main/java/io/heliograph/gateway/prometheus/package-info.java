@@ -1,7 +1,7 @@
 /**
- * Everything that Prometheus's clients ask: queries, rules, alerts, samples and health.
+ * The Prometheus HTTP API: queries, rules, alerts, samples and health.
  *
- * <p>Starting point: {@link io.heliograph.gateway.prometheus.PrometheusPaths}, the table of paths.
+ * <p>Starting point: {@link io.heliograph.gateway.prometheus.PrometheusPaths}, the route table.
  */
 @NullMarked
 package io.heliograph.gateway.prometheus;

@@ -11,10 +11,10 @@ import io.heliograph.gateway.tempo.tempopb.SpanSet;
 import io.heliograph.gateway.tempo.tempopb.TraceSearchMetadata;
 import io.opentelemetry.proto.common.v1.KeyValue;
 
-/** Traces that a search found, as Tempo shows them. Confined to one thread. */
+/** Converts search results to Tempo's messages. Confined to one thread. */
 final class FoundTraces {
 
-  /** Tempo's words, which people know. */
+  /** Tempo's wording, which users know. */
   private static final String NO_ROOT = "<root span not yet received>";
 
   private final QueryFields fields = new QueryFields();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Tags as Tempo had them before TraceQL: keys of attributes without a scope, and a few others. */
+/** Tempo's tags from before TraceQL: unscoped attribute keys and a few intrinsic fields. */
 final class PlainTags {
 
   private static final Map<String, SpanField> FIELDS =
@@ -34,9 +34,9 @@ final class PlainTags {
   }
 
   /**
-   * The TraceQL query for traces that have all tags, on whatever spans.
+   * The TraceQL query for traces that have all tags, on any of their spans.
    *
-   * @param tags each with a part of its value
+   * @param tags each with a substring of the value to match
    */
   static String query(Map<String, String> tags) {
     return tags.isEmpty()

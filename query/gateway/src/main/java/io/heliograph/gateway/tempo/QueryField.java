@@ -17,17 +17,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Something that a TraceQL query names and answers show: a field, or what was calculated.
- * Immutable.
+ * A field or computed value that a TraceQL query names and the response includes. Immutable.
  *
- * @param text as the query has it
- * @param expression what that means; empty if it is no part of a query
+ * @param text as written in the query
+ * @param expression the parsed form; empty if the text is not valid TraceQL
  */
 record QueryField(String text, Optional<FieldExpr> expression) {
 
   private static final Pattern CALCULATED = Pattern.compile("(?:by|avg|min|max|sum)\\((.*)\\)");
 
-  /** The fields of a span or its trace that answers have outside of the attributes. */
+  /** The span and trace fields that responses carry outside the attribute list. */
   private static final Set<SpanField> BESIDE_ATTRIBUTES =
       Set.of(
           SpanField.NAME,
@@ -38,7 +37,7 @@ record QueryField(String text, Optional<FieldExpr> expression) {
           SpanField.ROOT_NAME,
           SpanField.ROOT_SERVICE);
 
-  /** Reads what a query could select. */
+  /** Parses a field expression, or an aggregate or grouping of one. */
   static QueryField of(String text) {
     Matcher calculated = CALCULATED.matcher(text);
     return new QueryField(text, read(calculated.matches() ? calculated.group(1) : text));
@@ -58,12 +57,12 @@ record QueryField(String text, Optional<FieldExpr> expression) {
     }
   }
 
-  /** The field of spans that is named; empty if something else is named. */
+  /** The span field that is named; empty for any other expression. */
   Optional<FieldExpr.Field> field() {
     return expression.filter(FieldExpr.Field.class::isInstance).map(FieldExpr.Field.class::cast);
   }
 
-  /** Whether a span's attributes in an answer have it. */
+  /** Whether responses list it among a span's attributes. */
   boolean isAttribute() {
     return field()
         .filter(field ->
@@ -72,7 +71,7 @@ record QueryField(String text, Optional<FieldExpr> expression) {
         .isEmpty();
   }
 
-  /** The key that it has as an attribute in an answer: without the scope. */
+  /** Its attribute key in a response, without the scope. */
   String key() {
     return field().map(QueryField::key).filter(key -> !key.isEmpty()).orElse(text);
   }
@@ -84,7 +83,7 @@ record QueryField(String text, Optional<FieldExpr> expression) {
     };
   }
 
-  /** A value with a name: durations are written with units, and nothing is {@code nil}. */
+  /** Builds a key-value pair. Durations get units, and an unset value becomes {@code nil}. */
   KeyValue withValue(String name, AnyValue value) {
     boolean isDuration =
         value.hasIntValue()

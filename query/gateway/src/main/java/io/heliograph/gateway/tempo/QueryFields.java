@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The fields of one answer by the names that the API has for them: the same few come with every
- * span and every series. Confined to one thread.
+ * Caches parsed fields by name for one response, because the same few occur in every span and
+ * series. Confined to one thread.
  */
 final class QueryFields {
 

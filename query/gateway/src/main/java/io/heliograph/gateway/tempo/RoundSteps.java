@@ -2,13 +2,13 @@ package io.heliograph.gateway.tempo;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-/** Steps of series that nobody asked for a step of. */
+/** Chooses the default step of a metrics query. */
 final class RoundSteps {
 
-  /** As many values as are easy to tell apart. */
+  /** The maximum number of points, so that charts stay readable. */
   private static final int VALUES = 240;
 
-  /** Lengths that people count in. */
+  /** Round step lengths. */
   private static final int[] STEP_SECONDS = {
     1, 5, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 10_800, 21_600, 43_200, 86_400
   };

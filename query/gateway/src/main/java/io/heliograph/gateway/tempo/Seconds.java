@@ -6,10 +6,10 @@ import io.heliograph.api.v1.TimeRange;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Ranges of time as requests have them: each bound a uint32 of unix seconds, or 0 for none. */
+/** Converts request time ranges, whose bounds are uint32 Unix seconds, or 0 for unbounded. */
 final class Seconds {
 
-  /** How far back lists go that nobody gave a range: they are read while somebody is typing. */
+  /** The default lookback of tag lists. It is short because they are used for autocompletion. */
   private static final Duration RECENT = Duration.ofHours(1);
 
   private Seconds() {}
@@ -25,7 +25,7 @@ final class Seconds {
         .build();
   }
 
-  /** The same, or the last hour if there are no bounds. */
+  /** Converts a range, defaulting to the last hour if it has no bounds. */
   static TimeRange recent(int start, int end, Instant now) {
     return start == 0 && end == 0
         ? range(Math.max(0, now.minus(RECENT).getEpochSecond()), 0)

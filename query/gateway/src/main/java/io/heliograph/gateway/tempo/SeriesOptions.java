@@ -8,10 +8,10 @@ import io.heliograph.traceql.syntax.Query;
 import java.util.Optional;
 
 /**
- * The options of Tempo's answer that the text of a query for series decides. Immutable.
+ * The response options that depend on the text of a metrics query. Immutable.
  *
- * @param function the name of the function that makes the series; empty if it is not known
- * @param exemplarHint how many exemplars the query itself asks for
+ * @param function the name of the function that produces the series; empty if unknown
+ * @param exemplarHint the number of exemplars that the query's hint requests
  */
 record SeriesOptions(String function, Optional<Integer> exemplarHint) {
 
@@ -50,9 +50,9 @@ record SeriesOptions(String function, Optional<Integer> exemplarHint) {
   }
 
   /**
-   * How many exemplars the series may have together.
+   * The maximum number of exemplars over all series.
    *
-   * @param requested beside the query; 0 if nothing is said there
+   * @param requested by the request parameter; 0 if unset
    */
   int exemplars(int requested) {
     boolean isGiven = requested > 0 && requested < EXEMPLARS_MAX;

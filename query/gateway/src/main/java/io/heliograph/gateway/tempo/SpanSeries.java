@@ -23,7 +23,7 @@ import io.heliograph.gateway.tempo.tempopb.TimeSeries;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.List;
 
-/** Answers queries for series that are made of spans. Confined to the request's thread. */
+/** Runs TraceQL metrics queries. Confined to the request's thread. */
 final class SpanSeries {
 
   private final ApiCalls calls;
@@ -110,7 +110,7 @@ final class SpanSeries {
   }
 
   /**
-   * @param exemplars the most to keep, spread over all of them
+   * @param exemplars the maximum number to keep, sampled evenly
    */
   private TimeSeries series(TraceMetricSeries series, SeriesOptions options, int exemplars) {
     TimeSeries.Builder message = TimeSeries.newBuilder().addAllLabels(labels(series, options));
@@ -128,7 +128,7 @@ final class SpanSeries {
     return message.build();
   }
 
-  /** One that has no labels is named after its function. */
+  /** A series without labels is named after its function. */
   private List<KeyValue> labels(TraceMetricSeries series, SeriesOptions options) {
     if (series.getLabelsCount() == 0 && !options.function().isEmpty()) {
       return List.of(label("__name__", options.function()));

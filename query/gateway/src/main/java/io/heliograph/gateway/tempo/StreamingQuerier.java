@@ -23,7 +23,7 @@ import io.heliograph.gateway.tempo.tempopb.StreamingQuerierGrpc;
 import java.time.InstantSource;
 import java.util.function.Function;
 
-/** {@code tempopb.StreamingQuerier}. Thread-safe. */
+/** Implements {@code tempopb.StreamingQuerier}. Thread-safe. */
 final class StreamingQuerier implements BindableService, StreamingQuerierGrpc.AsyncService {
 
   private final Channel channel;

@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Lists what a query can name. Confined to the request's thread. */
+/** Lists the tag names that queries can use. Confined to the request's thread. */
 final class TagLists {
 
   private static final String INTRINSIC = "intrinsic";
@@ -29,10 +29,10 @@ final class TagLists {
   private static final List<Scope> SCOPES =
       List.of(Scope.RESOURCE, Scope.SPAN, Scope.EVENT, Scope.LINK, Scope.INSTRUMENTATION);
 
-  /** Ways to say that all scopes are meant. */
+  /** The scope values that mean all scopes. */
   private static final Set<String> ALL = Set.of("", "none");
 
-  /** The fields that nobody means when typing a query. */
+  /** Fields that are not offered for autocompletion. */
   private static final Set<SpanField> UNLISTED =
       Set.of(
           SpanField.PARENT,
@@ -45,7 +45,7 @@ final class TagLists {
   private final Instant now;
 
   /**
-   * @param now the end of a range that has none
+   * @param now the reference time of the default range
    */
   TagLists(ApiCalls calls, Instant now) {
     this.calls = calls;
@@ -90,7 +90,7 @@ final class TagLists {
     return response.build();
   }
 
-  /** The tags without their scopes; fields that are no attributes are there only if asked for. */
+  /** Lists tags without scopes. Intrinsic fields are included only if requested. */
   SearchTagsResponse plain(SearchTagsRequest request) {
     boolean isAll = ALL.contains(request.getScope());
     SearchTagsResponse.Builder response = SearchTagsResponse.newBuilder();
@@ -119,7 +119,7 @@ final class TagLists {
     return keys.stream().filter(key -> key.getLevel() == level).map(AttributeKey::getKey);
   }
 
-  /** Each field by its old name and by the one with a scope. */
+  /** Each field under its legacy name and its scoped name. */
   private static Stream<String> intrinsic() {
     return Arrays.stream(SpanField.values())
         .filter(field -> !UNLISTED.contains(field))
@@ -129,7 +129,7 @@ final class TagLists {
   }
 
   /**
-   * @param most 0 for all
+   * @param most the maximum number of tags; 0 for unlimited
    */
   private static void add(
       SearchTagsV2Response.Builder response, String scope, Stream<String> tags, int most) {

@@ -30,21 +30,21 @@ import java.util.stream.Stream;
 /** Lists the values that a tag has, the most frequent first. Confined to the request's thread. */
 final class TagValues {
 
-  /** As many as the API gives; nobody reads more. */
+  /** The API's maximum. */
   private static final int VALUES_MAX = 1_000;
 
   private final ApiCalls calls;
   private final Instant now;
 
   /**
-   * @param now the end of a range that has none
+   * @param now the reference time of the default range
    */
   TagValues(ApiCalls calls, Instant now) {
     this.calls = calls;
     this.now = now;
   }
 
-  /** The values of a tag as TraceQL names it. Any other name is an attribute's key. */
+  /** Lists the values of a TraceQL field. Any other name is treated as an attribute key. */
   SearchTagValuesV2Response typed(SearchTagValuesRequest request) {
     String tag = request.getTagName();
     FieldExpr.Field field = QueryField.of(tag).field().orElseGet(() -> PlainTags.field(tag));
@@ -82,7 +82,7 @@ final class TagValues {
                 ListAttributeValuesRequest.newBuilder().setKey(attribute.name()).setLevel(level)));
   }
 
-  /** Where an attribute may be; the API's way to leave that open means events and links, too. */
+  /** The levels to search. The API's unspecified level would also include events and links. */
   private static List<AttributeLevel> levels(Scope scope) {
     return scope == Scope.NONE
         ? List.of(TagLists.level(Scope.RESOURCE), TagLists.level(Scope.SPAN))
@@ -139,7 +139,7 @@ final class TagValues {
     return Seconds.recent(request.getStart(), request.getEnd(), now);
   }
 
-  /** The values of the newest traces' roots, whatever the query says of spans. */
+  /** The values of the newest traces' root spans, ignoring the query's conditions. */
   private Stream<TagValue> ofRoots(
       Function<TraceSummary, String> text, SearchTagValuesRequest request) {
     return calls
@@ -157,7 +157,7 @@ final class TagValues {
     return words.map(word -> value("keyword", word));
   }
 
-  /** Values that a query cannot compare are left out. */
+  /** Omits values that a query cannot compare. */
   private static Stream<TagValue> value(AnyValue value) {
     return switch (value.getValueCase()) {
       case STRING_VALUE -> Stream.of(value("string", value.getStringValue()));

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tempo's JSON, which follows protobuf's mapping even where OTLP has rules of its own: IDs are in
- * Base64. Lists are there even if they are empty, for clients go through them. Thread-safe.
+ * Tempo's JSON, which follows protobuf's mapping even where OTLP differs: IDs are Base64. Empty
+ * lists are included, because clients iterate over them. Thread-safe.
  */
 final class TempoJson {
 

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The parameters of a request in the forms that Tempo knows. An empty one is none, and unknown ones
+ * Parses request parameters in Tempo's formats. Empty parameters count as absent, and unknown ones
  * are ignored. Immutable.
  *
- * <p>A parameter that makes no sense is an INVALID_ARGUMENT that names it.
+ * <p>An invalid parameter causes an INVALID_ARGUMENT that names it.
  *
- * @param path what the address has in the places of the path's variables
+ * @param path the path parameters
  */
 record TempoParameters(QueryParams given, Map<String, String> path) {
 
@@ -27,7 +27,7 @@ record TempoParameters(QueryParams given, Map<String, String> path) {
   /** Longer numbers than this are nanoseconds, not seconds. */
   private static final int SECONDS_DIGITS = 10;
 
-  /** Empty where there is none. */
+  /** Empty if absent. */
   String text(String name) {
     return given.get(name, "");
   }
@@ -37,7 +37,7 @@ record TempoParameters(QueryParams given, Map<String, String> path) {
     return path.getOrDefault(variable, "");
   }
 
-  /** A uint32; empty where there is none. */
+  /** A uint32; empty if absent. */
   Optional<Integer> count(String name) {
     String text = text(name);
     try {
@@ -47,7 +47,7 @@ record TempoParameters(QueryParams given, Map<String, String> path) {
     }
   }
 
-  /** Unix seconds, unix nanoseconds or a date, as unix nanoseconds; empty where there is none. */
+  /** Parses Unix seconds, Unix nanoseconds or RFC 3339 to Unix nanoseconds; empty if absent. */
   Optional<Long> time(String name) {
     String text = text(name);
     if (text.isEmpty()) {
@@ -69,7 +69,7 @@ record TempoParameters(QueryParams given, Map<String, String> path) {
     }
   }
 
-  /** A duration such as 15s, or a number of seconds, in nanoseconds; empty where there is none. */
+  /** Parses a duration such as 15s, or a number of seconds, to nanoseconds; empty if absent. */
   Optional<Long> duration(String name) {
     String text = text(name);
     if (text.isEmpty()) {

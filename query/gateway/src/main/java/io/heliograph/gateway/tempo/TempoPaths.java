@@ -29,19 +29,18 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Everything that clients of Tempo can ask. Over HTTP it is below {@code /tempo}, which clients
- * have for Tempo's own address; the gRPC service has Tempo's name. Answers over HTTP are JSON, or
- * protobuf where the client accepts it; errors are plain text. Parameters that are not known are
- * ignored, as there. Thread-safe.
+ * Tempo's query API. HTTP routes are under {@code /tempo}, which clients use as Tempo's base URL.
+ * The gRPC service has Tempo's name. HTTP responses are JSON, or protobuf if the client accepts it;
+ * errors are plain text. As in Tempo, unknown parameters are ignored. Thread-safe.
  */
 public final class TempoPaths {
 
   static final String ROOT = "/tempo";
 
-  /** The place of the tag in a path. */
+  /** The name of the tag path parameter. */
   static final String TAG = "tag";
 
-  /** The newest version of Tempo whose API this is: clients ask for it, to know what there is. */
+  /** The newest Tempo version whose API is implemented. Clients use it to detect features. */
   private static final String BUILD =
       "{\"version\":\"3.0.3\",\"revision\":\"\",\"branch\":\"\",\"buildUser\":\"\","
           + "\"buildDate\":\"\",\"goVersion\":\"\"}";
@@ -53,21 +52,21 @@ public final class TempoPaths {
   private final InstantSource clock;
 
   /**
-   * @param channel reaches the API, best within the process
-   * @param clock tells what recent is
+   * @param channel to the gRPC API, preferably in process
+   * @param clock provides the current time for default ranges
    */
   public TempoPaths(Channel channel, InstantSource clock) {
     this.channel = channel;
     this.clock = clock;
   }
 
-  /** Makes an answer by calls of the API. */
+  /** A route handler, which builds a response from API calls. */
   @FunctionalInterface
   private interface Path {
     Message answer(ApiCalls calls, TempoParameters parameters);
   }
 
-  /** Adds the paths to a server. */
+  /** Adds the routes to a server. */
   public void install(ServerBuilder builder) {
     builder.route().get(ROOT + "/api/echo").build((context, request) -> text("echo"));
     builder
@@ -99,7 +98,7 @@ public final class TempoPaths {
         (calls, parameters) ->
             new SpanSeries(calls).instant(TempoRequests.values(parameters, clock.instant())));
     builder.serviceUnder(ROOT, GrpcErrors::notServed);
-    // Protobuf is no type that is compressed by default.
+    // Protobuf is not among the types that are compressed by default.
     builder.decoratorUnder(
         ROOT, EncodingService.builder().encodableContentTypes(type -> true).newDecorator());
   }
@@ -187,7 +186,7 @@ public final class TempoPaths {
             : new TraceForm.Json(hasEnvelope));
   }
 
-  /** Ready as long as the store of traces is well. */
+  /** Ready unless the trace store has failed. */
   private HttpResponse ready(ServiceRequestContext context) {
     return ApiCalls.answer(
         channel,

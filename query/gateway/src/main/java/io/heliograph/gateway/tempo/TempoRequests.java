@@ -18,12 +18,12 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Reads the parameters of HTTP requests as the messages that gRPC has for them. */
+/** Converts HTTP parameters to the equivalent gRPC requests. */
 final class TempoRequests {
 
   private static final int SPANS_PER_SET = 3;
 
-  /** The range of series where none is given. */
+  /** The default range of a metrics query. */
   private static final long SINCE_NANOS = Duration.ofHours(1).toNanos();
 
   /** A key, and a value that may be in quotes. */
@@ -97,7 +97,7 @@ final class TempoRequests {
         .build();
   }
 
-  /** Grafana encodes a tag once for itself, and once more for the address. */
+  /** Grafana URL-encodes tag names twice. */
   private static String decoded(String tag) {
     return ENCODED.matcher(tag).matches()
         ? URLDecoder.decode(tag.replace("+", "%2B"), StandardCharsets.UTF_8)
@@ -105,7 +105,7 @@ final class TempoRequests {
   }
 
   /**
-   * @param now the end of a range that has none
+   * @param now the default end of the range
    */
   static QueryRangeRequest series(TempoParameters parameters, Instant now) {
     long end = parameters.time("end").orElse(nanos(now));
@@ -119,7 +119,7 @@ final class TempoRequests {
         .build();
   }
 
-  /** The same for one value of each series. */
+  /** Converts the parameters of an instant query. */
   static QueryInstantRequest values(TempoParameters parameters, Instant now) {
     QueryRangeRequest range = series(parameters, now);
     return QueryInstantRequest.newBuilder()

@@ -24,9 +24,9 @@ import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A trace that is sent while it is read, no faster than the client takes it, so that one of any
- * size takes bounded memory. A failure before the first part is sent is answered as an error; later
- * the connection is cut. Confined to the request's thread.
+ * Streams a trace with backpressure while it is read, so a trace of any size uses bounded memory. A
+ * failure before the first part becomes an error response; a later one aborts the response.
+ * Confined to the request's thread.
  */
 final class TraceAnswer {
 
@@ -39,7 +39,7 @@ final class TraceAnswer {
   private final CompletableFuture<HttpResponse> answer;
   private final TraceForm form;
 
-  /** A header of an incomplete trace, or a trailer if its first parts were sent already. */
+  /** Flags an incomplete trace: as a header, or as a trailer if parts were already sent. */
   private HttpHeaders incomplete = HttpHeaders.of();
 
   private TraceAnswer(CompletableFuture<HttpResponse> answer, TraceForm form) {
@@ -70,7 +70,7 @@ final class TraceAnswer {
     }
   }
 
-  /** Whether there is no such trace, which an envelope has a place for. */
+  /** Whether the trace does not exist. Without an envelope, NOT_FOUND is thrown instead. */
   private boolean isMissing(Iterator<GetTraceResponse> parts) {
     try {
       return !parts.hasNext();

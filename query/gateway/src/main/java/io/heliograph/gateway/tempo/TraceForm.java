@@ -8,30 +8,30 @@ import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** How the parts of a trace become one HTTP body. An object serves one answer. */
+/** Converts the parts of a trace to one HTTP body. An instance serves one response. */
 sealed interface TraceForm {
 
   MediaType mediaType();
 
   /**
-   * Whether the body says something of the trace, too. Then one that isn't there is an empty one;
-   * otherwise it is an error, as is one that isn't whole.
+   * Whether the body has an envelope with the trace's status. With one, a missing trace is returned
+   * as empty. Without one, it is an error, as is an incomplete read with no spans.
    */
   boolean hasEnvelope();
 
-  /** The bytes that a part adds to the body. There is one at least, which may be empty. */
+  /** The bytes that a part adds to the body. Called at least once; the part may be empty. */
   HttpData part(List<ResourceSpans> spans);
 
   /**
    * The last bytes of the body.
    *
-   * @param envelope what is said of the trace
+   * @param envelope the trace's status and metrics
    */
   HttpData end(TraceByIDResponse envelope);
 
   /**
-   * A {@code TraceByIDResponse}, or a {@code Trace} alone, in pieces that add up to one message
-   * when they are read.
+   * A {@code TraceByIDResponse}, or a bare {@code Trace}, in parts that parse as one message when
+   * concatenated.
    */
   record Protobuf(boolean hasEnvelope) implements TraceForm {
 
@@ -55,7 +55,7 @@ sealed interface TraceForm {
     }
   }
 
-  /** The same as JSON. */
+  /** The same messages as JSON. */
   final class Json implements TraceForm {
 
     private final boolean hasEnvelope;
@@ -63,7 +63,7 @@ sealed interface TraceForm {
 
     Json(boolean hasEnvelope) {
       this.hasEnvelope = hasEnvelope;
-      // The trace alone has the name that its spans had before OTLP's.
+      // A bare trace uses the legacy field name for its spans.
       this.separator = hasEnvelope ? "{\"trace\":{\"resourceSpans\":[" : "{\"batches\":[";
     }
 

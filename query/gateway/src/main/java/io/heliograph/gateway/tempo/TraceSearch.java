@@ -19,7 +19,7 @@ final class TraceSearch {
 
   private static final int DEFAULT_TRACES = 20;
 
-  /** More would take longer than anyone waits. */
+  /** Larger searches would take too long. */
   private static final int TRACES_MAX = 10_000;
 
   private static final int TRACES_A_CALL = 1_000;
@@ -32,7 +32,7 @@ final class TraceSearch {
     this.calls = calls;
   }
 
-  /** All that is found, in one message. */
+  /** Returns all results in one message. */
   SearchResponse all(SearchRequest request) {
     SearchResponse.Builder all = SearchResponse.newBuilder();
     search(request, part -> all.addAllTraces(part.getTracesList()).setMetrics(part.getMetrics()));
@@ -40,9 +40,9 @@ final class TraceSearch {
   }
 
   /**
-   * Searches until there are as many traces as wanted.
+   * Paginates until the request's limit is reached.
    *
-   * @param parts takes what each call has found
+   * @param parts receives each page of results
    */
   void search(SearchRequest request, Consumer<SearchResponse> parts) {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_TRACES, TRACES_MAX);
@@ -92,7 +92,7 @@ final class TraceSearch {
     return nanos.build();
   }
 
-  /** The cost of an answer. Clients show how much is done: one job at a time, until the last. */
+  /** Search statistics. Clients show job progress, so one job stays open until the last page. */
   static SearchMetrics metrics(QueryStatistics statistics, boolean isLast) {
     return SearchMetrics.newBuilder()
         .setInspectedBytes(statistics.getBytesDecoded())

@@ -64,7 +64,7 @@ final class AnnotationQuery {
             .toList());
   }
 
-  /** The flag that says that nothing went wrong is no tag. */
+  /** Excludes an error attribute that is false, which does not become a tag. */
   private static Filter notFalse(String name) {
     return SpanFilters.not(SpanFilters.anywhere(name, COMPARISON_EQUAL, truth(false)));
   }
@@ -78,7 +78,7 @@ final class AnnotationQuery {
             .toList());
   }
 
-  /** The values whose text this is. */
+  /** The values that have this string form. */
   private static List<AnyValue> values(String text) {
     List<AnyValue> values = new ArrayList<>();
     values.add(SpanFilters.text(text));
@@ -97,9 +97,9 @@ final class AnnotationQuery {
   }
 
   /**
-   * Spans that have such a tag made of a field.
+   * Matches spans whose tag is derived from an intrinsic field.
    *
-   * @param value empty if any will do
+   * @param value empty for any
    */
   private static Stream<Filter> made(String key, String value) {
     return switch (key) {

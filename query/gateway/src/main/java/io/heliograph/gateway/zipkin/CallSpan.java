@@ -3,12 +3,12 @@ package io.heliograph.gateway.zipkin;
 import io.heliograph.wire.zipkin.ZipkinKind;
 
 /**
- * The fields of a span that links between services are made of. Unknown names are empty.
+ * The span fields needed to derive dependency links. Unknown names are empty.
  *
- * @param parentId empty if it has no parent
- * @param isShared whether it shares its ID with the client's span that caused it
- * @param kind none if it doesn't say that it is a call
- * @param service that recorded it
+ * @param parentId empty if the span has no parent
+ * @param isShared whether the span shares its ID with the client span that caused it
+ * @param kind NONE if the span is not marked as a call
+ * @param service that recorded the span
  * @param remoteService the other side of the call
  */
 record CallSpan(

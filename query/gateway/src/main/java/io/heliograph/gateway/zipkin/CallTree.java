@@ -15,15 +15,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who caused whom among the spans of a trace. Confined to one thread.
+ * The caller tree of a trace's spans. Confined to one thread.
  *
- * <p>A server may report under the ID of its client's span. It is below that span then, and what
- * names this ID as its parent is below the one of the two that is of its own service. A span whose
- * parent is missing is below the trace's first root: something must link them.
+ * <p>A server span may share the ID of its client span, and is then placed below it. A span with
+ * that ID as its parent is placed below the server span if it has the same service, and otherwise
+ * below the client span. A span whose parent is missing is placed below the trace's first root, so
+ * that it is still linked.
  */
 final class CallTree {
 
-  /** A span in its place. */
+  /** A span in the tree. */
   static final class Node {
 
     private final CallSpan span;
@@ -42,13 +43,13 @@ final class CallTree {
       return children.isEmpty();
     }
 
-    /** The nearest span above that is a call. */
+    /** The nearest ancestor that is a call. */
     Optional<CallSpan> caller() {
       return Optional.ofNullable(caller);
     }
   }
 
-  /** A server's span that has the ID of its client's. */
+  /** The key of a server span that shares its client span's ID. */
   private record Answer(String id, String service) {}
 
   private final Map<String, Node> byId = new HashMap<>();
@@ -58,7 +59,7 @@ final class CallTree {
 
   private CallTree() {}
 
-  /** Shows the spans of a trace, each after the one that caused it. */
+  /** Visits the spans of a trace, each after its parent. */
   static void walk(List<CallSpan> trace, Consumer<Node> visitor) {
     CallTree tree = new CallTree();
     tree.build(trace);
@@ -80,7 +81,7 @@ final class CallTree {
         answers.putIfAbsent(new Answer(span.id(), span.service()), node);
       } else {
         others.add(node);
-        // A span may come in pieces, of which one says what it is.
+        // A span may be reported in several pieces; prefer the one that has a kind.
         byId.merge(span.id(), node, (known, next) -> known.span.isCall() ? known : next);
       }
     }
@@ -103,7 +104,7 @@ final class CallTree {
     }
   }
 
-  /** Breadth first, so that spans that name each other as parents are never reached. */
+  /** Walks breadth first from the roots, so spans in a parent cycle are never reached. */
   private void walk(Consumer<Node> visitor) {
     Deque<Node> next = new ArrayDeque<>(orphans);
     if (root != null) {

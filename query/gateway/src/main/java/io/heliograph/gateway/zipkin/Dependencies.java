@@ -23,11 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds out who calls whom in a range of time. Confined to the request's thread.
+ * Computes the dependency links between services in a time range. Confined to the request's thread.
  *
- * <p>Zipkin derives this from whole traces. So does this as long as the range has few enough spans
- * to read them all. Beyond, the calls come from the API's service graph, which is summed up when
- * spans are stored: it has its own rules for spans that are missing or say little.
+ * <p>Like Zipkin, it derives them from whole traces, if the range has few enough spans to read them
+ * all. Otherwise it uses the API's service graph, which is aggregated when spans are stored and has
+ * its own rules for missing or incomplete spans.
  */
 final class Dependencies {
 
@@ -115,7 +115,7 @@ final class Dependencies {
           links.add(
               callerName(node).orElse(span.remoteService()), span.service(), 1, errorCount(node));
       case CLIENT -> {
-        // Who answered tells it better.
+        // If the span has children, the server span describes the call better.
         if (node.isLeaf()) {
           linkClient(node);
         }
@@ -146,7 +146,7 @@ final class Dependencies {
         errorCount(node));
   }
 
-  /** A call failed if its span says so, or the client's that this names as its parent. */
+  /** Returns 1 if the span failed, or its parent is a client span that failed. */
   private static int errorCount(CallTree.Node node) {
     CallSpan span = node.span();
     boolean isFailedAbove =

@@ -3,9 +3,9 @@ package io.heliograph.gateway.zipkin;
 import java.util.Locale;
 
 /**
- * One side of a call. Unknown texts are empty, an unknown port is 0.
+ * One side of a call. Unknown strings are empty, and an unknown port is 0.
  *
- * @param spelledName of the service, in the case that it was sent in
+ * @param spelledName the service name in its original case
  */
 record Endpoint(String spelledName, String ipv4, String ipv6, int port) {
 

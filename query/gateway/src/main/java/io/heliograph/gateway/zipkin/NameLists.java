@@ -33,15 +33,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Lists what there is to ask for in a range of time; names may be empty, or there more than once.
- * Confined to the request's thread.
+ * Lists the service, span and tag names in a time range. Results may contain empty strings and
+ * duplicates. Confined to the request's thread.
  */
 final class NameLists {
 
   /** The API's name for a service that has none. */
   private static final String NAMELESS = "unknown_service";
 
-  /** The most that the API lists. */
+  /** The API's maximum. */
   private static final int VALUES_MAX = 1_000;
 
   private final ApiCalls calls;
@@ -58,7 +58,7 @@ final class NameLists {
         .map(NameLists::lowerCase);
   }
 
-  /** Whether there are spans that have this name for their service themselves. */
+  /** Whether any span was sent with this service name, rather than defaulting to it. */
   private boolean isSent(String service) {
     SearchTracesResponse found =
         calls.unary(
@@ -87,7 +87,7 @@ final class NameLists {
     return response.getServicesList().stream().map(Service::getName);
   }
 
-  /** The ways in which spans write a service's name, whose case Zipkin ignores; mostly one. */
+  /** The stored spellings of a service name, whose case Zipkin ignores. Usually there is one. */
   List<String> spellings(String service) {
     return service.isEmpty()
         ? List.of()
@@ -108,7 +108,7 @@ final class NameLists {
     return response.getOperationsList().stream().map(Operation::getName);
   }
 
-  /** Whom a service's spans say that they talk to, the most frequent ones. */
+  /** The most frequent remote service names in a service's spans. */
   Stream<String> remoteServices(String service) {
     List<String> spellings = spellings(service);
     return spellings.isEmpty()

@@ -14,22 +14,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The name of the service that a span talks to: reads it from a span, and searches spans by it.
+ * The remote service name of a span: reads it from a span, and builds filters on it.
  *
- * <p>The first key that a span has decides, even if its value is no name.
+ * <p>The first key that a span has decides, even if its value is not a valid name.
  */
 final class RemoteName {
 
   private static final String KEY = ZipkinKeys.REMOTE_SERVICE;
 
-  /** All keys, the best first. */
+  /** All keys, in order of precedence. */
   static final List<String> KEYS =
       Stream.concat(Stream.of(ZipkinKeys.OWN + KEY, KEY), ZipkinKeys.CALLED_SERVICE.stream())
           .toList();
 
   private RemoteName() {}
 
-  /** Takes the name, which is a tag as well if it was not meant to be one; empty if unknown. */
+  /** Extracts the name; empty if unknown. A fallback attribute also remains as a tag. */
   static String take(SpanAttributes attributes, ZipkinKind kind) {
     boolean isKnown = KEYS.stream().limit(2).anyMatch(attributes.left()::containsKey);
     if (isKnown || !kind.isCaller()) {
@@ -42,7 +42,7 @@ final class RemoteName {
         .orElse("");
   }
 
-  /** Spans with this name, in upper or lower case. */
+  /** Matches spans with this remote service name, ignoring case. */
   static Filter is(String name) {
     return SpanFilters.anyOf(
         IntStream.range(0, KEYS.size())
@@ -55,7 +55,7 @@ final class RemoteName {
             .toList());
   }
 
-  /** Spans that have no better key than the one of this rank. */
+  /** Matches spans that have no key of higher precedence than this rank. */
   static Filter decidedBy(int rank) {
     List<Filter> all = new ArrayList<>();
     KEYS.subList(0, rank).forEach(key -> all.add(SpanFilters.not(SpanFilters.exists(key))));

@@ -20,10 +20,10 @@ final class ServiceLinks {
   private final Map<Link, Calls> links = new LinkedHashMap<>();
 
   /**
-   * Adds calls, unless it is unknown who made or answered them.
+   * Adds calls, unless the caller or the callee is unknown.
    *
-   * @param parent who calls
-   * @param errorCount how many of them failed
+   * @param parent the caller
+   * @param errorCount how many of the calls failed
    */
   void add(String parent, String child, long count, long errorCount) {
     if (!parent.isEmpty() && !child.isEmpty()) {

@@ -10,11 +10,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attributes of a span, of which a Zipkin span's fields are taken away, so that its tags are
- * left. Confined to one thread.
+ * A span's attributes. Those that map to Zipkin fields are removed, and the rest become tags.
+ * Confined to one thread.
  *
- * <p>A field's value is in the attribute with {@value ZipkinKeys#OWN} before its key if that is
- * there: its key then belongs to a tag.
+ * <p>If an attribute exists under a field's key prefixed with {@value ZipkinKeys#OWN}, it holds the
+ * field's value, and the unprefixed key is a tag.
  */
 final class SpanAttributes {
 
@@ -30,7 +30,7 @@ final class SpanAttributes {
     return left;
   }
 
-  /** The text of an attribute; empty if there is none that is a text. */
+  /** An attribute's string value; empty if it is absent or not a string. */
   String text(String key) {
     AnyValue value = left.get(key);
     return value == null ? "" : value.getStringValue();
@@ -41,19 +41,19 @@ final class SpanAttributes {
     return value != null && value.hasStringValue();
   }
 
-  /** Takes what is there or not. */
+  /** Removes a flag and returns whether it was present. */
   boolean takeFlag(String key) {
     return left.remove(key) != null;
   }
 
-  /** Takes a text; empty if there is none, or none that is as it must be. */
+  /** Removes and returns a string; empty if it is absent or invalid. */
   String takeText(String key, Predicate<String> isProper) {
     AnyValue value =
         take(key, found -> found.hasStringValue() && isProper.test(found.getStringValue()));
     return value == null ? "" : value.getStringValue();
   }
 
-  /** Takes a port; 0 if there is none. */
+  /** Removes and returns a port; 0 if it is absent or invalid. */
   int takePort(String key) {
     AnyValue value = take(key, found -> found.getIntValue() > 0 && found.getIntValue() <= PORT_MAX);
     return value == null ? 0 : (int) value.getIntValue();

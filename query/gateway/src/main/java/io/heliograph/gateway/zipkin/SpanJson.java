@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** Spans as version 2 of Zipkin's JSON, which leaves out what is missing. */
+/** Writes spans as Zipkin v2 JSON, which omits missing fields. */
 final class SpanJson {
 
   private SpanJson() {}

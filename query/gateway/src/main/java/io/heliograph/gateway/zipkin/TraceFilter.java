@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The conditions of a search for traces, as a filter that one span of a trace fulfils. */
+/** Translates a trace search to a filter that one span of a trace must match. */
 final class TraceFilter {
 
   /** A span name that means any. */
@@ -23,7 +23,7 @@ final class TraceFilter {
 
   private TraceFilter() {}
 
-  /** Spans of one of some services; their names are as spans have them. */
+  /** Matches spans of any of the services, whose names must be spelled as stored. */
   static Filter ofServices(List<String> services) {
     return SpanFilters.anyOf(
         services.stream()
@@ -35,7 +35,7 @@ final class TraceFilter {
   /** Everything but the service. */
   static Filter of(ZipkinParameters parameters) {
     List<Filter> all = new ArrayList<>();
-    // Zipkin finds no span by a time that it did not say.
+    // As in Zipkin, a span without a timestamp matches no search.
     all.add(SpanFilters.not(SpanFilters.exists(ZipkinKeys.NO_TIMESTAMP)));
     String remoteService = parameters.text("remoteServiceName");
     if (!remoteService.isEmpty()) {
@@ -50,7 +50,7 @@ final class TraceFilter {
     return SpanFilters.allOf(all);
   }
 
-  /** Both are whole microseconds and included. */
+  /** Both bounds are inclusive and in whole microseconds. */
   private static void addDurations(ZipkinParameters parameters, List<Filter> all) {
     OptionalLong min = parameters.number("minDuration");
     OptionalLong max = parameters.number("maxDuration");

@@ -21,16 +21,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The paths that answer with traces, and with what is made of whole traces. Thread-safe. */
+/** Serves the routes that return traces or data derived from whole traces. Thread-safe. */
 final class TracePaths {
 
-  /** Which traces are shown as one. */
+  /** Which traces are merged into one. */
   enum Identity {
-    /** None. */
+    /** No traces are merged. */
     WHOLE_ID,
     /**
-     * Traces whose IDs end with the same 64 bits: a service that knows no more has passed on these
-     * only, so that its spans are in a trace of their own.
+     * Traces whose IDs share the last 64 bits are merged. A service with 64-bit IDs propagates only
+     * those bits, so its spans are stored as a separate trace.
      */
     SHORT_ID
   }
@@ -42,14 +42,14 @@ final class TracePaths {
   private final Identity identity;
 
   /**
-   * @param clock tells when a range ends that has no end
+   * @param clock provides the default end of a range
    */
   TracePaths(InstantSource clock, Identity identity) {
     this.clock = clock;
     this.identity = identity;
   }
 
-  /** Traces that have a span like this, newest first. */
+  /** Finds the traces that have a matching span, newest first. */
   void search(ApiCalls calls, ZipkinParameters parameters, JsonAnswer answer) throws IOException {
     TimeRange range = parameters.range(clock.instant());
     long limit = parameters.number("limit").orElse(DEFAULT_LIMIT);
@@ -78,7 +78,7 @@ final class TracePaths {
     };
   }
 
-  /** The IDs of the traces that are shown as one with this. */
+  /** The IDs of all traces that are merged with this one. */
   private Collection<String> sameTraces(String traceId, TraceReader reader) throws IOException {
     if (identity == Identity.WHOLE_ID) {
       return List.of(traceId);
@@ -124,7 +124,7 @@ final class TracePaths {
     }
   }
 
-  /** Several traces; missing ones are left out. */
+  /** Returns several traces, omitting missing ones. */
   void traces(ApiCalls calls, ZipkinParameters parameters, JsonAnswer answer) throws IOException {
     TraceReader reader = new TraceReader(calls);
     Set<String> shown = new HashSet<>();
@@ -151,7 +151,7 @@ final class TracePaths {
     return traceIds;
   }
 
-  /** Who calls whom. */
+  /** The dependency links between services. */
   void dependencies(ApiCalls calls, ZipkinParameters parameters, JsonAnswer answer)
       throws IOException {
     String ignored = parameters.required("endTs");

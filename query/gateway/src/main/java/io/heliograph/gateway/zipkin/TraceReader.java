@@ -17,7 +17,7 @@ import java.util.Optional;
 /** Finds traces and reads their spans. Confined to the request's thread. */
 final class TraceReader {
 
-  /** Traces that one call of the API may find. */
+  /** The page size of a search. */
   private static final int FOUND_AT_ONCE = 1_000;
 
   private final ApiCalls calls;
@@ -26,14 +26,14 @@ final class TraceReader {
     this.calls = calls;
   }
 
-  /** Takes traces that were found. */
+  /** Receives matching traces. */
   @FunctionalInterface
   interface Visitor {
-    /** Whether the trace counts, so that one less is wanted. */
+    /** Returns whether the trace counts towards the limit. */
     boolean trace(TraceSummary trace) throws IOException;
   }
 
-  /** Shows traces that match, newest first, until as many as {@code limit} count. */
+  /** Visits matching traces, newest first, until {@code limit} of them have counted. */
   void find(SearchTracesRequest search, long limit, Visitor visitor) throws IOException {
     SearchTracesRequest.Builder next =
         search.toBuilder().setLimit((int) Math.min(limit, FOUND_AT_ONCE));
@@ -68,7 +68,7 @@ final class TraceReader {
     }
   }
 
-  /** Shows the spans of a trace. */
+  /** Visits the spans of a trace. */
   void read(Iterator<GetTraceResponse> parts, ZipkinSpan.Visitor visitor) throws IOException {
     while (parts.hasNext()) {
       GetTraceResponse part = parts.next();

@@ -11,10 +11,10 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
- * The parameters of a request in the forms that Zipkin knows, those in the path included. Others
- * are ignored, as there. Immutable.
+ * Parses query and path parameters in Zipkin's formats. As in Zipkin, unknown parameters are
+ * ignored. Immutable.
  *
- * <p>A parameter that makes no sense is an INVALID_ARGUMENT that names it.
+ * <p>An invalid parameter causes an INVALID_ARGUMENT that names it.
  */
 record ZipkinParameters(QueryParams given) {
 
@@ -24,12 +24,12 @@ record ZipkinParameters(QueryParams given) {
   private static final int SHORT_ID_DIGITS = 16;
   private static final Pattern TRACE_ID = Pattern.compile("(?!0*$)[0-9a-f]{1,32}");
 
-  /** Empty where there is none. */
+  /** Empty if absent. */
   String text(String name) {
     return given.get(name, "");
   }
 
-  /** The same of a parameter that must be there, be it empty. */
+  /** A required parameter, whose value may be empty. */
   String required(String name) {
     String text = given.get(name);
     if (text == null) {
@@ -50,14 +50,14 @@ record ZipkinParameters(QueryParams given) {
         return OptionalLong.of(number);
       }
     } catch (NumberFormatException e) {
-      // Reported below, as one that is not above 0 is.
+      // Reported below, like a number that is not positive.
     }
     throw ApiErrors.invalid(name, "'" + text + "' (expected: a whole number above 0)");
   }
 
   /**
-   * The {@code lookback} milliseconds up to {@code endTs}, both ends included: a day up to now if
-   * nothing else is said.
+   * The {@code lookback} milliseconds up to {@code endTs}, both ends included. The default is the
+   * last day.
    */
   TimeRange range(Instant now) {
     long end = number("endTs").orElse(now.toEpochMilli());
@@ -70,9 +70,9 @@ record ZipkinParameters(QueryParams given) {
   }
 
   /**
-   * Reads a trace ID of up to 32 digits.
+   * Parses a trace ID of up to 32 digits.
    *
-   * @return with all of the 32 digits that the API wants
+   * @return the ID padded to the 32 digits that the API requires
    */
   static String traceId(String name, String text) {
     if (!TRACE_ID.matcher(text).matches()) {
@@ -82,7 +82,7 @@ record ZipkinParameters(QueryParams given) {
     return "0".repeat(TRACE_ID_DIGITS - text.length()) + text;
   }
 
-  /** The part of a trace ID of 32 digits that a service with 64-bit IDs passes on. */
+  /** The part of a 32-digit trace ID that a service with 64-bit IDs propagates. */
   static String shortId(String traceId) {
     return traceId.substring(TRACE_ID_DIGITS - SHORT_ID_DIGITS);
   }

@@ -23,44 +23,44 @@ import java.time.InstantSource;
 import java.util.stream.Stream;
 
 /**
- * Zipkin's HTTP API for queries below {@code /zipkin}. Parameters that are not known are ignored,
- * as there. Thread-safe.
+ * Zipkin's HTTP query API under {@code /zipkin}. As in Zipkin, unknown parameters are ignored.
+ * Thread-safe.
  */
 public final class ZipkinPaths {
 
   private static final String ROOT = "/zipkin";
 
-  /** The same for clients that know only the last 16 digits of trace IDs. */
+  /** The root for clients that use only the last 16 digits of trace IDs. */
   private static final String SHORT_ID_ROOT = ROOT + "/short-trace-ids";
 
-  /** How far back names are looked for, for the paths that list them have no range. */
+  /** The lookback of the routes that list names, which take no time range. */
   private static final Duration RECENT = Duration.ofDays(1);
 
   private final Channel channel;
   private final InstantSource clock;
 
   /**
-   * @param channel reaches the API, in process
-   * @param clock tells what recent is
+   * @param channel an in-process channel to the gRPC API
+   * @param clock provides the current time for default ranges
    */
   public ZipkinPaths(Channel channel, InstantSource clock) {
     this.channel = channel;
     this.clock = clock;
   }
 
-  /** Makes an answer by calls of the API. */
+  /** A route handler, which writes a response from API calls. */
   @FunctionalInterface
   private interface Path {
     void answer(ApiCalls calls, ZipkinParameters parameters, JsonAnswer answer) throws IOException;
   }
 
-  /** Lists names, which are sorted then. */
+  /** Lists names in any order. The caller sorts them. */
   @FunctionalInterface
   private interface Names {
     Stream<String> list(NameLists lists, ZipkinParameters parameters);
   }
 
-  /** Adds the paths to a server. */
+  /** Adds the routes to a server. */
   public void install(ServerBuilder builder) {
     add(builder, ROOT, new TracePaths(clock, TracePaths.Identity.WHOLE_ID));
     add(builder, SHORT_ID_ROOT, new TracePaths(clock, TracePaths.Identity.SHORT_ID));
@@ -135,7 +135,7 @@ public final class ZipkinPaths {
     };
   }
 
-  /** Well as long as the store of traces is. */
+  /** Healthy unless the trace store has failed. */
   private static void health(ApiCalls calls, ZipkinParameters parameters, JsonAnswer answer)
       throws IOException {
     GetStatusResponse status =
@@ -155,7 +155,7 @@ public final class ZipkinPaths {
     out.writeEndObject();
   }
 
-  /** Zipkin's page has a default for each, but does not start without an answer. */
+  /** The Zipkin UI has a default for each setting, but does not start without a response. */
   private static void pageSettings(ApiCalls calls, ZipkinParameters parameters, JsonAnswer answer)
       throws IOException {
     answer.json().writeStartObject();

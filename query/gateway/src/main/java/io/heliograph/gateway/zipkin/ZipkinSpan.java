@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * A span of OTLP as a Zipkin span, by the rules of docs/zipkin.md. Missing fields are empty or 0.
+ * Converts an OTLP span to a Zipkin span, following docs/zipkin.md. Missing fields are empty or 0.
  * Immutable.
  */
 final class ZipkinSpan {
@@ -69,13 +69,13 @@ final class ZipkinSpan {
     tag("otel.dropped_links_count", span.getDroppedLinksCount());
   }
 
-  /** Takes spans. */
+  /** Receives spans. */
   @FunctionalInterface
   interface Visitor {
     void span(ZipkinSpan span) throws IOException;
   }
 
-  /** Shows the spans of a resource. */
+  /** Visits the spans of a resource. */
   static void forEach(ResourceSpans spans, Visitor visitor) throws IOException {
     for (ScopeSpans ofScope : spans.getScopeSpansList()) {
       for (Span span : ofScope.getSpansList()) {
@@ -124,7 +124,7 @@ final class ZipkinSpan {
     }
   }
 
-  /** An attribute {@code error} that is false is no tag: Zipkin would show a failure. */
+  /** Drops an {@code error} attribute that is false, because Zipkin would show it as a failure. */
   private void tagStatus(SpanAttributes attributes) {
     attributes.left().remove(ERROR_TAG, NOT_TRUE);
     if (attributes.hasText(CODE_TAG) || attributes.hasText(ERROR_TAG)) {
@@ -195,7 +195,7 @@ final class ZipkinSpan {
         Comparator.comparingLong(Annotation::timestamp).thenComparing(Annotation::value);
   }
 
-  /** In the order of time. */
+  /** In time order. */
   List<Annotation> annotations() {
     return span.getEventsList().stream()
         .map(event -> new Annotation(event.getTimeUnixNano() / NANOS_PER_MICRO, text(event)))
@@ -215,12 +215,12 @@ final class ZipkinSpan {
     return isDebug;
   }
 
-  /** Whether it has the ID of the client's span that caused it. */
+  /** Whether the span shares the ID of the client span that caused it. */
   boolean isShared() {
     return isShared;
   }
 
-  /** An event as one text: its name, and behind it the attributes if it has some. */
+  /** Formats an event as one string: its name, followed by its attributes if it has any. */
   private static String text(Span.Event event) {
     return event.getAttributesCount() == 0
         ? event.getName()

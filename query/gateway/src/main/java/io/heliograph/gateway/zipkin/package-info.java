@@ -1,9 +1,9 @@
 /**
- * Zipkin's API for queries, as its UI and Grafana use it, over spans of any origin.
+ * Zipkin's query API, as used by its UI and Grafana, over spans from any source.
  *
- * <p>Starting points: {@link io.heliograph.gateway.zipkin.ZipkinPaths} has the paths, {@link
- * io.heliograph.gateway.zipkin.ZipkinSpan} is what a span of OTLP looks like there; docs/zipkin.md
- * has the rules. Each request is answered by plain code on a virtual thread.
+ * <p>Starting points: {@link io.heliograph.gateway.zipkin.ZipkinPaths} has the routes, and
+ * {@link io.heliograph.gateway.zipkin.ZipkinSpan} converts OTLP spans following docs/zipkin.md. Handlers
+ * are blocking code on a virtual thread.
  */
 @NullMarked
 package io.heliograph.gateway.zipkin;

@@ -24,8 +24,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * {@code api_v3} as HTTP. A search without a match is a 404. Parameters have their present names or
- * the former ones, and unknown ones are ignored, as Jaeger does. Thread-safe.
+ * {@code api_v3} over HTTP. A search without a match returns 404. As in Jaeger, current and legacy
+ * parameter names are accepted, and unknown parameters are ignored. Thread-safe.
  */
 public final class ApiV3Paths {
 
@@ -37,7 +37,7 @@ public final class ApiV3Paths {
     this.channel = channel;
   }
 
-  /** Adds the paths to a server. */
+  /** Adds the routes to a server. */
   public void install(ServerBuilder builder) {
     add(builder, "/services", ApiV3Paths::services);
     add(builder, "/operations", ApiV3Paths::operations);
@@ -79,7 +79,7 @@ public final class ApiV3Paths {
         operation -> {
           out.writeStartObject();
           out.writeStringField("name", operation.name());
-          // Jaeger's page wants a kind, and this is what OpenTelemetry assumes where there is none.
+          // The Jaeger UI requires a kind, and OpenTelemetry's default is internal.
           out.writeStringField(
               "spanKind", operation.spanKind().isEmpty() ? "internal" : operation.spanKind());
           out.writeEndObject();
@@ -144,7 +144,7 @@ public final class ApiV3Paths {
         pair -> writeMessage(Fields.build(Dependency.newBuilder(), Dialect.dependency(pair)), out));
   }
 
-  /** An object whose one member is there even if the list is empty, which clients rely on. */
+  /** Writes an object with one list field. Clients require the field even if it is empty. */
   private static <T> void writeList(
       JsonGenerator out, String name, List<T> elements, JaegerJson.Element<T> element)
       throws IOException {

@@ -19,15 +19,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The requests and answers of Jaeger's three APIs, and their differences. */
+/** Converts the requests and responses of Jaeger's three gRPC APIs, which differ slightly. */
 enum Dialect {
   API_V2,
   API_V3,
   STORAGE;
 
   /**
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT where there is a condition that nobody
-   *     here knows: without it there would be too many traces
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT for an unsupported condition, because
+   *     ignoring it would return too many traces
    */
   TraceQuery query(Fields query) {
     TimeRange range = range(query, "query", "start_time_min", "start_time_max");
@@ -52,16 +52,16 @@ enum Dialect {
   }
 
   /**
-   * The range between two fields.
+   * The range between two timestamp fields.
    *
-   * @param name of the message, for the error of an API that requires both
+   * @param name of the message, for the error if the API requires both fields
    */
   TimeRange range(Fields message, String name, String start, String end) {
     if (this == API_V3 && !(message.has(start) && message.has(end))) {
       throw ApiErrors.invalid(name, "no time (expected: " + start + " and " + end + ")");
     }
     long endUnixNanos = Nanoseconds.of(message.value(end, Timestamp.class));
-    // Where a time is not set, clients of api_v2 in Go send the year 1.
+    // Go clients of api_v2 send the year 1 for an unset time.
     boolean isOpen = this == API_V2 ? endUnixNanos <= 0 : !message.has(end);
     return Nanoseconds.range(
         Nanoseconds.of(message.value(start, Timestamp.class)),

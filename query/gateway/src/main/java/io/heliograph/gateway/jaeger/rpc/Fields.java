@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A message by the names of its fields. Each of Jaeger's APIs has messages of its own, and all name
- * their fields alike. Immutable.
+ * Accesses a message's fields by name. Jaeger's APIs have separate message types with the same
+ * field names. Immutable.
  */
 record Fields(Message message) {
 
@@ -40,9 +40,9 @@ record Fields(Message message) {
   }
 
   /**
-   * Makes a message.
+   * Builds a message.
    *
-   * @param values by field: a map for a message, a list for a repeated field
+   * @param values by field name: a map for a message, a list for a repeated field
    */
   static Message build(Message.Builder message, Map<?, ?> values) {
     values.forEach((name, value) -> {

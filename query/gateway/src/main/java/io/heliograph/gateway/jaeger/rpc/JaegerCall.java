@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * One call of any of Jaeger's services. A message has spans of one trace only, and a trace's
- * messages follow one another. Confined to the call's thread.
+ * One call to any of Jaeger's services. Each message has spans of only one trace, and a trace's
+ * messages are consecutive. Confined to the call's thread.
  *
- * @param response an empty message of the type that the call answers with
+ * @param response an empty message of the call's response type
  */
 record JaegerCall(
     Dialect dialect,

@@ -19,7 +19,7 @@ import io.heliograph.gateway.jaeger.traces.StoredTraces;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Jaeger's gRPC services, whose methods of one name are answered alike. Thread-safe. */
+/** Jaeger's gRPC services. Methods with the same name share a handler. Thread-safe. */
 public record JaegerServices(Channel channel) {
 
   /** The services for an Armeria server. */
@@ -35,7 +35,7 @@ public record JaegerServices(Channel channel) {
         () -> bind(Dialect.STORAGE, CapabilitiesGrpc.getServiceDescriptor()));
   }
 
-  @SuppressWarnings("unchecked") // all messages of generated services are protobuf's
+  @SuppressWarnings("unchecked") // generated services use only protobuf messages
   private ServerServiceDefinition bind(Dialect dialect, ServiceDescriptor service) {
     ServerServiceDefinition.Builder bound = ServerServiceDefinition.builder(service);
     for (MethodDescriptor<?, ?> each : service.getMethods()) {

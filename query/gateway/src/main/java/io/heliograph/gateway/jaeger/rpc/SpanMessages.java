@@ -20,7 +20,7 @@ import io.opentelemetry.proto.trace.v1.TracesData;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Spans as messages of {@code api_v2}, each of which has its process. */
+/** Converts spans to {@code api_v2} messages, each of which includes its process. */
 final class SpanMessages {
 
   private SpanMessages() {}

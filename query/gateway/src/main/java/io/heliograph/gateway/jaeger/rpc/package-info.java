@@ -1,6 +1,6 @@
 /**
- * Jaeger's APIs that are defined in protobuf: {@code api_v2}, {@code api_v3}, also as HTTP, and
- * what its query service asks a remote storage.
+ * Jaeger's protobuf APIs: {@code api_v2}, {@code api_v3} (also over HTTP), and the remote storage
+ * API.
  *
  * <p>Starting point: {@link io.heliograph.gateway.jaeger.rpc.JaegerServices}.
  */

@@ -13,12 +13,12 @@ import io.heliograph.gateway.bridge.JsonText;
 import java.io.IOException;
 import java.util.List;
 
-/** The common parts of the answers of Jaeger's HTTP APIs. */
+/** Shared response handling for Jaeger's HTTP APIs. */
 public final class JaegerJson {
 
   private JaegerJson() {}
 
-  /** A path's work: reads the request's parameters, asks, and writes one JSON value. */
+  /** A route handler: reads the parameters, runs the query and writes one JSON value. */
   @FunctionalInterface
   public interface Path {
     void answer(StoredTraces traces, JaegerParameters parameters, JsonGenerator out)
@@ -37,7 +37,7 @@ public final class JaegerJson {
     void write(T element) throws IOException;
   }
 
-  /** Makes the service of a path. */
+  /** Creates the HTTP service for a route. */
   public static HttpService service(Channel channel, ErrorForm errors, Path path) {
     return (context, request) -> {
       JaegerParameters parameters =
@@ -59,12 +59,12 @@ public final class JaegerJson {
     return HttpData.wrap(JsonText.value(out -> errors.write(out, status, message)));
   }
 
-  /** An answer that needs no call. */
+  /** An error response that needs no API call. */
   public static HttpResponse error(ErrorForm errors, HttpStatus status, String message) {
     return HttpResponse.of(status, MediaType.JSON, text(errors, status, message));
   }
 
-  /** Writes a member that is a list. */
+  /** Writes an array field. */
   public static <T> void writeArray(
       JsonGenerator out, String name, List<T> elements, Element<T> element) throws IOException {
     out.writeArrayFieldStart(name);

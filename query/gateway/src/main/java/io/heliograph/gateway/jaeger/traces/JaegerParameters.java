@@ -17,19 +17,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The parameters of a request in the forms that Jaeger knows. A parameter may have had several
- * names: the first one present counts. An empty one is none, and unknown ones are ignored.
- * Immutable.
+ * Parses request parameters in Jaeger's formats. If a parameter has several names, the first one
+ * present wins. Empty parameters count as absent, and unknown ones are ignored. Immutable.
  *
- * <p>A parameter that makes no sense is an INVALID_ARGUMENT that names it.
+ * <p>An invalid parameter causes an INVALID_ARGUMENT that names it.
  *
- * @param path what the address has in the places of the path's variables
+ * @param path the path parameters
  */
 public record JaegerParameters(QueryParams given, Map<String, String> path) {
 
   private static final JsonFactory JSON = new JsonFactory();
 
-  /** Empty where there is none. */
+  /** Empty if absent. */
   public String text(String... names) {
     for (String name : names) {
       String text = given.get(name, "");
@@ -57,7 +56,7 @@ public record JaegerParameters(QueryParams given, Map<String, String> path) {
     };
   }
 
-  /** 0 where there is none. */
+  /** 0 if absent. */
   public int count(String... names) {
     return Math.clamp(number(names).orElse(0L), Integer.MIN_VALUE, Integer.MAX_VALUE);
   }
@@ -78,11 +77,11 @@ public record JaegerParameters(QueryParams given, Map<String, String> path) {
         .map(units -> units * unitNanos);
   }
 
-  /** A date with time and offset, as unix nanoseconds. */
+  /** Parses an RFC 3339 timestamp to Unix nanoseconds. */
   private Optional<Long> time(String... names) {
     String text = text(names);
     try {
-      // Grafana leaves the plus of an offset as it is, which an address has for a space.
+      // Grafana does not escape the plus sign of an offset, so it is decoded as a space.
       return text.isEmpty()
           ? Optional.empty()
           : Optional.of(Nanoseconds.of(OffsetDateTime.parse(text.replace(' ', '+')).toInstant()));
@@ -92,12 +91,12 @@ public record JaegerParameters(QueryParams given, Map<String, String> path) {
     }
   }
 
-  /** The same of a parameter that must be there. */
+  /** Parses a required timestamp to Unix nanoseconds. */
   public long requiredTime(String... names) {
     return time(names).orElseThrow(() -> ApiErrors.invalid(names[0], "missing (expected: a time)"));
   }
 
-  /** A duration such as 1.5s or 1h30m in nanoseconds; 0 where there is none. */
+  /** Parses a duration such as 1.5s or 1h30m to nanoseconds; 0 if absent. */
   public long duration(String... names) {
     String text = text(names);
     return text.isEmpty()
@@ -107,7 +106,7 @@ public record JaegerParameters(QueryParams given, Map<String, String> path) {
                 ApiErrors.invalid(names[0], "'" + text + "' (expected: a duration such as 1.5s)"));
   }
 
-  /** Attributes by key, as a JSON object of texts. */
+  /** Parses attributes from a JSON object of strings. */
   public Map<String, AnyValue> attributes(String name) {
     Map<String, AnyValue> attributes = new HashMap<>();
     for (String text : texts(name)) {

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A resource in Jaeger's model.
  *
- * @param service the name that the API has for the service
+ * @param service the service name, as the query API reports it
  * @param tags the other attributes
  */
 public record JaegerProcess(String service, List<KeyValue> tags) {

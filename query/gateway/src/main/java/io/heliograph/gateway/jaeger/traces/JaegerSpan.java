@@ -19,7 +19,7 @@ import java.util.List;
  */
 public record JaegerSpan(Span sent, InstrumentationScope scope) {
 
-  /** An attribute of links that OpenTracing's spans have. */
+  /** The link attribute that OpenTracing spans use for a child-of reference. */
   private static final KeyValue CHILD_REFERENCE = text("opentracing.ref_type", "child_of");
 
   private static final KeyValue FAILED =
@@ -44,7 +44,7 @@ public record JaegerSpan(Span sent, InstrumentationScope scope) {
     return Math.max(0, sent.getEndTimeUnixNano() - sent.getStartTimeUnixNano());
   }
 
-  /** The parent first: some clients look no further. */
+  /** The parent comes first, because some clients read only the first reference. */
   public List<Reference> references() {
     List<Reference> references = new ArrayList<>();
     if (hasParent()) {
@@ -64,7 +64,7 @@ public record JaegerSpan(Span sent, InstrumentationScope scope) {
     return references;
   }
 
-  /** Some senders have zeros where there is no parent. */
+  /** Some exporters send an all-zero parent ID for a root span. */
   private boolean hasParent() {
     ByteString parent = sent.getParentSpanId();
     return !parent.equals(ByteString.copyFrom(new byte[parent.size()]));
@@ -104,7 +104,7 @@ public record JaegerSpan(Span sent, InstrumentationScope scope) {
     addText(tags, "otel.status_description", status.getMessage());
   }
 
-  /** The fields of the log that an event is. */
+  /** Converts an event to the fields of a Jaeger log. */
   public static List<KeyValue> fields(Span.Event event) {
     List<KeyValue> fields = new ArrayList<>();
     if (event.getAttributesList().stream().noneMatch(field -> field.getKey().equals("event"))) {

@@ -6,24 +6,24 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
-/** Times and durations as the API has them. Values beyond the range of nanoseconds are clamped. */
+/** Converts times and durations to the API's nanoseconds, clamping on overflow. */
 public final class Nanoseconds {
 
   private static final int PER_SECOND = 1_000_000_000;
 
   private Nanoseconds() {}
 
-  /** Since 1970. */
+  /** Unix nanoseconds. */
   public static long of(Instant time) {
     return of(time.getEpochSecond(), time.getNano());
   }
 
-  /** Since 1970; 0 where the message is not set. */
+  /** Unix nanoseconds; 0 for an unset message. */
   public static long of(Timestamp time) {
     return of(time.getSeconds(), time.getNanos());
   }
 
-  /** 0 where the message is not set. */
+  /** 0 for an unset message. */
   public static long of(com.google.protobuf.Duration duration) {
     return of(duration.getSeconds(), duration.getNanos());
   }
@@ -39,7 +39,7 @@ public final class Nanoseconds {
         .build();
   }
 
-  /** A range for the API, whose times begin with 1970 and for which an end of 0 is none. */
+  /** Builds an API range. Clamps to 1970, and avoids an end of 0, which would mean unbounded. */
   public static TimeRange range(long startUnixNanos, long endUnixNanos) {
     return TimeRange.newBuilder()
         .setStartUnixNano(Math.max(0, startUnixNanos))

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Conditions on a span, as Jaeger's clients mean them, in the API's form. */
+/** Translates Jaeger's span conditions to API filters. */
 final class SpanConditions {
 
   private static final String RESOURCE_PREFIX = "resource.";
@@ -37,7 +37,7 @@ final class SpanConditions {
           entry("otel.library.version", "scope_version"),
           entry("event", "event_name"));
 
-  /** Fields that refuse any other value. */
+  /** Fields whose filters accept only these values. */
   private static final Map<String, Set<String>> KNOWN_VALUES =
       Map.of(
           "kind",
@@ -52,16 +52,16 @@ final class SpanConditions {
 
   private SpanConditions() {}
 
-  /** A field of the span has this text. */
+  /** Matches spans whose intrinsic field equals a string. */
   static Filter field(String name, String text) {
     return SpanFilters.field(name, COMPARISON_EQUAL, SpanFilters.text(text));
   }
 
   /**
-   * The span, its resource, its scope, one of its events or of its links has this attribute, or the
-   * span has the field that Jaeger shows under this key. {@code error} is the span's status.
+   * Matches spans that have the attribute at any level (span, resource, scope, event or link), or
+   * the field that Jaeger shows under this key. {@code error} means the span status.
    *
-   * @param asked a text finds the number or truth value that is written so, and these find the text
+   * @param asked a string also matches the number or boolean that it spells, and vice versa
    */
   static Filter attribute(String key, AnyValue asked) {
     String text = AttributeText.of(asked);
@@ -82,7 +82,7 @@ final class SpanConditions {
     return SpanFilters.anyOf(ways);
   }
 
-  /** The values that look the same, and that can be compared with. */
+  /** The comparable values that have the same string form. */
   private static Set<AnyValue> alike(AnyValue asked, String text) {
     Set<AnyValue> values = new LinkedHashSet<>();
     values.add(SpanFilters.text(text));
@@ -94,7 +94,7 @@ final class SpanConditions {
     return values;
   }
 
-  /** The truth value or the number that is written so. */
+  /** Parses a boolean or a number. */
   private static Optional<AnyValue> scalar(String text) {
     AnyValue.Builder value = AnyValue.newBuilder();
     if (TRUTH.matcher(text).matches()) {

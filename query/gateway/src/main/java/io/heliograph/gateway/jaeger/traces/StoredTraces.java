@@ -27,8 +27,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The queries of Jaeger's APIs, as calls of the API. All throw what these do, and UNAVAILABLE where
- * nothing was found but not everything was looked at. Confined to the request's thread.
+ * Runs the queries of Jaeger's APIs as calls to the query API. Methods throw those calls' errors,
+ * and UNAVAILABLE if an incomplete search found nothing. Confined to the request's thread.
  */
 public final class StoredTraces {
 
@@ -72,7 +72,7 @@ public final class StoredTraces {
     this.calls = calls;
   }
 
-  /** By name. */
+  /** The service names, sorted. */
   public List<String> services() {
     ListServicesResponse found =
         calls.unary(
@@ -82,8 +82,8 @@ public final class StoredTraces {
   }
 
   /**
-   * @param service empty: of all
-   * @param spanKind in lower case; empty: any
+   * @param service empty for all services
+   * @param spanKind in lower case; empty for any
    */
   public List<Operation> operations(String service, String spanKind) {
     ListOperationsResponse found =
@@ -105,7 +105,7 @@ public final class StoredTraces {
         : kind.name().substring("SPAN_KIND_".length()).toLowerCase(Locale.ROOT);
   }
 
-  /** Searches until there are as many traces as wanted. */
+  /** Paginates until the query's limit is reached. */
   public Found search(TraceQuery query) {
     SearchTracesRequest.Builder request =
         SearchTracesRequest.newBuilder()
@@ -125,19 +125,19 @@ public final class StoredTraces {
     return new Found(traces.subList(0, Math.min(traces.size(), query.depth())));
   }
 
-  /** The traces with these IDs that are there. */
+  /** Reads the traces with these IDs, skipping missing ones. */
   public TracesAhead read(List<String> traceIds) {
     return new TracesAhead(calls, traceIds);
   }
 
-  /** Who calls whom, most frequent first: services, databases, queues and others. */
+  /** The edges between services, databases, queues and other nodes, most calls first. */
   public List<Dependency> dependencies(TimeRange range) {
     GetServiceGraphResponse found =
         calls.unary(
             TraceServiceGrpc.getGetServiceGraphMethod(),
             GetServiceGraphRequest.newBuilder().setRange(range).setLimit(MOST_PAIRS).build());
     check(found.getCallsList(), found.getStatistics());
-    // A service and a database, say, may have the same name.
+    // Nodes of different types, such as a service and a database, may have the same name.
     Map<Pair, Long> counts = new LinkedHashMap<>();
     for (ServiceCalls pair : found.getCallsList()) {
       counts.merge(

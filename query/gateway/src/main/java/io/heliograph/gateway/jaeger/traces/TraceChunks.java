@@ -11,21 +11,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The spans of one trace, a message at a time, none without spans. Where the trace is not whole, a
- * span of the last message says what is missing, in the attribute whose texts Jaeger shows as
- * warnings. Confined to the request's thread.
+ * Iterates over a trace's spans in non-empty messages. If the trace is incomplete, a span of the
+ * last message gives the reason in the attribute that Jaeger shows as warnings. Confined to the
+ * request's thread.
  */
 public final class TraceChunks implements Iterator<TracesData> {
 
-  /** A span's attribute, a list of texts. */
+  /** The span attribute that holds a list of warnings. */
   public static final String WARNINGS = "@jaeger@warnings";
 
   private final Iterator<GetTraceResponse> rest;
   private @Nullable GetTraceResponse first;
 
   /**
-   * @param first has spans, as do all others: the API sends what it knows of the whole with the
-   *     last of them
+   * @param first has spans, like every message: the API sends the statistics with the last spans
    */
   TraceChunks(GetTraceResponse first, Iterator<GetTraceResponse> rest) {
     this.first = first;

@@ -14,7 +14,7 @@ public final class TraceIds {
 
   private TraceIds() {}
 
-  /** Reads a text, which may lack the zeros that the ID begins with. */
+  /** Parses an ID that may lack leading zeros. */
   public static String of(String text) {
     String digits = text.strip();
     if (!HEXADECIMAL.matcher(digits).matches()) {

@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A search for traces that have a span for which all conditions hold. Immutable.
+ * A search for traces in which one span satisfies all conditions. Immutable.
  *
- * @param service empty: any
- * @param operation name of the span; empty: any
+ * @param service empty for any
+ * @param operation the span name; empty for any
  * @param attributes by key, see {@link SpanConditions#attribute}
  * @param range in which the span starts
- * @param durationNanos of the span; a greatest of 0 is none
- * @param depth how many traces are wanted, the newest
+ * @param durationNanos of the span; a maximum of 0 means unbounded
+ * @param depth the maximum number of traces, newest first
  */
 public record TraceQuery(
     String service,
@@ -33,12 +33,11 @@ public record TraceQuery(
 
   private static final int DEFAULT_DEPTH = 100;
 
-  /** More would take longer than anyone waits. */
+  /** Larger searches would take too long. */
   private static final int DEPTH_MAX = 10_000;
 
   /**
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if more traces are wanted than there
-   *     can be in an answer
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the depth exceeds the maximum
    */
   public TraceQuery {
     attributes = Map.copyOf(attributes);
@@ -48,7 +47,7 @@ public record TraceQuery(
     depth = depth > 0 ? depth : DEFAULT_DEPTH;
   }
 
-  /** The conditions on the span but for its time. */
+  /** The conditions on the span, except its start time. */
   Filter filter() {
     List<Filter> all = new ArrayList<>();
     if (!service.isEmpty()) {
@@ -71,7 +70,7 @@ public record TraceQuery(
     return SpanFilters.field("duration", comparison, SpanFilters.number(nanos));
   }
 
-  /** Bounds of a duration, of which one that is not positive is none. */
+  /** Duration bounds. A bound that is not positive is unset. */
   public static NumberRange duration(long minNanos, long maxNanos) {
     return NumberRange.newBuilder()
         .setMin(Math.max(0, minNanos))
@@ -80,11 +79,11 @@ public record TraceQuery(
   }
 
   /**
-   * Refuses conditions that nobody here knows, such as Jaeger's structured filter: without them
-   * there would be too many traces.
+   * Rejects unsupported conditions, such as Jaeger's structured filter, because ignoring them would
+   * return too many traces.
    *
-   * @param query in the form of one of Jaeger's APIs
-   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if there are any
+   * @param query a query message of one of Jaeger's APIs
+   * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the query has unknown fields
    */
   public static void refuseUnknown(Message query) {
     Set<Integer> unknown = query.getUnknownFields().asMap().keySet();

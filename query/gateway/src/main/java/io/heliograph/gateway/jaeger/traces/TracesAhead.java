@@ -15,13 +15,13 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads traces in the order of their IDs, and has the next ones read meanwhile. Skips missing
- * traces, and unreadable ones unless there is no other. Each is to be read to its end before the
- * next. Confined to the request's thread.
+ * Reads traces in the order of the given IDs, prefetching the next few. Skips missing traces, and
+ * unreadable ones unless no trace is readable. Each trace must be read to its end before the next.
+ * Confined to the request's thread.
  */
 public final class TracesAhead extends AbstractIterator<TraceChunks> {
 
-  /** Traces that are read before their turn; a few messages of each wait at most. */
+  /** The number of prefetched traces. Each buffers at most a few messages. */
   private static final int AHEAD = 4;
 
   private final ApiCalls calls;
@@ -37,7 +37,7 @@ public final class TracesAhead extends AbstractIterator<TraceChunks> {
   }
 
   /**
-   * @throws StatusRuntimeException if the next trace cannot be asked for, or none can be read
+   * @throws StatusRuntimeException if the call for the next trace fails, or no trace is readable
    */
   @Override
   protected @Nullable TraceChunks computeNext() {
@@ -56,7 +56,7 @@ public final class TracesAhead extends AbstractIterator<TraceChunks> {
     return endOfData();
   }
 
-  /** The answer where there must be a trace and is none. */
+  /** The error for a request that requires at least one trace. */
   public static StatusRuntimeException notFound() {
     return Status.NOT_FOUND.withDescription("No traces found").asRuntimeException();
   }

@@ -1,16 +1,16 @@
 /**
- * The queries that Jaeger's APIs share, and their answers.
+ * The queries and response handling that Jaeger's APIs share.
  *
- * <p>Starting point: {@link io.heliograph.gateway.jaeger.traces.StoredTraces}. A request is plain
- * code on a virtual thread that asks it; {@link io.heliograph.gateway.jaeger.traces.JaegerJson} and
- * the gRPC services start that code, and send what it writes as fast as the client takes it.
+ * <p>Starting point: {@link io.heliograph.gateway.jaeger.traces.StoredTraces}. Request handlers
+ * call it from blocking code on a virtual thread.
+ * {@link io.heliograph.gateway.jaeger.traces.JaegerJson} and the gRPC services start the handlers and
+ * stream their output with backpressure.
  *
- * <p>{@link io.heliograph.gateway.jaeger.traces.JaegerSpan} is a span in the model of the APIs that
- * are older than OTLP.
+ * <p>{@link io.heliograph.gateway.jaeger.traces.JaegerSpan} converts a span to the model of the
+ * APIs that predate OTLP.
  *
- * <p>Traces are always as they were sent. One that could not be read whole says so in the warnings
- * that Jaeger shows. A search that ended early says so in a header over HTTP, and fails if it has
- * found nothing.
+ * <p>Traces are returned as they were sent. An incomplete trace has a warning that Jaeger shows. A
+ * search that ended early is flagged in an HTTP header, and fails if it found nothing.
  */
 @NullMarked
 package io.heliograph.gateway.jaeger.traces;

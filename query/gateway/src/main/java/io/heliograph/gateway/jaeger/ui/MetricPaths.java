@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 
 /**
- * How often services are called, how often they fail and how long they take, as the monitor of
- * Jaeger's web page draws it. Each value is of the spans that started in the window before its
- * time, which is a whole number of steps. Thread-safe.
+ * Call rates, error rates and latencies for the Monitor tab of the Jaeger UI. Each value covers the
+ * spans that started in the window before its time. A window is a whole number of steps.
+ * Thread-safe.
  */
 public final class MetricPaths {
 
@@ -31,10 +31,10 @@ public final class MetricPaths {
   private static final long DEFAULT_STEP_NANOS = Duration.ofSeconds(5).toNanos();
   private static final long DEFAULT_WINDOW_NANOS = Duration.ofMinutes(10).toNanos();
 
-  /** As many as a query of Prometheus has at most. */
+  /** The same limit as for a Prometheus range query. */
   private static final int STEPS_MAX = 11_000;
 
-  /** Makes of a request what is to be known of a window. */
+  /** Returns the function that computes a request's value from a window. */
   private interface Measure {
     ToDoubleFunction<SpanWindow> of(JaegerParameters parameters, SpanWindows windows);
   }
@@ -43,14 +43,14 @@ public final class MetricPaths {
   private final InstantSource clock;
 
   /**
-   * @param clock tells what recent is
+   * @param clock provides the current time for default ranges
    */
   public MetricPaths(Channel channel, InstantSource clock) {
     this.channel = channel;
     this.clock = clock;
   }
 
-  /** Adds the paths to a server. */
+  /** Adds the routes to a server. */
   public void install(ServerBuilder builder) {
     add(
         builder,
@@ -90,7 +90,7 @@ public final class MetricPaths {
         return share;
       }
     } catch (NumberFormatException e) {
-      // Reported below, as one out of range is.
+      // Reported below, like a value out of range.
     }
     throw ApiErrors.invalid("quantile", "'" + text + "' (expected: 0 to 1)");
   }
@@ -155,7 +155,7 @@ public final class MetricPaths {
     return services;
   }
 
-  /** Calls are counted where they are answered if the client does not say otherwise. */
+  /** Only server spans count unless the client names span kinds. */
   private static boolean isWanted(OperationMetrics operation, Set<String> spanKinds) {
     String spanKind = StoredTraces.spanKind(operation.getKind());
     return spanKinds.isEmpty()

@@ -5,13 +5,10 @@ import io.heliograph.api.v1.SpanMetrics;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * The sums of those spans that started in some steps, while these move on. Confined to the
- * request's thread.
- */
+/** A sliding window of span totals over steps. Confined to the request's thread. */
 final class SpanWindow {
 
-  /** The bucket of 1 ns, the least that there is. */
+  /** The lowest bucket, which holds 1 ns. */
   private static final int BUCKET_MIN = -1;
 
   private static final int BUCKETS = 8 * Long.SIZE;
@@ -32,17 +29,17 @@ final class SpanWindow {
   private int left;
 
   /**
-   * @param steps of which several may have the same number
+   * @param steps several may have the same number
    */
   SpanWindow(List<Step> steps) {
     this.steps = steps.stream().sorted(Comparator.comparingInt(Step::number)).toList();
   }
 
   /**
-   * Moves on.
+   * Advances the window.
    *
-   * @param from first step of the window, not before the last one's
-   * @param to the step behind it
+   * @param from its first step; must not decrease
+   * @param to its end step, exclusive
    */
   void moveTo(int from, int to) {
     while (entered < steps.size() && steps.get(entered).number() < to) {
@@ -67,14 +64,13 @@ final class SpanWindow {
     return spanCount;
   }
 
-  /** Which share of the spans failed; not a number without spans. */
+  /** The error ratio; NaN without spans. */
   double errorShare() {
     return (double) errorCount / spanCount;
   }
 
   /**
-   * A duration in nanoseconds that a share of the spans did not exceed, at most 4.5 % off; not a
-   * number without spans. Needs histograms.
+   * A duration quantile in nanoseconds, accurate to 4.5%; NaN without spans. Needs histograms.
    *
    * @param share 0 to 1
    */

@@ -34,10 +34,10 @@ record SpanWindows(long startUnixNanos, long stepNanos, int length, int count) {
   }
 
   /**
-   * Sums up a service's spans by start, and gives the first window of each operation.
+   * Reads a service's span totals by step, and returns a sliding window for each operation.
    *
-   * @param isWanted chooses among its operations
-   * @param byOperation otherwise all operations are one, whose name is empty
+   * @param isWanted selects operations
+   * @param byOperation if false, all operations are merged under an empty name
    */
   Map<String, SpanWindow> read(
       StoredTraces traces,

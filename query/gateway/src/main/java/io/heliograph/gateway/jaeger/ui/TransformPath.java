@@ -30,7 +30,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Turns a file of OTLP JSON that somebody opens in Jaeger's page into that page's JSON. Nothing is
+ * Converts an OTLP JSON file that a user opens in the Jaeger UI to the UI's JSON. Nothing is
  * stored. Thread-safe.
  */
 final class TransformPath implements HttpService {
@@ -42,7 +42,7 @@ final class TransformPath implements HttpService {
   private static final ThreadFactory THREADS =
       Thread.ofVirtual().name("gateway-transform").factory();
 
-  /** Parsing takes many times a body's memory, so bodies take turns. */
+  /** Parsing takes many times a body's size in memory, so only one runs at a time. */
   private final Semaphore turn = new Semaphore(1, true);
 
   @Override
@@ -120,7 +120,7 @@ final class TransformPath implements HttpService {
     return span.build();
   }
 
-  /** OTLP's IDs are hexadecimal, and protobuf's parser has taken their digits for base64. */
+  /** Recovers a hexadecimal OTLP ID, which protobuf's JSON parser has decoded as Base64. */
   private static ByteString id(ByteString parsed, int bytes) {
     if (parsed.size() == bytes) {
       return parsed;

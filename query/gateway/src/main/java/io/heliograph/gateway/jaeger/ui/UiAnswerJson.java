@@ -9,12 +9,12 @@ import io.heliograph.gateway.jaeger.traces.JaegerJson;
 import java.io.IOException;
 import java.util.List;
 
-/** The envelope of the answers for Jaeger's web page: {@code data} beside {@code errors}. */
+/** The response envelope of the Jaeger UI's API, with {@code data} and {@code errors}. */
 final class UiAnswerJson {
 
   private UiAnswerJson() {}
 
-  /** The answer to a path that there is not. */
+  /** The response to an unknown path. */
   static HttpResponse notServed(ServiceRequestContext context, HttpRequest request) {
     return JaegerJson.error(
         UiAnswerJson::writeError,
@@ -28,7 +28,7 @@ final class UiAnswerJson {
     writeEnd(out, 0, List.of(new Problem(status.code(), message, "")));
   }
 
-  /** Why something is missing. */
+  /** One entry in the list of errors. */
   record Problem(int code, String message, String traceId) {
 
     static Problem missingTrace(String traceId) {

@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The JSON that Jaeger's web page and Grafana's data source know: {@code data} beside {@code
- * errors}. Times are in microseconds, of dependencies in milliseconds. Parameters that are not
- * known are ignored, as Jaeger does. Thread-safe.
+ * The JSON API of the Jaeger UI and Grafana's data source. Responses have {@code data} and
+ * {@code errors}. Times are in microseconds, except for dependencies, which use milliseconds. As in
+ * Jaeger, unknown parameters are ignored. Thread-safe.
  */
 public final class UiPaths {
 
@@ -33,7 +33,7 @@ public final class UiPaths {
   private static final long NANOS_PER_MICRO = 1_000;
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** How far back is looked where the client does not say. */
+  /** The default lookback of a search. */
   private static final long SEARCH_NANOS = Duration.ofDays(2).toNanos();
 
   private static final long DEPENDENCIES_NANOS = Duration.ofDays(1).toNanos();
@@ -42,14 +42,14 @@ public final class UiPaths {
   private final InstantSource clock;
 
   /**
-   * @param clock tells what recent is
+   * @param clock provides the current time for default ranges
    */
   public UiPaths(Channel channel, InstantSource clock) {
     this.channel = channel;
     this.clock = clock;
   }
 
-  /** Adds the paths to a server, and an answer for all others where Jaeger is looked for. */
+  /** Adds the routes to a server, and a 404 for all other paths under Jaeger's base URL. */
   public void install(ServerBuilder builder) {
     add(builder, "/services", UiPaths::services);
     add(builder, "/services/{service}/operations", UiPaths::names);
@@ -121,7 +121,7 @@ public final class UiPaths {
     }
   }
 
-  /** An answer without any trace is none: clients take the first without looking. */
+  /** Fails with 404 if no trace exists, because clients read the first one without checking. */
   private static void writeTraces(StoredTraces traces, Set<String> traceIds, JsonGenerator out)
       throws IOException {
     TracesAhead found = traces.read(List.copyOf(traceIds));
@@ -132,7 +132,7 @@ public final class UiPaths {
   }
 
   /**
-   * @param missing IDs of the traces that were asked for by them
+   * @param missing the explicitly requested IDs; any that are not found are reported as errors
    */
   private static void writeTraces(TracesAhead found, Set<String> missing, JsonGenerator out)
       throws IOException {

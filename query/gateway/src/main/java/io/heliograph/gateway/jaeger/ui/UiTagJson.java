@@ -8,10 +8,7 @@ import io.opentelemetry.proto.common.v1.KeyValue;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * Tags in the model of Jaeger's web page: a key, a type and a value. Confined to the request's
- * thread.
- */
+/** Writes tags for the Jaeger UI: a key, a type and a value. Confined to the request's thread. */
 final class UiTagJson {
 
   /** The largest integer that is exact in a browser. */
@@ -23,7 +20,7 @@ final class UiTagJson {
     this.out = out;
   }
 
-  /** Writes a list as a member. */
+  /** Writes an array field of tags. */
   void write(String name, List<KeyValue> tags) throws IOException {
     JaegerJson.writeArray(out, name, tags, tag -> write(tag.getKey(), tag.getValue()));
   }

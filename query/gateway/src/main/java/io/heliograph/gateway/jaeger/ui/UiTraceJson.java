@@ -17,8 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A trace for Jaeger's web page: its model with times in microseconds, and each process once.
- * Confined to the request's thread; used for one trace.
+ * Writes a trace for the Jaeger UI, with times in microseconds and each process once. Confined to
+ * the request's thread; used for one trace.
  */
 final class UiTraceJson {
 
@@ -34,7 +34,7 @@ final class UiTraceJson {
     this.tags = new UiTagJson(out);
   }
 
-  /** Writes a trace and gives its ID back. */
+  /** Writes a trace and returns its ID. */
   static String write(Iterator<TracesData> trace, JsonGenerator out) throws IOException {
     return new UiTraceJson(out).write(trace);
   }
