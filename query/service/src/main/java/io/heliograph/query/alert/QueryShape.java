@@ -29,7 +29,7 @@ public record QueryShape(long windowMillis, Kind kind) {
   public enum Kind {
     /** A count or rate, in total or per stream: a missing value is zero. */
     COUNT,
-    /** The same for each group of a {@code by} clause. */
+    /** Like a count, but per group of a {@code by} clause. */
     GROUPED_COUNT,
     /** {@code absent_over_time}: there is a value because lines are missing. */
     ABSENCE,

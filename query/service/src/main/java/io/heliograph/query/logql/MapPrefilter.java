@@ -22,7 +22,7 @@ final class MapPrefilter {
   /** Characters that rendering adds or changes. */
   private static final Pattern SEPARATOR = Pattern.compile("[^ -~]|[\\\\\"{}\\[\\]:,]");
 
-  /** The start of a text that can be the end of an escape. */
+  /** Matches a prefix that could be the tail of an escape sequence. */
   private static final Pattern ESCAPE_END = Pattern.compile("(?i)^(?:[nrt]|u?[0-9a-f]{0,4})");
 
   private static final Pattern NUMBER = Pattern.compile("(?i)[0-9e+.-]*");
@@ -40,7 +40,9 @@ final class MapPrefilter {
     this.test = compile(requirement);
   }
 
-  /** False only if the line of the KeyValueList in {@code map[from, to)} lacks a required text. */
+  /**
+   * False only if the line of the KeyValueList in {@code map[from, to)} lacks a required string.
+   */
   boolean mayMatch(byte[] map, int from, int to) {
     return test.matches(map, from, to);
   }
