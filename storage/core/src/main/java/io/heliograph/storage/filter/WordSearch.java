@@ -15,9 +15,10 @@ import java.util.List;
 final class WordSearch {
 
   /*
-   * A word is lower-cased, the text is not. ASCII letters are searched in either case, and so are
-   * the two other letters whose lower case is an ASCII letter. For letters beyond ASCII there is no such
-   * short list, so only the ASCII part of a word is searched for. A string with hidden bytes inside a word is tokenized.
+   * A word is lower-cased, but the input is not. ASCII letters are searched in either case, and so
+   * are the two other letters whose lower case is an ASCII letter. Non-ASCII letters have no such
+   * short list, so only the ASCII part of a word is searched for. A string with hidden bytes inside
+   * a word is tokenized.
    */
 
   private static final String CAPITAL_I_WITH_DOT = "\u0130";

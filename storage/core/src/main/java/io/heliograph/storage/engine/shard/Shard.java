@@ -54,8 +54,8 @@ public final class Shard<R extends ShardRows> {
    *
    * Each move ends with a new view being published before the old place is released, so a snapshot
    * sees every row once. Frames below `applied` are somewhere in these places, frames below
-   * `committed` in the last two. The log must retain the frames from `firstUncommitted` on. That can
-   * be much later than `committed` if no frame in between had rows for this shard.
+   * `committed` in the last two. The log must retain the frames from `firstUncommitted` on. That
+   * can be much later than `committed` if no frame in between had rows for this shard.
    */
 
   private static final long NONE = Long.MAX_VALUE;
