@@ -5,20 +5,21 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server's dealings with the lease: what each of its heartbeats wishes, and whether it may act
- * as the holder. Confined to the heartbeats' thread, but for {@link #epoch}.
+ * One server's part in leader election: it determines the lease request in each heartbeat, and
+ * whether this server may act as the leader. Confined to the heartbeat thread, except for {@link
+ * #epoch}.
  */
 /*
- * Time decides only who tries. Which claim counts, and which results, is decided by the order of
- * the log alone; so a holder that is paused or cut off, and believes in its lease for too long,
- * changes nothing in any store. The term bounds only how long two servers may both tell people.
+ * Time only determines which server tries to claim the lease. Log order alone determines which
+ * claims and writes are valid, so a paused or partitioned leader that acts on an expired lease
+ * changes no store. The term only limits how long two servers may both send notifications.
  */
 final class Candidate {
 
-  /** How long a holder acts after it has sent a heartbeat that counted. */
+  /** How long the leader may act after sending a heartbeat that claimed or renewed the lease. */
   static final Duration TERM = Duration.ofSeconds(7);
 
-  /** How long the others wait after they have read that heartbeat. Longer than the term. */
+  /** How long other servers wait after reading that heartbeat. Longer than the term. */
   static final Duration SILENCE = Duration.ofSeconds(8);
 
   private record Holding(long epoch, long sentNanos) {}
@@ -29,7 +30,7 @@ final class Candidate {
   /** The epoch of this server's last claim; 0 before the first. */
   private long claimed;
 
-  /** Whether the holder was silent already when the last heartbeat was made. */
+  /** Whether the leader was already silent when the previous heartbeat was created. */
   private boolean wasSilent;
 
   private volatile @Nullable Holding holding;
@@ -49,7 +50,7 @@ final class Candidate {
         : 0;
   }
 
-  /** As {@link #epoch}, but also after the term. Any thread. */
+  /** Like {@link #epoch}, but also after the term has expired. Any thread. */
   long lastEpoch() {
     Holding held = holding;
     LeaseState lease = roster.lease();
@@ -57,15 +58,15 @@ final class Candidate {
   }
 
   /**
-   * The next heartbeat. A server that is behind leaves the lease to one that is not; if all are,
-   * late alerts are better than none.
+   * Creates the next heartbeat. A lagging server leaves the lease to a ready one. If all servers
+   * lag, one still takes it, because late alerts are better than none.
    */
   Heartbeat next(ServerReport report, boolean isLast) {
-    // Read before the state: a change between the two makes the claim fail, as it should.
+    // Read before the state, so that a change between the two reads makes the claim fail.
     long seenOffset = roster.appliedOffset();
     LeaseState lease = roster.lease();
     boolean isFit = !isLast && (report.isReady() || !isAnotherReady(report.identity().name()));
-    // After an outage of the log the holder, too, needs a heartbeat's time to be heard again.
+    // After a log outage, give the leader one heartbeat interval to renew its lease.
     boolean isSilent = roster.leaseSilence().compareTo(SILENCE) >= 0;
     boolean isOpen = lease.isFree() || (isSilent && wasSilent);
     wasSilent = isSilent;
@@ -76,7 +77,7 @@ final class Candidate {
       Heartbeat.Wish wish = isFit ? Heartbeat.Wish.RENEW : Heartbeat.Wish.RELEASE;
       return new Heartbeat(wish, claimed, isLast, report);
     }
-    // A second claim would fail, and make this server forget a first one that has not.
+    // A second claim would fail, and make this server forget a successful first one.
     return isFit && isOpen && seenOffset >= claimed
         ? new Heartbeat(Heartbeat.Wish.CLAIM, seenOffset, false, report)
         : new Heartbeat(Heartbeat.Wish.NONE, 0, isLast, report);
@@ -91,19 +92,22 @@ final class Candidate {
     return claimed != 0 && lease.epoch() == claimed && !lease.isFree();
   }
 
-  /** Notes that a heartbeat is in the log. */
+  /** Records that a heartbeat was appended. */
   void appended(Heartbeat beat, long offset) {
     if (beat.wish() == Heartbeat.Wish.CLAIM) {
       claimed = offset + 1;
     }
   }
 
-  /** The epoch that the roster says is this server's, once it has read the last heartbeat; or 0. */
+  /**
+   * The epoch that the roster has granted to this server, or 0. Call after the roster has read the
+   * last heartbeat.
+   */
   long granted() {
     return isOwn(roster.lease()) ? claimed : 0;
   }
 
-  /** Acts in the granted epoch, for a term from when the last heartbeat was sent. */
+  /** Starts or extends the term in the granted epoch, counted from when the heartbeat was sent. */
   void hold(long sentNanos) {
     holding = new Holding(claimed, sentNanos);
   }

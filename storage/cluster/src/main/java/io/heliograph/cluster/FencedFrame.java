@@ -15,7 +15,7 @@ import java.util.Optional;
  * │ epoch u64 │ kind u8 │ payload │
  * </pre>
  *
- * @param epoch in which its writer held the lease
+ * @param epoch the epoch in which its writer held the lease
  */
 record FencedFrame(long epoch, IngestFrame inner) {
 
@@ -29,7 +29,7 @@ record FencedFrame(long epoch, IngestFrame inner) {
     return as(inner, FrameKind.FENCED, out.array(), 0, out.length());
   }
 
-  /** Empty if it has no frame inside. The payload is shared. */
+  /** Unwraps a frame, sharing its payload. Returns empty if it has no valid inner frame. */
   static Optional<FencedFrame> of(IngestFrame frame) {
     ByteInput in = new ByteInput(frame.payload(), frame.payloadOffset(), frame.payloadLength());
     try {

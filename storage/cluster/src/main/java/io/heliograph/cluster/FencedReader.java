@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unwraps fenced frames, and skips the frames of an epoch that had ended. Confined to one thread,
- * but for {@link #wakeUp}.
+ * Unwraps fenced frames, and skips those from a superseded epoch. Confined to one thread, except
+ * for {@link #wakeUp}.
  */
 final class FencedReader implements LogReader {
 

@@ -10,24 +10,24 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The payload of a frame of {@link FrameKind#HEARTBEAT}. A later version may add to its end.
+ * The payload of a {@link FrameKind#HEARTBEAT} frame. Later versions may append fields.
  *
- * @param argument of the wish
- * @param isLast whether the server stops
+ * @param argument the offset or epoch that the lease request refers to
+ * @param isLast whether the server is shutting down
  */
 record Heartbeat(Wish wish, long argument, boolean isLast, ServerReport report) {
 
   private static final String TENANT = "_cluster";
   private static final int FORMAT = 1;
 
-  /** A server's wish for the lease. In the order of their codes. */
+  /** A server's lease request. Declared in the order of the encoded values. */
   enum Wish {
     NONE,
-    /** To hold it, unless it has changed at the argument's offset or later. */
+    /** Acquires the lease, unless it has changed at or after the argument's offset. */
     CLAIM,
-    /** To go on holding it in the argument's epoch. */
+    /** Renews the lease in the argument's epoch. */
     RENEW,
-    /** To end the argument's epoch. */
+    /** Ends the argument's epoch. */
     RELEASE
   }
 
@@ -39,7 +39,7 @@ record Heartbeat(Wish wish, long argument, boolean isLast, ServerReport report) 
         FrameKind.HEARTBEAT, TENANT, unixNanos, FORMAT, out.array(), 0, out.length(), null);
   }
 
-  /** Empty if the frame is none that this version can read; all servers then leave it out. */
+  /** Decodes a frame; empty if this version cannot read it, in which case all servers skip it. */
   static Optional<Heartbeat> of(IngestFrame frame) {
     try {
       return frame.formatVersion() == FORMAT

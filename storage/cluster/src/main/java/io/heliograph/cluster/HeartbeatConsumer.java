@@ -18,15 +18,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Adds up the heartbeats in the log, and notes when they came. Confined to the consumer's thread,
- * except for methods not declared by {@link LogConsumer}.
+ * Applies the heartbeats in the log, and records when they arrived. Confined to the consumer's
+ * thread, except for methods not declared by {@link LogConsumer}.
  */
 final class HeartbeatConsumer implements LogConsumer {
 
   private static final CheckedFile FORMAT = new CheckedFile("HGRO", 1);
   private static final long CHECKPOINT_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** Five heartbeats. */
+  /** Five heartbeat intervals. */
   private static final long SILENT_NANOS = Duration.ofSeconds(10).toNanos();
 
   record Checkpoint(long offset, HeartbeatHistory history) {}
@@ -34,10 +34,10 @@ final class HeartbeatConsumer implements LogConsumer {
   private final Path file;
   private final LongSupplier nanoTime;
 
-  /** Heartbeats below it are from before this start, however lately they were read. */
+  /** Heartbeats below this offset predate this startup, even if they were read recently. */
   private final long liveOffset;
 
-  /** By name: when the server's last heartbeat was read. */
+  /** The time at which each server's last heartbeat was read, by server name. */
   private final Map<String, Long> heardNanos = new ConcurrentHashMap<>();
 
   private volatile HeartbeatHistory history;
@@ -121,19 +121,19 @@ final class HeartbeatConsumer implements LogConsumer {
     return history;
   }
 
-  /** How long this server has seen no change of the lease. */
+  /** The time since this server last saw the lease claimed, renewed or released. */
   Duration leaseSilence() {
     return Duration.ofNanos(nanoTime.getAsLong() - leaseChangedNanos);
   }
 
-  /** By name. */
+  /** The members, sorted by name. */
   List<Member> members() {
     return history.servers().values().stream()
         .map(heard -> new Member(heard.beat().report(), heard.unixNanos(), stateOf(heard.beat())))
         .toList();
   }
 
-  /** The wall clocks of the servers that are heard, by name: their last heartbeat plus its age. */
+  /** The wall clocks of the live servers, by name: the last heartbeat's time plus its age. */
   Map<String, Long> clocks() {
     Map<String, Long> clocks = new HashMap<>();
     long now = nanoTime.getAsLong();

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * The state after the heartbeats below an offset: the content of the file {@code cluster/roster}.
  * Immutable.
  *
- * @param epochs of the last holdings, ascending
- * @param servers their last heartbeats, by name
+ * @param epochs the most recent epochs, ascending
+ * @param servers each server's last heartbeat, by name
  */
 record HeartbeatHistory(LeaseState lease, List<Long> epochs, Map<String, Heard> servers) {
 
@@ -24,7 +24,7 @@ record HeartbeatHistory(LeaseState lease, List<Long> epochs, Map<String, Heard> 
       new HeartbeatHistory(LeaseState.NEVER_HELD, List.of(), Map.of());
 
   /**
-   * More than a day of the fastest changes. A store is never further behind than the log is long.
+   * Covers over a day of the fastest leader changes. A store never lags beyond the log's retention.
    */
   private static final int EPOCHS_MAX = 10_000;
 
@@ -33,7 +33,7 @@ record HeartbeatHistory(LeaseState lease, List<Long> epochs, Map<String, Heard> 
   record Heard(Heartbeat beat, long unixNanos) {}
 
   /**
-   * @param isHeard whether a server is known to be running. It stays, whatever the clocks say
+   * @param isHeard whether a server is known to be running; it is then kept regardless of clocks
    */
   HeartbeatHistory after(Heartbeat beat, long offset, long unixNanos, Predicate<String> isHeard) {
     LeaseState next = lease.after(beat, offset, unixNanos);

@@ -6,7 +6,9 @@ import io.heliograph.ingestlog.ForwardingLog;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 
-/** Appends frames with the epoch in which the lease is held, or refuses them. Thread-safe. */
+/**
+ * Fences appended frames with the current epoch, or rejects them without the lease. Thread-safe.
+ */
 final class HolderLog extends ForwardingLog {
 
   private final Lease lease;

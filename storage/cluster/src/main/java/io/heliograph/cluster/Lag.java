@@ -5,8 +5,8 @@ import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
 
 /**
- * How far a server's stores are behind, measured with its own heartbeats: no other clock has a part
- * in it, and it grows as well while the log can't be reached. Thread-safe.
+ * The lag of a server's stores, measured with its own heartbeats. It depends on no other server's
+ * clock, and also grows while the log is unreachable. Thread-safe.
  */
 final class Lag {
 
@@ -17,7 +17,9 @@ final class Lag {
   /** The sent heartbeats that some store has not passed. Guarded by itself, as are the next two. */
   private final ArrayDeque<Sent> ahead = new ArrayDeque<>();
 
-  /** When the newest heartbeat was sent that all stores have passed; at first, the start. */
+  /**
+   * The send time of the newest heartbeat that all stores have passed; initially the startup time.
+   */
   private long passedNanos;
 
   private boolean hasPassedAny;
@@ -27,7 +29,7 @@ final class Lag {
     this.passedNanos = nanoTime.getAsLong();
   }
 
-  /** Notes a heartbeat that is in the log. */
+  /** Records an appended heartbeat. */
   void sent(long offset, long sentNanos) {
     synchronized (ahead) {
       ahead.addLast(new Sent(offset, sentNanos));
@@ -35,9 +37,9 @@ final class Lag {
   }
 
   /**
-   * The time since the first heartbeat was due that the stores lack.
+   * The time since the first heartbeat that the stores have not passed was due.
    *
-   * @param appliedOffset the least of all stores
+   * @param appliedOffset the lowest applied offset among the stores
    */
   Duration at(long appliedOffset) {
     synchronized (ahead) {

@@ -4,20 +4,21 @@ import io.heliograph.ingestlog.IngestLog;
 import java.time.Duration;
 
 /**
- * The right to do what must happen once among the servers on a log. It can be lost between any two
- * statements, so whatever its holder changes goes through {@link #log}. Thread-safe.
+ * Leadership: the right to run tasks that only one of the servers on a log may run. The lease can
+ * be lost at any moment, so the leader makes all its changes through {@link #log}. Thread-safe.
  */
 public interface Lease {
 
   /**
-   * The epoch in which this server holds the lease; 0 while it does not. Each new holding has a
-   * greater one. When a holding begins, this server's stores show all that earlier holders wrote.
+   * The epoch in which this server holds the lease, or 0 if it does not hold it. Each new
+   * leadership has a higher epoch. When one begins, this server's stores have applied all writes of
+   * earlier leaders.
    */
   long epoch();
 
   /**
-   * The epoch in which this server held the lease last, even if its term is over; 0 once it knows
-   * that the lease was released or taken by another server.
+   * The epoch in which this server held the lease last, even if its term has expired; 0 once it
+   * knows that the lease was released or taken by another server.
    */
   default long lastEpoch() {
     return epoch();
@@ -39,13 +40,13 @@ public interface Lease {
   }
 
   /**
-   * The log for what the holder writes. An append is refused with {@code NO_LEASE} while the lease
-   * is not held. A frame that gets into the log after another server has taken the lease is given
-   * to no consumer, though it was appended.
+   * The log for the leader's writes. Appends are rejected with {@code NO_LEASE} while the lease is
+   * not held. A frame that reaches the log after another server has taken the lease is appended,
+   * but delivered to no consumer.
    */
   IngestLog log();
 
-  /** The lease of a server that has its log to itself: held for good. */
+  /** The lease of a single server, which is always held. */
   static Lease ofSingleServer(IngestLog log) {
     return new Lease() {
       @Override

@@ -1,13 +1,13 @@
 package io.heliograph.cluster;
 
 /**
- * Who holds the lease, as the heartbeats up to some offset say. No clock has a part in it, so all
- * servers agree. Immutable.
+ * The state of the lease, derived from the heartbeats up to some offset. It does not depend on
+ * clocks, so all servers agree. Immutable.
  *
- * @param epoch the offset behind the claim that began it; 0 before the first
- * @param holder the server's name; empty if the lease is free
- * @param sinceUnixNanos when that claim was made
- * @param changedOffset of the last claim, renewal or release that counted; -1 before the first
+ * @param epoch the offset after the claim that began the epoch; 0 before the first claim
+ * @param holder the leader's name; empty if the lease is free
+ * @param sinceUnixNanos the time of that claim
+ * @param changedOffset the offset of the last valid claim, renewal or release; -1 before the first
  */
 public record LeaseState(long epoch, String holder, long sinceUnixNanos, long changedOffset) {
 
@@ -17,7 +17,7 @@ public record LeaseState(long epoch, String holder, long sinceUnixNanos, long ch
     return holder.isEmpty();
   }
 
-  /** The state behind a heartbeat at {@code offset}; this one if its wish does not count. */
+  /** The state after a heartbeat at {@code offset}; unchanged if its lease request is invalid. */
   LeaseState after(Heartbeat beat, long offset, long unixNanos) {
     String name = beat.report().identity().name();
     long argument = beat.argument();
@@ -27,7 +27,7 @@ public record LeaseState(long epoch, String holder, long sinceUnixNanos, long ch
           changedOffset < argument ? new LeaseState(offset + 1, name, unixNanos, offset) : this;
       case RENEW -> {
         if (argument > epoch) {
-          // Its claim was before this server's first frame, or in a gap.
+          // The claim was before this server's first frame, or in a gap.
           yield new LeaseState(argument, name, unixNanos, offset);
         }
         yield argument == epoch && !isFree()

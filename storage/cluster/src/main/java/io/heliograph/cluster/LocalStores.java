@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** This server's stores, as its heartbeats tell of them. Thread-safe. */
+/** The status of this server's stores, as reported in its heartbeats. Thread-safe. */
 public interface LocalStores {
 
-  /** How far each is now. */
+  /** The current progress of each store. */
   List<ServerReport.Store> progress();
 
-  /** Why one of them can't follow the log, for people; empty while all can. */
+  /** A human-readable reason why a store cannot consume the log; empty if all can. */
   Optional<String> trouble();
 
-  /** Waits until all of them show the frames below {@code endOffset}, and says whether they do. */
+  /** Waits until all stores have applied the frames below {@code endOffset}; false on timeout. */
   boolean awaitApplied(long endOffset, Duration patience) throws InterruptedException;
 }

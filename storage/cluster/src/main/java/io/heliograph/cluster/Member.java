@@ -1,21 +1,21 @@
 package io.heliograph.cluster;
 
 /**
- * A server as the last of its heartbeats tells.
+ * A server, as described by its last heartbeat.
  *
- * @param heardUnixNanos when that was sent, by the server's own clock
+ * @param heardUnixNanos the send time of that heartbeat, by the server's own clock
  */
 public record Member(ServerReport report, long heardUnixNanos, State state) {
 
   /** The state of a server. */
   public enum State {
-    /** It follows the log closely. */
+    /** The server is keeping up with the log. */
     READY,
-    /** It is heard, and says that it should not be asked. */
+    /** The server sends heartbeats, but reports that it is not ready for queries. */
     BEHIND,
-    /** It has said that it stops. */
+    /** The server has announced its shutdown. */
     STOPPED,
-    /** It is not heard any more. */
+    /** The server's heartbeats have stopped. */
     SILENT
   }
 

@@ -18,16 +18,14 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * This server among those on its log: it appends heartbeats, and may hold the lease. Thread-safe.
- */
+/** This server's cluster membership: it appends heartbeats, and may hold the lease. Thread-safe. */
 public final class Membership implements Lease, AutoCloseable {
 
   static final Duration INTERVAL = Duration.ofSeconds(2);
 
   private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
 
-  /** For this server's consumers to come to its own heartbeat; else the next one looks again. */
+  /** The timeout for local consumers to reach this server's heartbeat. The next one retries. */
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private final Roster roster;
@@ -41,7 +39,9 @@ public final class Membership implements Lease, AutoCloseable {
   /** Known when the query port is open. */
   private volatile ServerReport.Identity identity;
 
-  /** When the first heartbeat since the last appended one was sent; empty if there is none. */
+  /**
+   * The send time of the first heartbeat since the last successful append; empty if there is none.
+   */
   private volatile OptionalLong unacknowledgedSince = OptionalLong.empty();
 
   private long toldEpoch;
@@ -50,7 +50,7 @@ public final class Membership implements Lease, AutoCloseable {
   /**
    * A server's options.
    *
-   * @param lagMax with more, the server says that it should not be asked
+   * @param lagMax the lag above which the server reports that it is not ready
    * @param nanoTime monotonic clock
    */
   public record Options(
@@ -60,7 +60,7 @@ public final class Membership implements Lease, AutoCloseable {
       InstantSource clock,
       LongSupplier nanoTime) {}
 
-  /** Holds no lease and says nothing until it is started. */
+  /** Creates a member that holds no lease and sends no heartbeats until it is started. */
   public Membership(Roster roster, LocalStores stores, Options options) {
     this.roster = roster;
     this.stores = stores;
@@ -72,10 +72,10 @@ public final class Membership implements Lease, AutoCloseable {
   }
 
   /**
-   * Begins to append heartbeats.
+   * Starts appending heartbeats.
    *
-   * @param name is no other server's
-   * @param address where others reach the query port, as {@code http://HOST:PORT}
+   * @param name must be unique in the cluster
+   * @param address where other servers reach the query port, as {@code http://HOST:PORT}
    */
   public void start(String name, String address) {
     introduce(name, address);
@@ -90,7 +90,7 @@ public final class Membership implements Lease, AutoCloseable {
     return new ServerReport.Identity(name, address, options.version(), options.startUnixNanos());
   }
 
-  /** Empty before the start. */
+  /** The server's name; empty until it is started. */
   @Override
   public String name() {
     return identity.name();
@@ -117,7 +117,7 @@ public final class Membership implements Lease, AutoCloseable {
     return holderLog;
   }
 
-  /** The servers on the log by name: the others as they were heard, this one as it is now. */
+  /** All servers, sorted by name: the others as of their last heartbeat, and this one as of now. */
   public List<Member> members() {
     ServerReport report = report();
     Member self =
@@ -132,12 +132,12 @@ public final class Membership implements Lease, AutoCloseable {
         .toList();
   }
 
-  /** Says so if the stores are too far behind, or the log has not been reached for too long. */
+  /** Returns a reason if the stores lag too far or the log has been unreachable for too long. */
   public Optional<String> lagTrouble() {
     return troubleOf(lagOf(stores.progress()));
   }
 
-  /** How this server is now. */
+  /** This server's current status. */
   public ServerReport report() {
     List<ServerReport.Store> progress = stores.progress();
     Duration behind = lagOf(progress);
@@ -173,12 +173,12 @@ public final class Membership implements Lease, AutoCloseable {
     try {
       beat();
     } catch (RuntimeException | ExecutionException e) {
-      // The outermost loop of the thread. Without heartbeats the lease goes to another server.
+      // Keep the thread running: without heartbeats, this server loses the lease.
       LOG.warn("no heartbeat", e);
     }
   }
 
-  /** Appends a heartbeat, and waits for what becomes of it. */
+  /** Appends a heartbeat and waits for the result. */
   void beat() throws InterruptedException, ExecutionException {
     long sentNanos = options.nanoTime().getAsLong();
     tellOfNamesake();
@@ -200,7 +200,7 @@ public final class Membership implements Lease, AutoCloseable {
     return roster.log().append(beat.toFrame(options.clock().instant()));
   }
 
-  /** Earlier holders' frames lie before the claim, and the epoch is the offset behind it. */
+  /** Earlier leaders' frames precede the claim, and the epoch is the offset after the claim. */
   private void holdIfGranted(long sentNanos) throws InterruptedException {
     long granted = candidate.granted();
     if (granted != 0 && stores.awaitApplied(granted, PATIENCE)) {
@@ -208,7 +208,7 @@ public final class Membership implements Lease, AutoCloseable {
     }
   }
 
-  /** The lease does not go by names, but people and empty servers do. */
+  /** Warns of a duplicate name. The lease ignores names, but operators and new servers use them. */
   private void tellOfNamesake() {
     if (!hasToldOfNamesake && roster.members().stream().anyMatch(this::isNamesake)) {
       hasToldOfNamesake = true;
@@ -232,13 +232,13 @@ public final class Membership implements Lease, AutoCloseable {
     }
   }
 
-  /** Tells the others that this server stops, so that one of them takes the lease at once. */
+  /** Announces the shutdown, so that another server takes the lease immediately. */
   @Override
   public void close() {
     thread.interrupt();
     Uninterruptibles.joinUninterruptibly(thread);
     if (!name().isEmpty()) {
-      // Closing the log waits for it.
+      // Closing the log waits for this append.
       var _ = append(candidate.next(report(), true));
     }
   }

@@ -11,17 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the servers that run on a log, for one that has no data and so no roster yet. */
+/** Discovers the running servers on a log, for a new server that has no data and no roster yet. */
 public final class Peers {
 
-  /** Every server that runs is heard within this time. */
+  /** Every running server sends a heartbeat within this time. */
   private static final Duration ROUND = Membership.INTERVAL.plusSeconds(1);
 
   private Peers() {}
 
   /**
-   * Listens to new heartbeats for a round, and returns where those servers are that were heard, the
-   * ready ones first.
+   * Reads new heartbeats for one round, and returns their senders' addresses, ready servers first.
    */
   public static List<String> listen(IngestLog log) {
     Map<String, ServerReport> heard = new LinkedHashMap<>();

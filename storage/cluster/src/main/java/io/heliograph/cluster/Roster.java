@@ -19,7 +19,9 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The servers on a log and their lease, as far as this server has read. Thread-safe. */
+/**
+ * The membership list and the lease, as of the heartbeats that this server has read. Thread-safe.
+ */
 public final class Roster implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Roster.class);
@@ -35,7 +37,7 @@ public final class Roster implements AutoCloseable {
   }
 
   /**
-   * Begins to read heartbeats where {@code file} says that it has stopped.
+   * Starts reading heartbeats from the checkpoint in {@code file}.
    *
    * @param nanoTime monotonic clock
    * @throws StorageException if the file can't be read
@@ -50,17 +52,17 @@ public final class Roster implements AutoCloseable {
   }
 
   /**
-   * Reads a roster's file, if it is there.
+   * Verifies a roster file, if it exists.
    *
-   * @throws StorageException if it is damaged
+   * @throws StorageException if the file is corrupt
    */
   public static void verify(Path file) {
     var _ = HeartbeatConsumer.read(file);
   }
 
   /**
-   * The log as stores are to read it: a lease holder's frame appears as an ordinary frame, or not
-   * at all if it came too late. Its readers are closed before the roster.
+   * A view of the log for stores: a leader's frame appears as an ordinary frame, or is skipped if
+   * its epoch was superseded. Close its readers before the roster.
    */
   public IngestLog fencedLog() {
     return new ForwardingLog(log) {
@@ -72,7 +74,7 @@ public final class Roster implements AutoCloseable {
     };
   }
 
-  /** By name. */
+  /** The members, sorted by name. */
   List<Member> members() {
     return consumer.members();
   }
@@ -109,7 +111,7 @@ public final class Roster implements AutoCloseable {
   /**
    * Waits until every heartbeat below {@code endOffset} has been read.
    *
-   * @throws StorageUnavailableException if none will be any more
+   * @throws StorageUnavailableException if the heartbeat consumer has failed
    */
   boolean awaitApplied(long endOffset, Duration patience) throws InterruptedException {
     if (agent.appliedOffset() >= endOffset || agent.awaitApplied(endOffset, patience)) {

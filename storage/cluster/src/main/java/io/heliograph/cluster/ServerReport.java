@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a server is, as it tells the others.
+ * A server's status, as sent in its heartbeats.
  *
- * @param lag how long ago the newest heartbeat was sent that all its stores have passed
- * @param trouble why it should not be asked; empty if it may
+ * @param lag how far its slowest store is behind the log
+ * @param trouble the reason why it is not ready for queries; empty if it is ready
  */
 public record ServerReport(Identity identity, Duration lag, String trouble, List<Store> stores) {
 
@@ -19,22 +19,24 @@ public record ServerReport(Identity identity, Duration lag, String trouble, List
   }
 
   /**
-   * The facts that don't change while a server runs.
+   * The properties that do not change while a server runs.
    *
-   * @param name by which people know it
-   * @param address of its query port, as {@code http://HOST:PORT}
+   * @param name the name shown to operators
+   * @param address the address of its query port, as {@code http://HOST:PORT}
    */
   public record Identity(String name, String address, String version, long startUnixNanos) {}
 
   /**
-   * One of its stores.
+   * The progress of one store.
    *
    * @param lagFrames how many frames the server knew of that the store had not applied
    */
   public record Store(
       String name, long appliedOffset, long checkpointedOffset, long lagFrames, long sizeBytes) {}
 
-  /** Whether it finds all that was acknowledged until shortly. */
+  /**
+   * Whether the server is ready for queries, with all but the latest acknowledged data searchable.
+   */
   public boolean isReady() {
     return trouble.isEmpty();
   }

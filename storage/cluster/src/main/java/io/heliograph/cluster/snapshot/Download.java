@@ -14,13 +14,13 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The files of one snapshot on their way to the disk. Confined to the thread that fetches. */
+/** Downloads the files of one snapshot. Confined to the fetching thread. */
 final class Download {
 
   private static final Logger LOG = LoggerFactory.getLogger(Download.class);
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
-  /** A force of much more could keep the fetcher silent until the snapshot has expired. */
+  /** A much larger fsync could stall the download until the snapshot expires. */
   private static final long UNFORCED_BYTES_MAX = 256L << 20;
 
   private final Peer peer;
@@ -40,7 +40,7 @@ final class Download {
     this.toldNanos = startNanos;
   }
 
-  /** Writes and forces all files in an empty directory. */
+  /** Writes all files into an empty directory and fsyncs them. */
   void into(Path directory) throws IOException, InterruptedException {
     for (String name : list.directories()) {
       Files.createDirectory(directory.resolve(name));

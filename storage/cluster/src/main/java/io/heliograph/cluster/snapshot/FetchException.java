@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * No peer has given a sound snapshot; the message says of each why. The data directory is as it
- * was, and the fetch may be tried again.
+ * Thrown when no peer provided a valid snapshot. The message gives the reason for each peer. The
+ * data directory is unchanged, and the fetch may be retried.
  */
 public final class FetchException extends IOException {
 

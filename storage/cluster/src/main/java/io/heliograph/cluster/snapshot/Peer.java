@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Another server, as far as it has snapshots. Confined to the thread that fetches. */
+/** A client for another server's snapshot endpoints. Confined to the fetching thread. */
 final class Peer {
 
   private static final Logger LOG = LoggerFactory.getLogger(Peer.class);
@@ -40,14 +40,14 @@ final class Peer {
     this.options = options;
   }
 
-  /** Has it take a snapshot. */
+  /** Requests a new snapshot. */
   SnapshotList take() throws IOException, InterruptedException {
     HttpRequest.Builder request = request("").POST(HttpRequest.BodyPublishers.noBody());
     return SnapshotList.decode(
         body(send(request, SnapshotList.BYTES_MAX, options.takingPatience())));
   }
 
-  /** A chunk that has its length and fits its checksum; asks again if it doesn't get that. */
+  /** Reads a chunk and verifies its length and checksum, retrying on failure. */
   byte[] read(SnapshotList list, int file, long offset, int length)
       throws IOException, InterruptedException {
     String path = "/%s/files/%s?offset=%s&length=%s".formatted(list.id(), file, offset, length);
@@ -82,7 +82,7 @@ final class Peer {
     return chunk;
   }
 
-  /** Lets it delete a snapshot; if it doesn't hear that, the snapshot expires. */
+  /** Requests the deletion of a snapshot. If the request is lost, the snapshot expires. */
   void release(UUID id) throws InterruptedException {
     try {
       send(request("/" + id).DELETE(), SnapshotProtocol.CHUNK_BYTES_MAX, options.chunkPatience());
@@ -103,7 +103,7 @@ final class Peer {
     }
   }
 
-  /** The time limit covers the whole answer: a request's own time-out ends with the headers. */
+  /** The timeout covers the whole response, whereas a request's own timeout ends at the headers. */
   private HttpResponse<byte[]> send(HttpRequest.Builder request, int bytesMax, Duration patience)
       throws IOException, InterruptedException {
     credentials.authorization().ifPresent(value -> request.setHeader("Authorization", value));
@@ -130,7 +130,7 @@ final class Peer {
     return answer.body();
   }
 
-  /** Another server's text, made safe for a line of the log. */
+  /** Sanitizes a string from another server for logging. */
   static String printable(String text) {
     String begin = Ascii.truncate(text.strip(), MESSAGE_CHARACTERS_MAX, "...");
     return CharMatcher.inRange(' ', '~').negate().replaceFrom(begin, '?');

@@ -4,16 +4,16 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * How a server and its peers know each other. Immutable.
+ * How a server and its peers authenticate each other. Immutable.
  *
- * @param tls for peers at https addresses; empty for what Java trusts by itself
- * @param authorization the value of that header; empty if peers ask for none
- * @param needsTls whether a peer at an http address is not asked
+ * @param tls the context for https peers; empty for Java's default trust store
+ * @param authorization the Authorization header value; empty if peers require none
+ * @param needsTls whether peers with http addresses are rejected
  */
 public record PeerCredentials(
     Optional<SSLContext> tls, Optional<String> authorization, boolean needsTls) {
 
-  /** Of servers without settings for TLS or authentication. */
+  /** For servers without TLS or authentication settings. */
   public static final PeerCredentials NONE =
       new PeerCredentials(Optional.empty(), Optional.empty(), false);
 

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills a data directory with a snapshot of the first peer that has a sound one. Confined to the
+ * Fills a data directory with a snapshot of the first peer that has a valid one. Confined to the
  * thread that has locked the directory.
  */
 public final class SnapshotFetcher {
@@ -30,13 +30,13 @@ public final class SnapshotFetcher {
   private static final long BLOCK_BYTES = 4096;
 
   /**
-   * How a fetch paces itself.
+   * The settings of a fetch.
    *
-   * @param chunkBytes what one request asks for
-   * @param takingPatience for a peer to take a snapshot and send its list
-   * @param chunkPatience for a whole chunk
-   * @param attempts of one chunk, before the next peer is tried
-   * @param retryInterval pause after the first of them; twice that after the second, and so on
+   * @param chunkBytes the bytes per request
+   * @param takingPatience the timeout for a peer to take a snapshot and send its file list
+   * @param chunkPatience the timeout for a whole chunk
+   * @param attempts the attempts per chunk before the next peer is tried
+   * @param retryInterval the delay after the first attempt; it grows linearly with each attempt
    */
   public record Options(
       int chunkBytes,
@@ -45,7 +45,7 @@ public final class SnapshotFetcher {
       int attempts,
       Duration retryInterval) {
 
-    /** Hours of transfer outlast some 45 seconds without a connection. */
+    /** The retries let a long transfer survive about 45 seconds without a connection. */
     public static final Options DEFAULT =
         new Options(
             SnapshotProtocol.CHUNK_BYTES_MAX,
@@ -66,9 +66,10 @@ public final class SnapshotFetcher {
   /**
    * The content that a snapshot may bring into a data directory.
    *
-   * @param directories each takes the place of the one that is there; empty if the peer has none
-   * @param files beside them
-   * @param verifier of their content
+   * @param directories top-level directories; each replaces the local one, and is created empty if
+   *     the peer has none
+   * @param files top-level files
+   * @param verifier verifies their content
    */
   public record Content(Set<String> directories, Set<String> files, Verifier verifier) {
 
@@ -81,7 +82,7 @@ public final class SnapshotFetcher {
   /** Reads every byte of a snapshot. */
   public interface Verifier {
 
-    /** Tells {@code damage} of each damage in the directory. */
+    /** Reports each corruption in the directory to {@code damage}. */
     void verify(Path directory, Consumer<String> damage) throws IOException;
   }
 
@@ -92,9 +93,9 @@ public final class SnapshotFetcher {
   private final LongSupplier nanoTime;
 
   /**
-   * Fetches nothing yet.
+   * Creates a fetcher.
    *
-   * @param root a data directory without data
+   * @param root an empty data directory
    */
   public SnapshotFetcher(Path root, Content content, Options options, LongSupplier nanoTime) {
     this.root = root;
@@ -105,12 +106,12 @@ public final class SnapshotFetcher {
   }
 
   /**
-   * Tries the peers in turn.
+   * Tries the peers in order until one provides a valid snapshot, and installs it.
    *
    * @param peers their query ports, such as {@code http://host:port}
-   * @return the list of the snapshot that is in place now
-   * @throws FetchException if none of them gave one
-   * @throws IOException if it can't be put in place; {@link Staging#recover} tidies up
+   * @return the file list of the installed snapshot
+   * @throws FetchException if no peer provided one
+   * @throws IOException if the installation fails; {@link Staging#recover} cleans up
    */
   public SnapshotList fetch(List<URI> peers, PeerCredentials credentials)
       throws IOException, InterruptedException {
@@ -132,7 +133,10 @@ public final class SnapshotFetcher {
     }
   }
 
-  /** One that was put on another disk would silently come back to this one, or not at all. */
+  /**
+   * Rejects links and mount points: installing would silently move their data to this disk, or
+   * fail.
+   */
   private void requirePlainDirectories() throws IOException {
     String disk = Files.getFileStore(root).name();
     for (String name : content.directories()) {
@@ -192,7 +196,7 @@ public final class SnapshotFetcher {
     return list;
   }
 
-  /** A name with a slash is in a directory of the list. */
+  /** Checks only top-level names, because any other is inside a listed directory. */
   private void requireKnownNames(SnapshotList list) throws IOException {
     List<String> unknown =
         Stream.concat(

@@ -19,16 +19,16 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * The directories and files of a snapshot. No name in it leads out of a directory. Immutable.
+ * The directories and files of a snapshot. Names cannot escape the data directory. Immutable.
  *
- * @param offsets by store, an offset of the log below which it needs no frame
- * @param directories each after the one that it is in
- * @param files which are asked for by their place in this list
+ * @param offsets for each store, the log offset below which it needs no frames
+ * @param directories the directories, parents first
+ * @param files the files, which are requested by their index in this list
  */
 public record SnapshotList(
     UUID id, Map<String, Long> offsets, List<String> directories, List<Entry> files) {
 
-  /** Most bytes of an encoded list: some three million files. */
+  /** The maximum size of an encoded list: about three million files. */
   static final int BYTES_MAX = 256 << 20;
 
   /** "HGSL". */
@@ -39,23 +39,23 @@ public record SnapshotList(
   private static final int CHECKSUM_BYTES = 4;
   private static final int NAME_BYTES_MAX = 1024;
 
-  /** So that no sum of lengths overflows. */
+  /** Keeps the sum of lengths from overflowing. */
   private static final long TOTAL_BYTES_MAX = 1L << 60;
 
-  /** Printable ASCII without a space, and without what some system takes for a separator. */
+  /** Printable ASCII, excluding spaces and characters that are path separators on some system. */
   private static final Pattern NAME_PART = Pattern.compile("[!-~&&[^/\\\\:]]{1,255}");
 
   /**
    * A file.
    *
-   * @param name from the data directory on, with slashes
+   * @param name relative to the data directory, separated by slashes
    */
   public record Entry(String name, long lengthBytes) {}
 
   /**
-   * Checks and copies.
+   * Validates and copies the components.
    *
-   * @throws IllegalArgumentException if a name or a length can't be one of a snapshot
+   * @throws IllegalArgumentException if a name or a length is invalid
    */
   public SnapshotList {
     offsets = ImmutableMap.copyOf(offsets);
@@ -102,12 +102,12 @@ public record SnapshotList(
     }
   }
 
-  /** Of all files. */
+  /** The total length of all files. */
   public long lengthBytes() {
     return files.stream().mapToLong(Entry::lengthBytes).sum();
   }
 
-  /** The list as it is sent. */
+  /** Encodes the list for transfer. */
   public byte[] encode() {
     ByteOutput out = new ByteOutput(256 + 64 * files.size());
     out.u32(MAGIC);
@@ -130,9 +130,10 @@ public record SnapshotList(
   }
 
   /**
-   * Reads what another server has sent.
+   * Decodes a list received from another server.
    *
-   * @throws IOException if it is no list, of an unknown version, damaged or against the rules
+   * @throws IOException if the bytes are not a list, have an unknown version, or are corrupt or
+   *     invalid
    */
   public static SnapshotList decode(byte[] bytes) throws IOException {
     int end = bytes.length - CHECKSUM_BYTES;

@@ -6,13 +6,13 @@ import java.util.HexFormat;
 /** The conventions that both ends of a transfer share, besides the {@link SnapshotList}. */
 public final class SnapshotProtocol {
 
-  /** Where snapshots are taken; each is below it by its ID. */
+  /** The endpoint that creates snapshots. Each snapshot is a subpath named by its ID. */
   public static final String PATH = "/cluster/snapshots";
 
-  /** The header of an answer that has {@link #checksum} of its body. */
+  /** The response header that contains the {@link #checksum} of the body. */
   public static final String CHECKSUM_HEADER = "heliograph-crc32c";
 
-  /** Most bytes of a file that one request gets, and so that are in memory for it. */
+  /** The maximum bytes per request, which also bounds the memory per request. */
   public static final int CHUNK_BYTES_MAX = 4 << 20;
 
   private SnapshotProtocol() {}

@@ -28,18 +28,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The snapshots that other servers are fetching from this one. Each is a directory of hard links,
- * which keeps files on the disk that the stores have given up since; so there are few, and one that
- * nobody reads is deleted. Thread-safe; the methods block.
+ * which keeps files on the disk that the stores have since deleted. Their number is therefore
+ * limited, and idle ones are deleted. Thread-safe; the methods block.
  */
 public final class Snapshots implements AutoCloseable {
 
-  /** Their place in the data directory. */
+  /** The subdirectory of the data directory that holds the snapshots. */
   public static final String DIRECTORY = "snapshots";
 
-  /** Two other servers, and one snapshot that each has left behind in a crash. */
+  /** Allows for two other servers, each with one snapshot abandoned in a crash. */
   public static final int COUNT_MAX = 4;
 
-  /** After so long without a request a snapshot is deleted. */
+  /** A snapshot is deleted after this long without a request. */
   public static final Duration SILENCE_MAX = Duration.ofMinutes(5);
 
   private static final Duration EXPIRY_INTERVAL = Duration.ofSeconds(15);
@@ -51,8 +51,8 @@ public final class Snapshots implements AutoCloseable {
     /**
      * Links all files.
      *
-     * @return by store, an offset of the log below which it needs no frame
-     * @throws IOException or a {@link StorageException} if no snapshot can be had
+     * @return for each store, the log offset below which it needs no frames
+     * @throws IOException or a {@link StorageException} if no snapshot can be taken
      */
     Map<String, Long> link(FileLinks links) throws IOException, InterruptedException;
   }
@@ -77,10 +77,10 @@ public final class Snapshots implements AutoCloseable {
   }
 
   /**
-   * Deletes what an earlier process has left.
+   * Deletes the snapshots of an earlier process and starts the expiry task.
    *
    * @param root the data directory, which the caller has locked
-   * @throws StorageUnavailableException if the disk refuses
+   * @throws StorageUnavailableException if a disk operation fails
    */
   // The task throws nothing and ends with the executor.
   @SuppressWarnings("FutureReturnValueIgnored")
@@ -96,7 +96,7 @@ public final class Snapshots implements AutoCloseable {
   /**
    * Deletes all snapshots in a data directory in which none are open.
    *
-   * @throws StorageUnavailableException if the disk refuses
+   * @throws StorageUnavailableException if a disk operation fails
    */
   public static void deleteLeftovers(Path root) {
     try {
@@ -107,9 +107,9 @@ public final class Snapshots implements AutoCloseable {
   }
 
   /**
-   * Takes a snapshot, after the one that is being taken.
+   * Takes a snapshot, waiting for any that is in progress.
    *
-   * @throws IOException if none can be had now; the message is for the server that asks
+   * @throws IOException if none can be taken now; the message is meant for the requesting server
    */
   public SnapshotList take() throws IOException, InterruptedException {
     if (taking.getQueueLength() >= COUNT_MAX) {
@@ -179,9 +179,9 @@ public final class Snapshots implements AutoCloseable {
   /**
    * Reads a chunk of a file.
    *
-   * @param file its place in the snapshot's list
-   * @return empty if there is no such snapshot, or none any more
-   * @throws IllegalArgumentException if the list has no such file or bytes, or they are too many
+   * @param file the file's index in the snapshot's list
+   * @return empty if the snapshot does not exist or has expired
+   * @throws IllegalArgumentException if the file or range does not exist, or the range is too large
    */
   public Optional<byte[]> read(UUID id, int file, long offset, int length) throws IOException {
     Held snapshot = held.get(id);
@@ -220,14 +220,14 @@ public final class Snapshots implements AutoCloseable {
     return entry;
   }
 
-  /** Deletes a snapshot, if it is there. */
+  /** Deletes a snapshot, if it exists. */
   public void release(UUID id) {
     if (held.remove(id) != null) {
       delete(id);
     }
   }
 
-  /** Deletes the snapshots whose fetcher has gone silent; is called regularly. */
+  /** Deletes idle snapshots. Called periodically. */
   void expire() {
     held.forEach((id, snapshot) -> {
       if (nanoTime.getAsLong() - snapshot.usedNanos().get() > SILENCE_MAX.toNanos()) {
@@ -249,7 +249,9 @@ public final class Snapshots implements AutoCloseable {
     return root.resolve(DIRECTORY).resolve(id.toString());
   }
 
-  /** Deletes all, after the one that is being taken. Before the stores stop. Idempotent. */
+  /**
+   * Deletes all snapshots, waiting for any in progress. Call before the stores stop. Idempotent.
+   */
   @Override
   public void close() {
     expiry.close();

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * Where a snapshot is put together in a data directory, and how it gets into place. One renaming
- * decides: before it a start discards what there is, after it a start moves the rest. Confined to
- * the thread that has locked the directory.
+ * The staging area for a downloaded snapshot, and its installation in the data directory. One
+ * rename is the commit point: after a crash before it, startup discards the download; after it,
+ * startup completes the installation. Confined to the thread that has locked the directory.
  */
 public final class Staging {
 
@@ -19,7 +19,7 @@ public final class Staging {
 
   private final Path root;
 
-  /** That of the data directory {@code root}. */
+  /** Creates the staging area of the data directory {@code root}. */
   public Staging(Path root) {
     this.root = root;
   }
@@ -28,31 +28,29 @@ public final class Staging {
   public void recover() throws IOException {
     discard();
     if (isComplete()) {
-      // A killed process may not have got the name durable.
+      // A killed process may not have fsynced the rename.
       DurableFiles.forceDirectory(root);
       moveIntoPlace();
     }
   }
 
-  /** Whether there is a whole snapshot that is not yet in place. */
+  /** Whether a complete snapshot is waiting to be installed. */
   public boolean isComplete() {
     return Files.isDirectory(root.resolve(COMPLETE));
   }
 
-  /** Makes an empty directory to fetch into. */
+  /** Creates an empty directory to fetch into. */
   public Path begin() throws IOException {
     discard();
     return Files.createDirectory(root.resolve(INCOMPLETE));
   }
 
-  /** Deletes what was begun. */
+  /** Deletes an incomplete download. */
   public void discard() throws IOException {
     FileLinks.deleteTree(root.resolve(INCOMPLETE));
   }
 
-  /**
-   * Moves the fetched files, which have been forced, into place, replacing any of the same names.
-   */
+  /** Installs the fetched files, which must be fsynced, replacing any with the same names. */
   public void commit() throws IOException {
     forceDirectories(root.resolve(INCOMPLETE));
     Files.move(root.resolve(INCOMPLETE), root.resolve(COMPLETE), StandardCopyOption.ATOMIC_MOVE);
