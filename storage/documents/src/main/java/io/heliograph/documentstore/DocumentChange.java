@@ -11,17 +11,17 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a frame of {@link FrameKind#DOCUMENT}: one document of its tenant is put or
- * deleted.
+ * The payload of a {@link FrameKind#DOCUMENT} frame, which puts or deletes one document of the
+ * frame's tenant.
  *
- * @param baseVersion the version that is changed; 0 for a new document
- * @param principal who changes it; empty if nobody said
- * @param json the new content; null if it is deleted
+ * @param baseVersion the version that the change is based on; 0 for a new document
+ * @param principal the author of the change; empty if unknown
+ * @param json the new content; null for a deletion
  */
 public record DocumentChange(
     DocumentKey key, long baseVersion, String principal, @Nullable String json) {
 
-  /** Most bytes of a document's JSON. */
+  /** The maximum size of a document's JSON. */
   public static final int JSON_BYTES_MAX = 1 << 20;
 
   /** Version of the payload's encoding, which docs/format/document-store.md describes. */
@@ -30,7 +30,7 @@ public record DocumentChange(
   private static final int PUT = 1;
   private static final int DELETE = 2;
 
-  /** The frame that makes the change when it is appended to the log. */
+  /** Encodes the change as a frame to append to the log. */
   public IngestFrame toFrame(String tenant, long receivedUnixNanos, UUID requestId) {
     byte[] bytes = json == null ? new byte[0] : json.getBytes(UTF_8);
     ByteOutput out = new ByteOutput(bytes.length + 256);

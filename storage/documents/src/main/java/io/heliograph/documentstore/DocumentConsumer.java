@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the changes that the log asks for and tells what became of them. Readers see a change
- * before anybody is told of it. A change costs no write: the log has it until the next commit.
+ * Applies the document changes in the log and reports their outcomes. A change is visible to
+ * readers before subscribers and callers are notified. Applying writes nothing to disk, because the
+ * log retains the change until the next commit.
  */
 final class DocumentConsumer implements LogConsumer {
 
@@ -40,13 +41,13 @@ final class DocumentConsumer implements LogConsumer {
 
   private volatile DocumentState documents;
 
-  /** By log partition: the first offset whose frame is in no file. */
+  /** For each log partition, the first offset that is not committed to a file. */
   private volatile Map<Integer, Long> committed;
 
   private volatile DocumentFiles files;
   private long committedNanos;
 
-  /** Frames since the last commit that only told the time. */
+  /** The number of time frames since the last commit. */
   private long timeFrames;
 
   DocumentConsumer(Path directory, LongSupplier nanoTime, DocumentFeed feed, DiskSpace disk) {
@@ -130,7 +131,7 @@ final class DocumentConsumer implements LogConsumer {
   public void follow(UUID incarnation, int partition, long startOffset) {
     LogState log = documents.log();
     if (log.followed().incarnation().isEmpty()) {
-      // There were no documents before: a server of an earlier release had no such store.
+      // No earlier frame contains documents: older releases had no document store.
       log.advance(partition, startOffset);
       committed = log.ends();
     }
@@ -154,7 +155,9 @@ final class DocumentConsumer implements LogConsumer {
     }
   }
 
-  /** The disk rests while only time passes: a restart reads those few frames again. */
+  /**
+   * Ignores time frames, so that an idle server does not write. A restart replays those few frames.
+   */
   private boolean hasNews() {
     return frames(documents.log().ends()) - frames(committed) > timeFrames;
   }
@@ -203,15 +206,15 @@ final class DocumentConsumer implements LogConsumer {
     documents = last;
   }
 
-  /** Messages for people about data that could not be read from the disk. */
+  /** Human-readable warnings about data that could not be read from disk. */
   List<String> damage() {
     return files.damage();
   }
 
-  /** Commits, and tells waiting callers that no answer will come. */
+  /** Commits, and cancels the callers that are waiting for an outcome. */
   void close() {
     try {
-      // On a full disk the log keeps the changes for the next start.
+      // On a full disk the log retains the changes for the next startup.
       if (!disk.isExhausted()) {
         commit();
       }

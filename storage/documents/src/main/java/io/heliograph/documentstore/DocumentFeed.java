@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Tells of changes as they are made. Thread-safe. */
+/** Notifies subscribers of document changes. Thread-safe. */
 final class DocumentFeed {
 
   private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();

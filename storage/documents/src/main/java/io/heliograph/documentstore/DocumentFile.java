@@ -12,11 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file of the store: the documents of some commits that followed one another. Its bytes never
- * change. Confined to the consumer's thread.
+ * One file of the store, containing the documents of consecutive commits. Its bytes never change.
+ * Confined to the consumer thread.
  *
- * @param span which commits
- * @param versions its versions when it was written; some may have been dropped since
+ * @param span the commits that it covers
+ * @param versions the versions that it was written with; some may have been dropped since
  */
 record DocumentFile(Path path, Span span, List<Forgotten> forgotten, List<StoredVersion> versions) {
 
@@ -25,7 +25,7 @@ record DocumentFile(Path path, Span span, List<Forgotten> forgotten, List<Stored
   private static final Pattern NAME =
       Pattern.compile("(\\d{10})-(\\d{10})" + Pattern.quote(SUFFIX));
 
-  /** Numbers of commits, both inclusive. */
+  /** A range of commit numbers, both inclusive. */
   record Span(long first, long last) {
 
     /** Parses a file's name. */
@@ -46,12 +46,12 @@ record DocumentFile(Path path, Span span, List<Forgotten> forgotten, List<Stored
     }
   }
 
-  /** A file that was read, or written, with what its catalogue says. */
+  /** Creates the record for a file that was read or written, from its catalogue. */
   static DocumentFile of(Path path, FileCatalogue catalogue, List<StoredVersion> versions) {
     return new DocumentFile(path, Span.of(path), catalogue.forgotten(), List.copyOf(versions));
   }
 
-  /** Makes the versions of a file that was there. */
+  /** Creates the versions listed in a file's catalogue. */
   static List<StoredVersion> versions(Path path, FileCatalogue catalogue, int catalogueBytes) {
     List<StoredVersion> versions = new ArrayList<>();
     long offset = FileLayout.contentStart(catalogueBytes);
@@ -72,7 +72,7 @@ record DocumentFile(Path path, Span span, List<Forgotten> forgotten, List<Stored
         path, FileLayout.HEADER_BYTES, () -> FileCatalogue.decode(new ByteInput(catalogue)));
   }
 
-  /** Of the versions that still count. */
+  /** The compressed size of the versions that are not dropped. */
   long liveBytes() {
     return versions.stream()
         .filter(version -> !version.isDropped())
@@ -80,7 +80,7 @@ record DocumentFile(Path path, Span span, List<Forgotten> forgotten, List<Stored
         .sum();
   }
 
-  /** Of all that it was written with. */
+  /** The compressed size of all versions in the file. */
   long contentBytes() {
     return versions.stream().mapToLong(version -> version.json().length()).sum();
   }

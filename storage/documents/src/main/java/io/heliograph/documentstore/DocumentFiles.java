@@ -21,20 +21,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The store's directory. Each commit writes one file, which takes in the files before it while they
- * are not much larger; so there are few files, and each document is written a few times. A commit
- * is durable, with its place in the log, when the file has its name.
+ * The store's directory. Each commit writes one file and merges in the preceding files that are not
+ * much larger. There are therefore few files, and each document is rewritten only a few times. A
+ * commit and its log position become durable when the file is renamed into place.
  *
- * <p>Confined to the consumer's thread.
+ * <p>Confined to the consumer thread.
  */
 final class DocumentFiles {
 
   private static final Logger log = LoggerFactory.getLogger(DocumentFiles.class);
 
-  /** Files of less than that are written anew by each commit. */
+  /** Files smaller than this are merged by every commit. */
   private static final long SMALL_BYTES = 64 << 10;
 
-  /** Files that would get larger are left alone; they are made in memory. */
+  /** The maximum size of a merged file, because merges are built in memory. */
   private static final long LARGE_BYTES = 16 << 20;
 
   private final Path directory;
@@ -60,9 +60,9 @@ final class DocumentFiles {
       List<StoredVersion> versions) {}
 
   /**
-   * Opens a directory and removes what an interrupted commit left.
+   * Opens a directory and removes the leftovers of an interrupted commit.
    *
-   * @param documents is filled with what the files have
+   * @param documents receives the content of the files
    * @throws io.heliograph.storage.file.UnknownVersionException if another version of the program
    *     wrote one of them
    */
@@ -70,7 +70,7 @@ final class DocumentFiles {
     DocumentFiles opened = new DocumentFiles(directory);
     try {
       DurableFiles.createDirectories(directory);
-      // A file that is not known to be durable counts from here on.
+      // The last file may not have been fsynced. Make it durable before relying on it.
       DurableFiles.forceDirectory(directory);
       for (Path path : paths(directory)) {
         opened.load(path, documents);
@@ -81,7 +81,7 @@ final class DocumentFiles {
     }
   }
 
-  /** The files that count, in the order of their commits; others are deleted. */
+  /** Returns the valid files in commit order, and deletes the others. */
   private static List<Path> paths(Path directory) throws IOException {
     List<Path> paths = list(directory, DocumentFile.SUFFIX);
     List<Path> contained = contained(paths);
@@ -93,7 +93,7 @@ final class DocumentFiles {
     return paths.stream().filter(path -> !contained.contains(path)).toList();
   }
 
-  /** Files by name. */
+  /** Lists the files with a suffix, sorted by name. */
   static List<Path> list(Path directory, String suffix) throws IOException {
     List<Path> found = new ArrayList<>();
     try (DirectoryStream<Path> paths = Files.newDirectoryStream(directory, "*" + suffix)) {
@@ -103,7 +103,7 @@ final class DocumentFiles {
     return found;
   }
 
-  /** The files whose content another file has, too: the merge that wrote it did not finish. */
+  /** The files whose commits another file also covers, left by an interrupted merge. */
   static List<Path> contained(List<Path> paths) {
     return paths.stream()
         .filter(path ->
@@ -150,7 +150,7 @@ final class DocumentFiles {
     damage.add(what);
   }
 
-  /** Messages for people about data that could not be read when the directory was opened. */
+  /** Human-readable warnings about data that could not be read when the directory was opened. */
   List<String> damage() {
     return List.copyOf(damage);
   }
@@ -158,7 +158,7 @@ final class DocumentFiles {
   /**
    * Makes a commit durable.
    *
-   * @throws StorageUnavailableException if it is not known to be; it may be tried again
+   * @throws StorageUnavailableException if the commit may not be durable; it can be retried
    */
   void commit(Commit added) {
     int from = files.size();
@@ -180,13 +180,13 @@ final class DocumentFiles {
     return more <= Math.max(SMALL_BYTES, 2 * bytes) && more + bytes <= LARGE_BYTES;
   }
 
-  /** Whether no damaged file lies behind the one before {@code index}. */
+  /** Whether no corrupt or missing file follows the file before {@code index}. */
   private boolean isNext(int index) {
     long next = index == files.size() ? nextCommit : files.get(index).span().first();
     return files.get(index - 1).span().last() + 1 == next;
   }
 
-  /** Writes the first old file anew, with the one behind it, that is dropped versions mostly. */
+  /** Merges the first old file that consists mostly of dropped versions with its successor. */
   private void removeWaste(Commit last) {
     for (int i = 0; i + 1 < files.size(); i++) {
       DocumentFile file = files.get(i);
@@ -201,7 +201,7 @@ final class DocumentFiles {
     }
   }
 
-  /** Replaces the files [from, to) by one, which is the newest if there are none behind. */
+  /** Replaces the files [from, to) with one file, which is the newest if no file follows them. */
   private void write(int from, int to, Commit added) {
     List<DocumentFile> replaced = List.copyOf(files.subList(from, to));
     boolean isNewest = to == files.size();
@@ -239,7 +239,7 @@ final class DocumentFiles {
         DurableFiles.forceDirectory(directory);
       }
       doubtful = path;
-      // A temporary file whose force failed must not be forced again: it goes first.
+      // Delete any old temporary file, because a failed fsync must not be retried on it.
       Files.deleteIfExists(path.resolveSibling(path.getFileName() + DurableFiles.TEMPORARY_SUFFIX));
       DurableFiles.writeAtomically(path, FileLayout.encode(catalogue, versions));
       doubtful = null;
@@ -256,7 +256,7 @@ final class DocumentFiles {
     }
   }
 
-  /** One that stays is deleted by the next start. */
+  /** Deletes a file. If that fails, the next startup deletes it. */
   private static void delete(Path path) {
     try {
       Files.deleteIfExists(path);

@@ -7,28 +7,28 @@ import java.util.regex.Pattern;
  *
  * @param kind its type, such as {@code dashboard}
  * @param name unique among the documents of its kind and owner
- * @param owner whose it is; empty for the whole tenant's
+ * @param owner the owning user; empty if the document is shared by the tenant
  */
 public record DocumentKey(String kind, String name, String owner)
     implements Comparable<DocumentKey> {
 
-  /** The rule for a kind, for messages. */
+  /** The rule for a kind, for error messages. */
   public static final String KIND_RULE =
       "1 to 40 lower-case letters, digits or hyphens, a letter first";
 
-  /** The rule for a name, for messages. */
+  /** The rule for a name, for error messages. */
   public static final String NAME_RULE =
       "1 to 128 letters, digits or characters of -_., a letter or digit first";
 
-  /** The rule for an owner, for messages. */
+  /** The rule for an owner, for error messages. */
   public static final String OWNER_RULE = "up to 200 characters, none of them a control character";
 
-  /** Secrets are documents that only their own calls read and change. */
+  /** Secrets are documents that only the secrets API reads and changes. */
   private static final String SECRET = "secret";
 
   private static final String SECRET_BINDING = "secret-binding";
 
-  /** So are notes on times, which also have room of their own. */
+  /** Notes also have their own API, and their own limit. */
   private static final String NOTE = "time-note";
 
   private static final Pattern KIND = Pattern.compile("[a-z][a-z0-9-]{0,39}");
@@ -45,12 +45,12 @@ public record DocumentKey(String kind, String name, String owner)
     return NAME.matcher(name).matches();
   }
 
-  /** Whether a document may belong to somebody of this name, or a person be called so. */
+  /** Whether a string is a valid owner or principal name. */
   public static boolean isOwner(String owner) {
     return owner.length() <= OWNER_LENGTH_MAX && owner.chars().noneMatch(Character::isISOControl);
   }
 
-  /** A tenant's secret. */
+  /** The key of a tenant's secret. */
   public static DocumentKey ofSecret(String name) {
     return new DocumentKey(SECRET, name, "");
   }
@@ -64,12 +64,12 @@ public record DocumentKey(String kind, String name, String owner)
     return new DocumentKey(SECRET_BINDING, name, "");
   }
 
-  /** Whether this is such a document, which only the server reads and writes. */
+  /** Whether this is the key of a secret binding, which only the server reads and writes. */
   public boolean isSecretBinding() {
     return kind.equals(SECRET_BINDING);
   }
 
-  /** A tenant's note on a time. */
+  /** The key of a tenant's note (chart annotation). */
   public static DocumentKey ofNote(String id) {
     return new DocumentKey(NOTE, id, "");
   }
@@ -78,7 +78,7 @@ public record DocumentKey(String kind, String name, String owner)
     return kind.equals(NOTE);
   }
 
-  /** Whether there may be such a document. */
+  /** Whether the kind, name and owner are valid. */
   boolean isValid() {
     return isKind(kind) && isName(name) && isOwner(owner);
   }

@@ -15,12 +15,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * The documents of all tenants as the log has made them up to some place, and what of that is in no
- * file yet. Changed on the consumer's thread, read by any.
+ * The documents of all tenants as of a log position, and the changes that are not yet in a file.
+ * Modified on the consumer thread; any thread may read it.
  */
 final class DocumentState {
 
-  /** Tenants with documents. */
+  /** The maximum number of tenants with documents. */
   private static final int TENANTS_MAX = 1_000;
 
   private final ConcurrentMap<String, TenantDocuments> tenants = new ConcurrentHashMap<>();
@@ -30,7 +30,7 @@ final class DocumentState {
   private final List<Forgotten> forgotten = new ArrayList<>();
   private long uncommittedBytes;
 
-  /** Adds what a file has, after those before it. */
+  /** Loads a file's content. Files must be loaded in commit order. */
   void load(FileCatalogue file, List<StoredVersion> versions) {
     file.forgotten().forEach(gone -> tenant(gone.tenant()).forget(gone.key()));
     versions.forEach(version -> tenant(version.tenant()).add(version));
@@ -38,7 +38,7 @@ final class DocumentState {
     file.refusals().forEach((tenant, refused) -> refused.forEach(tenant(tenant).refusals()::add));
   }
 
-  /** Empty if the tenant has none. */
+  /** A tenant's documents; empty if the tenant has none. */
   Optional<TenantDocuments> of(String tenant) {
     return Optional.ofNullable(tenants.get(tenant));
   }
@@ -55,7 +55,7 @@ final class DocumentState {
     return log;
   }
 
-  /** Makes the change that a frame asks for, unless it has to be refused. */
+  /** Applies the change in a frame, or rejects it. */
   Verdict apply(IngestFrame frame) {
     DocumentChange change;
     try {
@@ -92,7 +92,7 @@ final class DocumentState {
     return uncommittedBytes;
   }
 
-  /** Everything that is in no file. */
+  /** The content of the next commit. */
   DocumentFiles.Commit toCommit() {
     Map<String, List<Refusal>> refusals = new TreeMap<>();
     tenants.forEach((name, documents) -> {
@@ -105,7 +105,7 @@ final class DocumentState {
         log, refusals, List.copyOf(forgotten), List.copyOf(uncommitted));
   }
 
-  /** It is in a file now. */
+  /** Clears the uncommitted changes after a commit. */
   void committed() {
     uncommitted.clear();
     forgotten.clear();

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** The documents of all tenants. Thread-safe; closed when nobody feeds its consumer any more. */
+/** The documents of all tenants. Thread-safe. Close it only after its consumer has stopped. */
 public final class DocumentStore implements AutoCloseable {
 
   /** The store's name in threads, logs and metrics. */
@@ -24,7 +24,7 @@ public final class DocumentStore implements AutoCloseable {
   }
 
   /**
-   * Opens the store in {@code directory}, made if missing, as its last commit left it.
+   * Opens the store in {@code directory}at its last commit, creating the directory if necessary.
    *
    * @param nanoTime monotonic clock that paces the commits
    * @throws io.heliograph.storage.file.StorageException if the directory can't be used
@@ -33,7 +33,7 @@ public final class DocumentStore implements AutoCloseable {
     return open(directory, nanoTime, DiskSpace.UNLIMITED);
   }
 
-  /** The same for a store that postpones its commits while the disk is exhausted. */
+  /** Opens a store that postpones its commits while the disk is exhausted. */
   public static DocumentStore open(Path directory, LongSupplier nanoTime, DiskSpace disk) {
     return new DocumentStore(directory, nanoTime, disk);
   }
@@ -48,21 +48,21 @@ public final class DocumentStore implements AutoCloseable {
     return consumer.outcomes();
   }
 
-  /** The newest version of a document; it may say that there is none any more. */
+  /** The newest version of a document, which may be a deletion. */
   public Optional<DocumentVersion> newest(String tenant, DocumentKey key) {
     List<StoredVersion> history = history(tenant, key);
     return history.isEmpty() ? Optional.empty() : Optional.of(history.getLast().version());
   }
 
-  /** The versions of a document that are kept, newest first. */
+  /** The retained versions of a document, newest first. */
   public List<DocumentVersion> versions(String tenant, DocumentKey key) {
     return history(tenant, key).reversed().stream().map(StoredVersion::version).toList();
   }
 
   /**
-   * A version of a document with its JSON; empty if it is not kept.
+   * A version of a document with its JSON; empty if it is not retained.
    *
-   * @throws io.heliograph.storage.file.CorruptFileException if it is damaged
+   * @throws io.heliograph.storage.file.CorruptFileException if it is corrupt
    */
   public Optional<Document> read(String tenant, DocumentKey key, long version) {
     return history(tenant, key).stream()
@@ -79,7 +79,7 @@ public final class DocumentStore implements AutoCloseable {
         .orElse(List.of());
   }
 
-  /** The newest versions of all documents but notes, in the order of their keys. */
+  /** The newest version of each existing document except notes, in key order. */
   public Stream<DocumentVersion> all(String tenant) {
     return consumer.documents().of(tenant).stream()
         .flatMap(TenantDocuments::newest)
@@ -87,7 +87,7 @@ public final class DocumentStore implements AutoCloseable {
         .filter(version -> !version.isDeleted());
   }
 
-  /** The newest versions of all notes that there are, in no order. */
+  /** The newest version of each existing note, in no particular order. */
   public Stream<DocumentVersion> notes(String tenant) {
     return consumer.documents().of(tenant).stream()
         .flatMap(TenantDocuments::newestNotes)
@@ -108,17 +108,17 @@ public final class DocumentStore implements AutoCloseable {
         .orElse(new DocumentStatistics(0, 0, 0));
   }
 
-  /** Tells of changes from now on. */
+  /** Subscribes to a tenant's future changes. */
   public DocumentSubscription subscribe(String tenant) {
     return feed.subscribe(tenant);
   }
 
-  /** Warnings about data that answers may lack, a sentence each. */
+  /** Warnings about data that may be missing from results, one sentence each. */
   public List<String> warnings() {
     return warnings(0, Long.MAX_VALUE);
   }
 
-  /** The same for a response about {@code [startUnixNanos, endUnixNanos)}. */
+  /** The warnings for a response about {@code [startUnixNanos, endUnixNanos)}. */
   public List<String> warnings(long startUnixNanos, long endUnixNanos) {
     return Stream.of(consumer.damage(), missing(startUnixNanos, endUnixNanos))
         .flatMap(List::stream)
@@ -126,15 +126,15 @@ public final class DocumentStore implements AutoCloseable {
   }
 
   /**
-   * Why changes that were made between these times may be missing.
+   * Warnings about changes in this time range that may be missing.
    *
-   * @param endUnixNanos the time after the greatest
+   * @param endUnixNanos the exclusive end of the range
    */
   List<String> missing(long startUnixNanos, long endUnixNanos) {
     return consumer.documents().log().missing(startUnixNanos, endUnixNanos);
   }
 
-  /** Commits. Idempotent. */
+  /** Commits and closes the store. Idempotent. */
   @Override
   public void close() {
     consumer.close();

@@ -3,14 +3,14 @@ package io.heliograph.documentstore;
 import java.time.Duration;
 import java.util.List;
 
-/** Changes of a tenant's documents from some moment on. Thread-safe. */
+/** A subscription to the changes of a tenant's documents. Thread-safe. */
 public interface DocumentSubscription extends AutoCloseable {
 
   /**
-   * Waits for changes and takes them, oldest first. Of a document that changed more than once since
-   * the last call there is the newest version alone.
+   * Waits for changes and returns them, oldest first. For a document that changed more than once
+   * since the last call, only the newest version is returned.
    *
-   * @return empty when {@code patience} ran out first
+   * @return empty if the timeout {@code patience} expired first
    */
   List<DocumentVersion> next(Duration patience) throws InterruptedException;
 

@@ -21,10 +21,10 @@ public final class DocumentVerifier {
   /**
    * Verifies a store.
    *
-   * @param directory of the store; nothing is read if it isn't there
-   * @param damage is told what is damaged, with file and offset
-   * @return versions of documents whose JSON is intact
-   * @throws IOException if the directory can't be listed
+   * @param directory the store's directory; skipped if it does not exist
+   * @param damage receives a description of each corruption, with file and offset
+   * @return the number of versions whose JSON is intact
+   * @throws IOException if the directory cannot be listed
    */
   public static long verify(Path directory, Consumer<String> damage) throws IOException {
     DocumentVerifier verifier = new DocumentVerifier(damage);
@@ -55,7 +55,7 @@ public final class DocumentVerifier {
     }
   }
 
-  /** Empty if it is damaged. */
+  /** Reads one copy of the catalogue; returns an empty array if it is corrupt. */
   private byte[] catalogue(Path path, boolean isFirst) {
     try {
       return FileLayout.catalogue(path, isFirst);

@@ -3,13 +3,13 @@ package io.heliograph.documentstore;
 /**
  * A version of a document, without its JSON.
  *
- * @param version grows with each change of the document, from 1
- * @param changedUnixNanos when the change was received
- * @param principal who made it; empty if nobody said
- * @param sizeBytes of the JSON
- * @param isDeleted whether this version says that there is no document any more
- * @param title member of the JSON; empty if there is none
- * @param folder the same
+ * @param version starts at 1 and increases with each change
+ * @param changedUnixNanos the received time of the change
+ * @param principal the author of the change; empty if unknown
+ * @param sizeBytes the size of the JSON
+ * @param isDeleted whether this version is a deletion
+ * @param title the JSON's title member; empty if there is none
+ * @param folder the JSON's folder member; empty if there is none
  */
 public record DocumentVersion(
     DocumentKey key,

@@ -11,11 +11,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file's table of contents: everything but the JSON.
+ * A file's table of contents: everything except the JSON.
  *
- * @param log how far the log was applied when the file was written; the newest file's counts
- * @param refusals by tenant, the same
- * @param forgotten documents whose versions in older files no longer count
+ * @param log the applied log position when the file was written; the newest file's value is used
+ * @param refusals the recently rejected changes by tenant, as of the same position
+ * @param forgotten documents whose versions in older files are obsolete
  * @param entries the versions whose JSON follows, in this order
  */
 record FileCatalogue(
@@ -24,14 +24,14 @@ record FileCatalogue(
     List<Forgotten> forgotten,
     List<Entry> entries) {
 
-  /** A document of which nothing is known any more. */
+  /** A document that was purged with its whole history. */
   record Forgotten(String tenant, DocumentKey key) {}
 
   /**
    * A version.
    *
-   * @param length of its compressed JSON
-   * @param checksum of that
+   * @param length the length of its compressed JSON
+   * @param checksum the checksum of its compressed JSON
    */
   record Entry(
       String tenant, DocumentVersion version, @Nullable UUID requestId, int length, int checksum) {

@@ -14,8 +14,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * The bytes of a file. The catalogue, which decides about later changes, is there twice, so that no
- * single damage makes this server decide otherwise than others.
+ * The layout of a document file. The catalogue determines whether later changes are accepted, so it
+ * is stored twice: a single corruption cannot make this server diverge from the others.
  *
  * <pre>
  * header | catalogue | compressed JSON of each entry | catalogue | header
@@ -38,7 +38,7 @@ final class FileLayout {
     return (long) HEADER_BYTES + catalogueBytes;
   }
 
-  /** A whole file. */
+  /** Encodes a whole file. */
   static ByteBuffer encode(byte[] catalogue, List<StoredVersion> versions) {
     int contentBytes = versions.stream().mapToInt(version -> version.json().length()).sum();
     ByteOutput out = new ByteOutput(2 * (HEADER_BYTES + catalogue.length) + contentBytes);
@@ -63,7 +63,7 @@ final class FileLayout {
    * Reads one of a file's two copies of its catalogue.
    *
    * @throws UnknownVersionException if another version of the program wrote the file
-   * @throws CorruptFileException if the copy is damaged
+   * @throws CorruptFileException if the copy is corrupt
    */
   static byte[] catalogue(Path path, boolean isFirst) {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
@@ -86,7 +86,7 @@ final class FileLayout {
     }
   }
 
-  /** Bytes of a file. */
+  /** Reads a byte range of a file. */
   static byte[] read(Path path, FileChannel channel, long start, int length) throws IOException {
     if (start < 0 || length < 0 || start + length > channel.size()) {
       throw new CorruptFileException(

@@ -9,21 +9,21 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /**
- * The members of a document's JSON that the store knows. Immutable.
+ * The members of a document's JSON that the store extracts. Immutable.
  *
- * @param title the member, if it is a string; empty otherwise
- * @param folder the same
+ * @param title the title member if it is a string; otherwise empty
+ * @param folder the folder member if it is a string; otherwise empty
  */
 public record JsonObject(String title, String folder) {
 
-  /** Of titles and folders that are kept in memory; the JSON has them whole. */
+  /** The maximum length of titles and folders in memory. The JSON keeps the full values. */
   private static final int TEXT_LENGTH_MAX = 200;
 
   private static final JsonFactory JSON = new JsonFactory();
 
   static final JsonObject EMPTY = new JsonObject("", "");
 
-  /** Why a text is no JSON object, with the place; empty if it is one. */
+  /** The reason and location if a string is not a JSON object; empty if it is one. */
   public static Optional<String> defect(String json) {
     try {
       read(json);
@@ -38,7 +38,7 @@ public record JsonObject(String title, String folder) {
     return at == null ? "" : ", line " + at.getLineNr() + ", column " + at.getColumnNr();
   }
 
-  /** Reads a text; one that is no JSON object has neither title nor folder. */
+  /** Parses a string. Anything other than a JSON object yields an empty title and folder. */
   static JsonObject of(String json) {
     try {
       return read(json);

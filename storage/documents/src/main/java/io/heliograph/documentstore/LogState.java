@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How much of the log the documents are made of. Changed on the consumer's thread; {@link #end} and
- * {@link #missing} may be called on any.
+ * The log position that the documents reflect. Modified on the consumer thread; {@link #end} and
+ * {@link #missing} may be called on any thread.
  */
 final class LogState {
 
-  /** Documents have no retention, so their gaps are reported for the default one of telemetry. */
+  /** Documents have no retention, so their gaps are reported for telemetry's default retention. */
   private static final Duration GAP_RETENTION = Duration.ofDays(7);
 
   private final FollowedLog followed;
 
-  /** By log partition: the first offset whose frame is not applied. Immutable. */
+  /** For each log partition, the first offset that is not applied. Immutable. */
   private volatile Map<Integer, Long> ends;
 
   LogState() {
@@ -43,7 +43,7 @@ final class LogState {
     return ends.getOrDefault(partition, 0L);
   }
 
-  /** Frames below {@code offset} were applied, or were for others. */
+  /** Records that the frames below {@code offset} were applied or are irrelevant to this store. */
   void advance(int partition, long offset) {
     if (offset > end(partition)) {
       Map<Integer, Long> later = new TreeMap<>(ends);
@@ -52,7 +52,7 @@ final class LogState {
     }
   }
 
-  /** Warnings about changes of these times that may be missing. */
+  /** Warnings about changes in this time range that may be missing. */
   List<String> missing(long startUnixNanos, long endUnixNanos) {
     return followed.missing(startUnixNanos, endUnixNanos, GAP_RETENTION);
   }

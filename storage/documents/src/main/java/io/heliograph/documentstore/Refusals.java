@@ -6,21 +6,21 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The last changes of a tenant that were refused, so that one that comes again is refused again,
- * whatever has changed since. Confined to the consumer's thread.
+ * A tenant's recently rejected changes, so that a retry of the same request is rejected again
+ * regardless of later changes. Confined to the consumer thread.
  */
 final class Refusals {
 
-  /** Nobody asks again after so many others. */
+  /** The number of rejections kept. No client retries after this many other rejections. */
   private static final int KEPT = 500;
 
   private final Map<UUID, Refusal> byRequest = new LinkedHashMap<>();
 
   /**
-   * A refused change.
+   * A rejected change.
    *
-   * @param newestVersion which the document had; 0 if there was none
-   * @param isForRoom whether it would have been one document too many
+   * @param newestVersion the document's version at the time; 0 if it did not exist
+   * @param isForRoom whether the reason was the document limit
    */
   record Refusal(UUID requestId, long newestVersion, boolean isForRoom) {}
 
@@ -31,13 +31,13 @@ final class Refusals {
     }
   }
 
-  /** Null if the request was not refused. */
+  /** Returns null if the request was not rejected. */
   @org.jspecify.annotations.Nullable
   Refusal of(UUID requestId) {
     return byRequest.get(requestId);
   }
 
-  /** All, the oldest first. */
+  /** All rejections, oldest first. */
   List<Refusal> all() {
     return List.copyOf(byRequest.values());
   }

@@ -14,14 +14,14 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Where the compressed JSON of a version lies. Immutable. */
+/** The location of a version's compressed JSON. Immutable. */
 sealed interface StoredJson {
 
-  /** Of a version that has none. */
+  /** For a version without JSON. */
   StoredJson NONE = new Held(new byte[0]);
 
-  /** In memory, until it is in a file. Never changed. */
-  // Bytes are passed on, never compared.
+  /** JSON held in memory until it is written to a file. The bytes are never modified. */
+  // Bytes are passed through, never compared.
   @SuppressWarnings("ArrayRecordComponent")
   record Held(byte[] bytes) implements StoredJson {
 
@@ -43,9 +43,9 @@ sealed interface StoredJson {
   }
 
   /**
-   * In a file.
+   * JSON stored in a file.
    *
-   * @param checksum that the bytes had when they were written
+   * @param checksum the checksum of the bytes when they were written
    */
   record InFile(Path file, long offset, int length, int checksum) implements StoredJson {
 
@@ -79,14 +79,14 @@ sealed interface StoredJson {
 
   int checksum();
 
-  /** The compressed bytes, not to be changed; whether they are damaged nobody has looked. */
+  /** The compressed bytes, which must not be modified. Their checksum is not verified. */
   byte[] bytes();
 
   /**
-   * The JSON.
+   * Decompresses the JSON.
    *
-   * @param sizeBytes that it has
-   * @throws CorruptFileException if it is damaged
+   * @param sizeBytes its uncompressed size
+   * @throws CorruptFileException if it is corrupt
    */
   String read(int sizeBytes);
 }

@@ -5,8 +5,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version that the store keeps. The consumer's thread moves its JSON from memory to a file, and
- * from file to file; any thread may read it meanwhile.
+ * A retained version of a document. The consumer's thread moves its JSON from memory to a file, and
+ * from file to file; any thread may read it concurrently.
  */
 final class StoredVersion {
 
@@ -33,7 +33,7 @@ final class StoredVersion {
     return version;
   }
 
-  /** Of the change that made it. */
+  /** The request ID of the change that created this version. */
   @Nullable UUID requestId() {
     return requestId;
   }
@@ -46,7 +46,7 @@ final class StoredVersion {
     json = place;
   }
 
-  /** Newer versions have taken its place: no file needs it any more. */
+  /** Marks the version as no longer retained, so that files can omit it. */
   void drop() {
     isDropped = true;
   }
@@ -58,7 +58,7 @@ final class StoredVersion {
   /**
    * The version with its JSON.
    *
-   * @throws io.heliograph.storage.file.CorruptFileException if that is damaged
+   * @throws io.heliograph.storage.file.CorruptFileException if the JSON is corrupt
    */
   Document read() {
     if (version.isDeleted()) {
@@ -69,7 +69,7 @@ final class StoredVersion {
       try {
         return new Document(version, place.read(version.sizeBytes()));
       } catch (StorageException e) {
-        // The file may have gone after the JSON had been moved to another.
+        // The file may have been deleted after the JSON moved to another file.
         if (place.equals(json)) {
           throw e;
         }

@@ -16,18 +16,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tenant's documents, and what becomes of changes to them. That depends on nothing but the
- * changes before. Changed on the consumer's thread, read by any.
+ * A tenant's documents, and the logic that accepts or rejects changes. The outcome depends only on
+ * earlier changes. Modified on the consumer thread; any thread may read it.
  */
 final class TenantDocuments {
 
-  /** Versions of a document that are kept. */
+  /** The maximum number of retained versions per document. */
   static final int VERSIONS_MAX = 50;
 
-  /** Documents that there may be, and as many that were deleted and can be put back. */
+  /** The maximum number of documents. The same number of deleted ones is kept for restoring. */
   static final int DOCUMENTS_MAX = 10_000;
 
-  /** Notes that are kept beside the documents, deleted ones included. */
+  /** The maximum number of notes, including deleted ones. They do not count as documents. */
   static final int NOTES_MAX = 10_000;
 
   private static final Comparator<DocumentVersion> BY_CHANGE =
@@ -36,11 +36,11 @@ final class TenantDocuments {
 
   private final String tenant;
 
-  /** Immutable lists, the oldest version first; never empty. */
+  /** The history of each document: an immutable, non-empty list, oldest version first. */
   private final NavigableMap<DocumentKey, List<StoredVersion>> histories =
       new ConcurrentSkipListMap<>();
 
-  /** The same of notes. Scripts make them without end, so the oldest gives way to a new one. */
+  /** The history of each note. Scripts create notes continually, so a new one evicts the oldest. */
   private final Map<DocumentKey, List<StoredVersion>> notes = new ConcurrentHashMap<>();
 
   private final Refusals refusals = new Refusals();
@@ -51,7 +51,7 @@ final class TenantDocuments {
     this.tenant = tenant;
   }
 
-  /** All versions of a document that are kept, the oldest first; none if there are none. */
+  /** The retained versions of a document, oldest first; empty if it is unknown. */
   List<StoredVersion> history(DocumentKey key) {
     return homeOf(key).getOrDefault(key, List.of());
   }
@@ -65,7 +65,7 @@ final class TenantDocuments {
     return histories.values().stream().map(List::getLast);
   }
 
-  /** The same of notes, in no order. */
+  /** The newest version of each note, in no particular order. */
   Stream<DocumentVersion> newestNotes() {
     return notes.values().stream().map(history -> history.getLast().version());
   }
@@ -101,7 +101,7 @@ final class TenantDocuments {
     record Settled(Verdict verdict) implements Decision {}
   }
 
-  /** Decides about a change; notes it only if it is refused. */
+  /** Accepts or rejects a change. Records only rejections; the caller adds an accepted version. */
   Decision decide(DocumentChange change, long receivedUnixNanos, @Nullable UUID requestId) {
     Optional<Verdict> earlier = earlier(change.key(), requestId);
     if (earlier.isPresent()) {
@@ -196,10 +196,10 @@ final class TenantDocuments {
   }
 
   /**
-   * Adds a version that was made, or read from a file.
+   * Adds a new version, or one read from a file.
    *
-   * @return what has to be forgotten for it: the document whose deletion is the longest ago, or the
-   *     note whose last change is
+   * @return the key to purge if a limit is now exceeded: the least recently deleted document, or
+   *     the least recently changed note
    */
   Optional<DocumentKey> add(StoredVersion made) {
     DocumentKey key = made.version().key();
@@ -237,7 +237,7 @@ final class TenantDocuments {
         .key();
   }
 
-  /** Forgets a document with all its versions. */
+  /** Purges a document with all its versions. */
   void forget(DocumentKey key) {
     List<StoredVersion> history = homeOf(key).remove(key);
     if (history != null) {

@@ -1,29 +1,29 @@
 package io.heliograph.documentstore;
 
-/** The outcome of a change. It follows from the log alone, so that every server says the same. */
+/** The outcome of a change. It depends only on the log, so all servers agree. */
 public sealed interface Verdict {
 
-  /** It was made. */
+  /** The change was applied. */
   record Done(DocumentVersion version) implements Verdict {}
 
   /**
-   * Somebody was faster: the change was made from another version than the newest.
+   * An optimistic locking conflict: the change was not based on the newest version.
    *
-   * @param newest what the document is now; it may have been deleted
+   * @param newest the document's current version, which may be a deletion
    */
   record Conflict(DocumentVersion newest) implements Verdict {}
 
-  /** There is no such document to be changed, and never was, as far as anybody remembers. */
+  /** The document to change does not exist and has no retained history. */
   record Unknown() implements Verdict {}
 
   /**
-   * There is no room for another document.
+   * A limit prevents another document.
    *
-   * @param what there are too many of
-   * @param most that there may be
+   * @param what the limited resource
+   * @param most the limit
    */
   record Full(String what, int most) implements Verdict {}
 
-  /** The change can't be carried out as written. Callers check that before they append one. */
+  /** The change is invalid. Callers validate changes before they append them. */
   record Malformed(String why) implements Verdict {}
 }

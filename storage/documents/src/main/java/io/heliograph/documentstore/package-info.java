@@ -1,15 +1,15 @@
 /**
- * Documents that people keep on the server, such as dashboards: JSON by tenant, kind, name and
- * owner, with their last versions. They are changed through the ingest log, and a change's outcome
- * follows from the log alone.
+ * Stores JSON documents, such as dashboards, by tenant, kind, name and owner, with their recent
+ * versions. They are changed through the ingest log, and a change's outcome depends only on the
+ * log.
  *
  * <p>Starting points: {@link io.heliograph.documentstore.DocumentStore} for readers, {@link
  * io.heliograph.documentstore.DocumentChange} for writers, {@link
- * io.heliograph.documentstore.TenantDocuments} for the decisions, {@link
+ * io.heliograph.documentstore.TenantDocuments} for accepting or rejecting changes, {@link
  * io.heliograph.documentstore.DocumentFiles} for the files on disk.
  *
- * <p>All documents but their JSON are in memory, where the consumer's thread changes them and any
- * thread reads them.
+ * <p>Everything except the JSON content is held in memory, where the consumer thread modifies it
+ * and any thread may read it.
  */
 @NullMarked
 package io.heliograph.documentstore;
