@@ -9,10 +9,10 @@ public interface Content {
 
   long sizeBytes();
 
-  /** Reads a range, which the caller closes. */
+  /** Opens a stream over a range. The caller closes it. */
   InputStream open(long offset, long length) throws IOException;
 
-  /** Of bytes that the caller leaves as they are. */
+  /** Wraps an array, which the caller must not modify. */
   static Content of(byte[] bytes) {
     return new Content() {
       @Override

@@ -20,29 +20,37 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /**
- * Tries whether {@link ObjectStore#create} has one winner. Some servers ignore the condition, and
- * some look and then write, which only a race shows. It can find a store unsafe, but not prove one
- * safe. Confined to the caller's thread, which waits for virtual ones.
+ * Tests whether {@link ObjectStore#create} has exactly one winner. Some servers ignore the
+ * condition, and some check and write non-atomically, which only a race reveals. The test can show
+ * that a store is unsafe, but cannot prove it safe. Confined to the caller's thread, which waits
+ * for virtual threads.
  */
 public final class CreateOnlyCheck {
 
-  /** Of the probes' keys. Probes left by a crash or an outage may be deleted when old. */
+  /**
+   * The key prefix of the probe objects. Probes left by a crash or an outage may be deleted when
+   * old.
+   */
   public static final String PREFIX = "probes/";
 
-  /** A store that goes wrong in every second round passes once in 16 million checks. */
+  /** A store that fails in every second round passes once in 16 million checks. */
   static final int ROUNDS = 24;
 
   static final int WRITERS = 8;
 
-  /** Rounds in which no writer learns that it has won, before the store counts as away. */
+  /**
+   * The number of rounds without a confirmed winner after which the store counts as unavailable.
+   */
   private static final int UNDECIDED_ROUNDS_MAX = 4;
 
-  /** For the two writes that have no rivals: the store itself never repeats a conditional write. */
+  /**
+   * Retries for the two uncontended writes, because the store never retries a conditional write.
+   */
   private static final Retries RETRIES = Retries.within(Duration.ofSeconds(3));
 
   private record Won(String key, int writer) {}
 
-  /** What came of one of several calls. */
+  /** The result or failure of one of several concurrent calls. */
   private record Outcome<T>(Optional<T> answer, Optional<IOException> failure) {}
 
   private final ObjectStore store;
@@ -56,9 +64,9 @@ public final class CreateOnlyCheck {
   }
 
   /**
-   * Makes about 200 writes, 25 reads and 25 deletions, in the time of 30 requests.
+   * Runs the check: about 200 writes, 25 reads and 25 deletions, in the time of 30 requests.
    *
-   * @throws IOException if the store fails too often to tell; the check may be run again
+   * @throws IOException if the store fails too often for a conclusion; the check may be retried
    */
   public static void run(ObjectStore store) throws IOException, UnsafeStoreException {
     var names = Thread.ofVirtual().name("object-store-check-", 0);
@@ -144,7 +152,7 @@ public final class CreateOnlyCheck {
     return store.get(probe.key()).filter(stored -> Arrays.equals(stored, written)).isPresent();
   }
 
-  /** A failure changes nothing of what the check has found. */
+  /** Deletes the probes. Failed deletions do not affect the result of the check. */
   private void deleteProbes() throws IOException {
     List<Callable<Boolean>> deletions = new ArrayList<>();
     for (String key : probes) {

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Objects as the files of a directory, each key a path. An object is written and forced under
- * another name first; a hard link, which fails if the name is taken, makes {@link #create} atomic.
- * Several processes may use one directory at once. Thread-safe.
+ * Stores objects as files in a directory, with keys as paths. An object is first written and
+ * fsynced under a temporary name. A hard link, which fails if the name exists, makes {@link
+ * #create} atomic. Several processes may use one directory concurrently. Thread-safe.
  */
 public final class DirectoryObjectStore implements ObjectStore {
 
@@ -34,7 +34,7 @@ public final class DirectoryObjectStore implements ObjectStore {
     this.isWritable = isWritable;
   }
 
-  /** Makes the directory if there is none. One that may only be read can be opened, too. */
+  /** Opens a directory, creating it if necessary. A read-only directory can be opened too. */
   public static DirectoryObjectStore open(Path directory) throws IOException {
     Path root = directory.toAbsolutePath().normalize();
     if (Files.isRegularFile(root)) {
@@ -62,7 +62,7 @@ public final class DirectoryObjectStore implements ObjectStore {
       write(key, Content.of(bytes), (from, to) -> Files.createLink(to, from));
       return true;
     } catch (FileAlreadyExistsException _) {
-      // Its writer may have been killed before it had forced the name.
+      // The existing object's writer may have been killed before it fsynced the directory.
       tree.force(tree.fileOf(key));
       return false;
     }
@@ -91,7 +91,7 @@ public final class DirectoryObjectStore implements ObjectStore {
     }
     counter.countReadBytes(bytes.length);
     if (isWritable) {
-      // As in S3, what a reader has seen must outlast a power loss.
+      // As in S3, an object that a reader has seen must survive a power loss.
       tree.force(file);
     }
     return Optional.of(bytes);

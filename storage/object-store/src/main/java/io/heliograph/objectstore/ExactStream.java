@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /**
- * So many bytes of another stream: it ends after them, and fails if the other one ends before.
- * Confined to its reader's thread.
+ * Reads an exact number of bytes from another stream, and fails if that stream ends early. Confined
+ * to its reader's thread.
  */
 public final class ExactStream extends InputStream {
 
@@ -20,8 +20,8 @@ public final class ExactStream extends InputStream {
   private long done;
 
   /**
-   * @param key of the object, for messages
-   * @param progress is told the bytes of each read
+   * @param key the object's key, for error messages
+   * @param progress receives the byte count of each read
    */
   public ExactStream(InputStream source, String key, long length, LongConsumer progress) {
     this.source = source;

@@ -16,14 +16,14 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The directories between a root and its objects: one for each part of a key but the last.
+ * The directories between a root and its objects: one for each part of a key except the last.
  *
  * <p>There is no lock. The file system removes a directory only while it is empty, and a writer
- * whose directory has gone makes it again. Thread-safe.
+ * whose directory was removed creates it again. Thread-safe.
  */
 final class KeyTree {
 
-  /** Each further attempt means that somebody has deleted a directory in the same instant. */
+  /** Each retry means that another thread or process removed a directory concurrently. */
   private static final int ATTEMPTS_MAX = 1000;
 
   private final Path root;
@@ -32,7 +32,7 @@ final class KeyTree {
     this.root = root;
   }
 
-  /** Gives a staged file a name. */
+  /** Moves or links a staged file to its final name. */
   interface Naming {
     void name(Path staged, Path target) throws IOException;
   }
@@ -41,7 +41,7 @@ final class KeyTree {
     return root.resolve(Keys.checked(key));
   }
 
-  /** Makes the directories of {@code target}, and names the staged file so. */
+  /** Creates the parent directories of {@code target}, and gives the staged file that name. */
   void place(Path staged, Path target, Naming naming) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
@@ -64,13 +64,13 @@ final class KeyTree {
       try {
         DurableFiles.forceDirectory(directory);
       } catch (NoSuchFileException _) {
-        // Deleted with its last object; its parent is next.
+        // The directory was deleted with its last object; continue with its parent.
       }
     }
     DurableFiles.forceDirectory(root);
   }
 
-  /** Removes the directories above a deleted file, as far as they are empty. */
+  /** Removes the empty directories above a deleted file. */
   void prune(Path file) throws IOException {
     try {
       for (Path directory : above(file)) {
@@ -79,7 +79,7 @@ final class KeyTree {
         }
       }
     } catch (DirectoryNotEmptyException _) {
-      // So are those above it.
+      // Its ancestors are not empty either.
     }
   }
 
@@ -95,7 +95,7 @@ final class KeyTree {
     return objects;
   }
 
-  /** A root that has gone, as when a disk is unmounted, must not pass for an empty store. */
+  /** A missing root, as after a disk is unmounted, must not look like an empty store. */
   void checkRoot() throws IOException {
     if (!Files.isDirectory(root)) {
       throw new IOException("object store " + root + ": gone (expected: a directory)");

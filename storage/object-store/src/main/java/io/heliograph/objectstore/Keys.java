@@ -1,15 +1,15 @@
 package io.heliograph.objectstore;
 
-/** What {@link ObjectStore} allows as arguments, for all kinds of store. A breach is a bug. */
+/** Validates the arguments of {@link ObjectStore} for all implementations. A violation is a bug. */
 public final class Keys {
 
-  /** Of S3's 1,024 bytes for a key, the rest is for the prefix of the store. */
+  /** S3 allows 1,024 bytes per key; the remainder is reserved for the store's prefix. */
   public static final int LENGTH_MAX = 768;
 
-  /** The longest name of a file. */
+  /** The maximum file name length. */
   private static final int PART_LENGTH_MAX = 255;
 
-  /** What a key is, for messages. */
+  /** The key syntax, for error messages. */
   public static final String FORM =
       "parts of 1 to 255 of A-Za-z0-9._%=- with slashes between them, none beginning with a dot";
 
@@ -27,7 +27,7 @@ public final class Keys {
     return true;
   }
 
-  /** Returns {@code key} if it is one. */
+  /** Returns {@code key} if it is valid, and throws otherwise. */
   public static String checked(String key) {
     if (!isKey(key)) {
       throw new IllegalArgumentException(
@@ -45,7 +45,7 @@ public final class Keys {
     return prefix;
   }
 
-  /** Returns if an object can have this range. */
+  /** Throws if the range is negative or overflows. */
   public static void checkRange(long offset, long length) {
     if (offset < 0 || length < 0 || offset + length < 0) {
       throw new IllegalArgumentException(

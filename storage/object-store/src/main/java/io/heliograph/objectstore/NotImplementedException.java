@@ -2,7 +2,9 @@ package io.heliograph.objectstore;
 
 import java.io.IOException;
 
-/** The store has answered that it lacks what a request needs. To ask again is of no use. */
+/**
+ * Thrown when the store does not implement a feature that the request needs. Retrying is useless.
+ */
 public final class NotImplementedException extends IOException {
 
   private static final long serialVersionUID = 1L;

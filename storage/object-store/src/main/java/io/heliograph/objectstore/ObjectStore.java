@@ -6,29 +6,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Objects by key, below one prefix. A key is parts of {@code A-Za-z0-9._%=-} with slashes between
- * them; no part begins with a dot, and no key is the beginning of another up to a slash.
+ * A store of objects by key, under one prefix. A key consists of slash-separated parts of {@code
+ * A-Za-z0-9._%=-}. No part begins with a dot, and no key is a parent path of another.
  *
- * <p>A write is whole or not there, and once it has returned it is durable and seen by every read
- * and list. After an {@link IOException} nobody knows whether it has happened, or still will. No
- * call waits for ever, and each ends soon when its thread is interrupted. Thread-safe.
+ * <p>Writes are atomic. Once a write returns, it is durable and visible to all reads and listings.
+ * After an {@link IOException} it is unknown whether the write has happened or still will. No call
+ * blocks forever, and each ends soon after its thread is interrupted. Thread-safe.
  */
 public interface ObjectStore extends AutoCloseable {
 
-  /** Where it is, for people; without credentials. */
+  /** The store's location for display, without credentials. */
   String url();
 
   /** Writes an object of any size under a key that no other writer uses. */
   void put(String key, Content content) throws IOException;
 
   /**
-   * Writes a small object if the key has none: {@code If-None-Match: *}. Makes one request.
+   * Writes a small object if the key does not exist, using {@code If-None-Match: *}. Makes one
+   * request.
    *
-   * @return false if the key has one, which may come from an earlier call whose answer was lost
+   * @return false if the key exists, possibly from an earlier call whose response was lost
    */
   boolean create(String key, byte[] bytes) throws IOException;
 
-  /** A small object; empty if there is none. */
+  /** Reads a small object; empty if it does not exist. */
   Optional<byte[]> get(String key) throws IOException;
 
   /**
@@ -41,10 +42,10 @@ public interface ObjectStore extends AutoCloseable {
   /** The objects whose keys begin with {@code prefix}, in the order of their keys. */
   List<StoredObject> list(String prefix) throws IOException;
 
-  /** Deletes an object, if there is one. */
+  /** Deletes an object, if it exists. */
   void delete(String key) throws IOException;
 
-  /** What was asked of it since it was opened. */
+  /** The request counts since the store was opened. */
   RequestCounts requests();
 
   @Override

@@ -7,15 +7,17 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * Where an object store is, and how it is reached. A directory needs only {@code url}, and ignores
- * the rest. What is wrong is an {@link IllegalArgumentException} that names no secret. Immutable.
+ * The location of an object store and how to connect to it. A directory needs only {@code url}, and
+ * ignores the rest. Invalid settings throw an {@link IllegalArgumentException} that contains no
+ * secrets. Immutable.
  *
  * @param url {@code s3://bucket/prefix}, {@code file:/path} or a path
- * @param endpoint of another server than AWS's, which then has the bucket in the path of requests
- * @param region if empty, {@code us-east-1} with an endpoint, else what AWS's SDK finds
- * @param credentials called for each request, from any thread; if empty, what AWS's SDK finds:
- *     environment, web identity, profile, role
- * @param tls is asked for each new connection; if empty, Java's default
+ * @param endpoint the address of a server other than AWS, which is then accessed with path-style
+ *     requests
+ * @param region if empty, {@code us-east-1} with an endpoint, and otherwise the AWS SDK's default
+ * @param credentials called for each request, from any thread; if empty, the AWS SDK's default
+ *     chain: environment, web identity, profile, role
+ * @param tls consulted for each new connection; if empty, Java's default
  */
 public record ObjectStoreConfig(
     String url,
@@ -55,7 +57,7 @@ public record ObjectStoreConfig(
     }
   }
 
-  /** With nothing but the URL. */
+  /** Creates a configuration with only a URL. */
   public static ObjectStoreConfig of(String url) {
     return new ObjectStoreConfig(
         url, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -77,7 +79,7 @@ public record ObjectStoreConfig(
     }
   }
 
-  /** Shows no user information and no query, where people put secrets. */
+  /** Masks the user information and the query of a URL, which may contain secrets. */
   static IllegalArgumentException refused(String what, String value, String expected) {
     String shown =
         value.contains("@") && value.contains("?")

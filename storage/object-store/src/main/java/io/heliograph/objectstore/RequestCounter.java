@@ -2,7 +2,7 @@ package io.heliograph.objectstore;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** Adds up the {@link RequestCounts} of a store. Thread-safe. */
+/** Accumulates the {@link RequestCounts} of a store. Thread-safe. */
 public final class RequestCounter {
 
   private final LongAdder writes = new LongAdder();

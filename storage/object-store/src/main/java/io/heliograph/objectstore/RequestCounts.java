@@ -1,10 +1,10 @@
 package io.heliograph.objectstore;
 
 /**
- * Requests, in the classes by which S3 is billed, and their bytes. Immutable.
+ * Request counts by S3 billing class, and their bytes. Immutable.
  *
- * @param writes PUT and POST, each part of a large object too
- * @param lists a request for each page
+ * @param writes PUT and POST requests, including each part of a multipart upload
+ * @param lists list requests, one per page
  */
 public record RequestCounts(
     long writes, long lists, long reads, long deletes, long writtenBytes, long readBytes) {}

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Retries after a {@link TransientStoreException}, with exponential backoff, until a timeout. It is
- * for work that has no later round, such as the start of a server. Immutable.
+ * Retries after a {@link TransientStoreException}, with exponential backoff, until a timeout.
+ * Intended for work that is not repeated periodically, such as server startup. Immutable.
  */
 public final class Retries {
 
@@ -44,7 +44,7 @@ public final class Retries {
   }
 
   /**
-   * @throws IOException of the last attempt
+   * @throws IOException the failure of the last attempt
    */
   public <T> T run(Attempt<T> attempt) throws IOException {
     try {

@@ -17,12 +17,12 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * The files in which the objects of a directory are written before they get their name. Other
- * processes write here too, so only age tells that a file was left behind. Thread-safe.
+ * The temporary files in which objects are written before they get their final names. Other
+ * processes also write here, so only age identifies an abandoned file. Thread-safe.
  */
 final class StagedFiles {
 
-  /** No key begins with a dot. */
+  /** Cannot collide with a key, because no key begins with a dot. */
   static final String DIRECTORY = ".staged";
 
   /** A writer that pauses longer loses its file, and its write fails. */
@@ -37,7 +37,7 @@ final class StagedFiles {
     this.directory = root.resolve(DIRECTORY);
   }
 
-  /** A new, forced file with the content, which the caller deletes. */
+  /** Writes the content to a new file and fsyncs it. The caller deletes the file. */
   Path write(String key, Content content) throws IOException {
     if (!Files.isDirectory(directory)) {
       createIfAbsent(directory);
@@ -58,7 +58,7 @@ final class StagedFiles {
     }
   }
 
-  /** Makes a directory, but not its parent. */
+  /** Creates a directory, but not its parent. */
   static void createIfAbsent(Path directory) throws IOException {
     try {
       Files.createDirectory(directory);
@@ -102,7 +102,7 @@ final class StagedFiles {
         Files.delete(file);
       }
     } catch (NoSuchFileException _) {
-      // Its writer is done with it.
+      // Its writer has already moved or deleted it.
     }
   }
 }

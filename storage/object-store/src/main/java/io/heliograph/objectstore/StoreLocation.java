@@ -7,17 +7,17 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the URL of an object store names. Immutable. */
+/** The parsed URL of an object store: a directory or a bucket. Immutable. */
 public sealed interface StoreLocation {
 
   record Directory(Path path) implements StoreLocation {}
 
   /**
-   * @param prefix of all keys: empty, or ending with a slash
+   * @param prefix the prefix of all keys: empty, or ending with a slash
    */
   record Bucket(String name, String prefix) implements StoreLocation {
 
-    /** Wider than AWS's rule for new buckets: old ones and other servers have more names. */
+    /** More permissive than AWS's rule for new buckets, to allow old buckets and other servers. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{1,254}");
 
     private static final int PREFIX_LENGTH_MAX = 1024 - Keys.LENGTH_MAX - 1;
@@ -28,7 +28,7 @@ public sealed interface StoreLocation {
   }
 
   /**
-   * @throws IllegalArgumentException if it names neither
+   * @throws IllegalArgumentException if the URL names neither a directory nor a bucket
    */
   static StoreLocation parse(String url) {
     Matcher scheme = Pattern.compile("(?s)([A-Za-z][A-Za-z0-9+.-]+):(.*)").matcher(url);

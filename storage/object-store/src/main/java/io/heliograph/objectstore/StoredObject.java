@@ -3,8 +3,8 @@ package io.heliograph.objectstore;
 import java.time.Instant;
 
 /**
- * An object in a list. Immutable.
+ * An entry in an object listing. Immutable.
  *
- * @param modified when it was written, by the clock of the object store
+ * @param modified the write time, by the object store's clock
  */
 public record StoredObject(String key, long sizeBytes, Instant modified) {}

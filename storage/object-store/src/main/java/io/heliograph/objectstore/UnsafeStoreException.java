@@ -1,6 +1,6 @@
 package io.heliograph.objectstore;
 
-/** A store has shown that two writers can both create one key. It must not be used. */
+/** Thrown when a store lets two writers create the same key. Such a store must not be used. */
 public final class UnsafeStoreException extends Exception {
 
   private static final long serialVersionUID = 1L;

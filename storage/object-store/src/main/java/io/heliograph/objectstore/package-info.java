@@ -1,9 +1,9 @@
 /**
- * A bucket of S3, or a directory that behaves like one: objects that are written whole and never
- * change, and writes that succeed for one writer alone.
+ * An S3 bucket, or a directory that behaves like one: immutable objects that are written
+ * atomically, and create-only writes that succeed for one writer.
  *
- * <p>Start with {@link io.heliograph.objectstore.ObjectStore}. What the objects mean is the
- * business of the archive. Calls block their thread.
+ * <p>Start with {@link io.heliograph.objectstore.ObjectStore}. The archive defines the meaning of
+ * the objects. All calls block.
  */
 @NullMarked
 package io.heliograph.objectstore;

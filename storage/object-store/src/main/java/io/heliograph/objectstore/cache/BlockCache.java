@@ -19,17 +19,18 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Reads objects through files on the local disk, of which the least recently used go. Readers of
- * the same block share one request, and scans are read ahead. A disk that fails or is full makes
- * reads slower, but none fail for it. A reader that is interrupted fails as if the store were away.
- * Thread-safe.
+ * Reads objects through an LRU cache of files on the local disk. Readers of the same block share
+ * one request, and scans are read ahead. A failed or full disk slows reads but does not fail them.
+ * An interrupted reader fails as if the store were unavailable. Thread-safe.
  */
 public final class BlockCache implements RemoteObjects, AutoCloseable {
 
-  /** Of all scans together, in windows: beyond it the network is busy anyway. */
+  /**
+   * The read-ahead limit of all scans together, in windows. More would only saturate the network.
+   */
   private static final int WINDOWS_AHEAD_MAX = 2;
 
-  /** A window takes this part of the cache at most, lest it push out what it has fetched. */
+  /** The cache holds at least this many windows, so that read-ahead does not evict its own data. */
   private static final int WINDOWS_IN_CACHE = 4;
 
   private final CacheDirectory directory;
@@ -47,18 +48,18 @@ public final class BlockCache implements RemoteObjects, AutoCloseable {
   }
 
   /**
-   * Begins empty: what an earlier cache has left is deleted.
+   * Opens an empty cache, deleting the files of an earlier one.
    *
-   * @param store which the caller closes afterwards
-   * @param directory of this cache alone
-   * @param sizeBytes of its files; with less than 128 MiB, scans are read less far ahead
+   * @param store the object store, which the caller closes after the cache
+   * @param directory a directory used only by this cache
+   * @param sizeBytes the maximum size of its files; below 128 MiB, read-ahead is reduced
    */
   public static BlockCache open(ObjectStore store, Path directory, long sizeBytes)
       throws IOException {
     return open(store, directory, sizeBytes, Ticker.systemTicker());
   }
 
-  /** The same with the time by which failures are forgotten, after 1 to 10 s. */
+  /** Opens a cache with the given clock, by which cached failures expire after 1 to 10 s. */
   public static BlockCache open(ObjectStore store, Path directory, long sizeBytes, Ticker ticker)
       throws IOException {
     if (sizeBytes < 0) {
@@ -73,8 +74,8 @@ public final class BlockCache implements RemoteObjects, AutoCloseable {
   }
 
   /**
-   * Deletes the blocks of all other objects, pending ones too. A later read brings them back if the
-   * store still has the object.
+   * Deletes the blocks of all other objects, including pending ones. A later read fetches them
+   * again if the store still has the object.
    */
   public void retainOnly(Set<String> keys) {
     extents.dropObjects(key -> !keys.contains(key));
@@ -84,7 +85,7 @@ public final class BlockCache implements RemoteObjects, AutoCloseable {
     return new CacheStatistics(extents.diskBytes(), hits.sum(), misses.sum(), directory.failures());
   }
 
-  /** Fails the reads that wait and all later ones, and deletes its files. */
+  /** Fails all pending and future reads, and deletes the cache's files. */
   @Override
   public void close() {
     downloads.close();
@@ -132,7 +133,7 @@ public final class BlockCache implements RemoteObjects, AutoCloseable {
         || arrival.bytes().state() == Future.State.SUCCESS;
   }
 
-  /** Returns false if a file was of no use; its extent is gone then. */
+  /** Returns false if a cache file was unreadable, in which case its extent is dropped. */
   private boolean copy(List<Extent.View> views, Range wanted, byte[] target, int targetOffset)
       throws IOException {
     for (Extent.View view : views) {

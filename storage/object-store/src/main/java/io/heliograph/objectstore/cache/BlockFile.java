@@ -10,15 +10,15 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /**
- * The bytes of an extent in a file, which is never forced. Its checksums are on the heap: damage to
- * the cache must not pass for damage to the object. Each read has a channel of its own, which an
- * interrupt may close. Immutable.
+ * The bytes of an extent in a file that is never fsynced. Checksums are kept on the heap, so that
+ * cache corruption is not mistaken for object corruption. Each read opens its own channel, because
+ * an interrupt may close it. Immutable.
  */
 final class BlockFile {
 
   static final String SUFFIX = ".blocks";
 
-  /** The least that a read takes from the disk; 256 KiB of heap for each GiB. */
+  /** The smallest unit read from disk. Its checksums take 256 KiB of heap per GiB. */
   private static final int CHECKED_BYTES = 16 << 10;
 
   private final Path path;
@@ -31,7 +31,7 @@ final class BlockFile {
     this.checksums = checksums;
   }
 
-  /** May leave a part of the file if it fails. */
+  /** Writes the file. A failure may leave a partial file. */
   static BlockFile write(Path path, byte[] bytes) throws IOException {
     Files.write(path, bytes, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     int[] checksums = new int[Math.ceilDiv(bytes.length, CHECKED_BYTES)];

@@ -39,12 +39,12 @@ final class CacheDirectory {
     return new CacheDirectory(directory);
   }
 
-  /** Empty if the disk does not take it. */
+  /** Writes a file; returns empty if the write fails. */
   Optional<BlockFile> write(byte[] bytes) {
     Path path = directory.resolve(names.getAndIncrement() + BlockFile.SUFFIX);
     try {
       if (isFailing) {
-        // People delete caches.
+        // An operator may have deleted the cache directory.
         Files.createDirectories(directory);
       }
       BlockFile file = BlockFile.write(path, bytes);
@@ -66,7 +66,7 @@ final class CacheDirectory {
     }
   }
 
-  /** Logs the first failure, the second, the fourth, and so on; none of a thread told to end. */
+  /** Logs the first failure, the second, the fourth, and so on. Ignores interrupted threads. */
   void noteFailure(IOException failure) {
     if (Thread.currentThread().isInterrupted()) {
       return;

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class Downloads implements AutoCloseable {
 
-  /** Of each of the two kinds at once. */
+  /** The maximum number of concurrent requests, separately for readers and for read-ahead. */
   private static final int REQUESTS_MAX = 16;
 
   private static final int ATTEMPTS_MAX = 3;
@@ -57,7 +57,7 @@ final class Downloads implements AutoCloseable {
     start(wanted, turnsAhead);
   }
 
-  /** What is being read ahead, or waits for its turn. */
+  /** The read-ahead bytes that are in flight or queued. */
   long bytesAhead() {
     return bytesAhead.get();
   }
@@ -89,7 +89,7 @@ final class Downloads implements AutoCloseable {
     } catch (InterruptedException _) {
       fail(wanted, closed());
     } catch (IOException | RuntimeException | Error e) {
-      // Whatever it is, those who wait are told of it.
+      // Propagate every kind of failure to the waiting readers.
       fail(wanted, e);
     }
   }

@@ -3,7 +3,7 @@ package io.heliograph.objectstore.cache;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The blocks of one request. Equal to itself alone. Its source changes once, under the lock of
+ * The blocks of one request. Equal only to itself. Its source changes once, under the lock of
  * {@link Extents}.
  */
 final class Extent {
@@ -11,7 +11,10 @@ final class Extent {
   /** Where the bytes are. */
   sealed interface Source {}
 
-  /** Pending bytes, or bytes on the heap. A holder gets them even if the extent is dropped. */
+  /**
+   * Pending bytes, or bytes on the heap. A reader that holds this source gets them even if the
+   * extent is dropped.
+   */
   record Arrival(CompletableFuture<byte[]> bytes) implements Source {}
 
   /** The file is deleted when the extent is dropped. */

@@ -13,19 +13,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * All extents, pending ones too; an object's extents never overlap. Bytes that the disk does not
- * take stay on the heap for a while, so that reads in a row don't each need a request. Files are
- * written and deleted outside the lock. Thread-safe.
+ * All extents, including pending ones. An object's extents never overlap. Bytes that cannot be
+ * written to disk stay on the heap for a while, so that consecutive reads do not each need a
+ * request. Files are written and deleted outside the lock. Thread-safe.
  */
 final class Extents {
 
   private static final int HEAP_BYTES_MAX = 16 << 20;
 
-  /** A new extent, and the promise to its readers. */
+  /** A new extent, and the future that its readers wait for. */
   record Wanted(Extent extent, CompletableFuture<byte[]> bytes) {}
 
   /**
-   * @param views cover a range, in order
+   * @param views the extents that cover a range, in order
    * @param wanted the new extents among them, which the caller must fetch or drop
    */
   record Claim(List<Extent.View> views, List<Wanted> wanted) {}
@@ -43,7 +43,7 @@ final class Extents {
   @GuardedBy("lock")
   private final Shelf heap = new Shelf();
 
-  /** Of the files that are being written. */
+  /** The size of the files that are being written. */
   @GuardedBy("lock")
   private long reservedBytes;
 
@@ -52,7 +52,7 @@ final class Extents {
     this.diskBytesMax = diskBytesMax;
   }
 
-  /** Marks the extents of a range as used, and makes one for each gap between them. */
+  /** Marks the extents of a range as used, and creates one for each gap between them. */
   Claim claim(String key, Range range) {
     Claim claim = new Claim(new ArrayList<>(), new ArrayList<>());
     synchronized (lock) {
@@ -83,7 +83,7 @@ final class Extents {
     return extent;
   }
 
-  /** Keeps the bytes of an extent, unless it was dropped on their way. */
+  /** Stores the bytes of an extent, unless it was dropped during the download. */
   void keep(Extent extent, byte[] bytes) {
     List<Extent> dropped = new ArrayList<>();
     boolean isReserved = reserve(extent, dropped);
@@ -100,7 +100,7 @@ final class Extents {
       } else {
         heap.add(extent);
         shrink(heap, HEAP_BYTES_MAX, dropped);
-        // On a full disk, old extents must still give way to new ones.
+        // On a full disk, still evict old extents to make space for new ones.
         shrink(disk, disk.sizeBytes() - (isReserved ? bytes.length : 0), dropped);
       }
     }
@@ -119,7 +119,7 @@ final class Extents {
     }
   }
 
-  /** Returns false if it was dropped before. */
+  /** Drops an extent; returns false if it was already dropped. */
   boolean drop(Extent extent) {
     synchronized (lock) {
       if (!isListed(extent)) {
@@ -156,7 +156,7 @@ final class Extents {
     }
   }
 
-  /** What can be kept until it is read. */
+  /** The number of prefetched bytes that the cache can hold until they are read. */
   long capacityBytes() {
     return directory.isFailing() ? Math.min(diskBytesMax, HEAP_BYTES_MAX) : diskBytesMax;
   }

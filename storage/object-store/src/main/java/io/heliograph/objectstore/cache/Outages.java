@@ -14,13 +14,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Failures that are remembered for a moment, so that the other pages of a search fail at once. One
- * object that fails says nothing of the rest; a time-out does, and so do several objects in a row.
+ * Briefly caches failures, so that the other pages of a search fail fast. A single failure affects
+ * only its object. A timeout, or consecutive failures of several objects, affects all objects.
  * Thread-safe.
  */
 final class Outages {
 
-  /** A failure that has taken so long was a time-out. */
+  /** A failure that took at least this long counts as a timeout. */
   static final Duration SLOW = Duration.ofSeconds(2);
 
   static final Duration PAUSE_MIN = Duration.ofSeconds(1);
@@ -51,7 +51,7 @@ final class Outages {
     this.ticker = ticker;
   }
 
-  /** Why the object is not asked for now. */
+  /** The cached failure that currently blocks requests for an object, if any. */
   Optional<IOException> of(String key) {
     long now = ticker.read();
     synchronized (lock) {
@@ -60,7 +60,7 @@ final class Outages {
     }
   }
 
-  /** The longer a failure has taken, the longer it is remembered. */
+  /** Records a failure. Slower failures are cached for longer. */
   void noteFailure(String key, IOException failure, Duration taken) {
     long now = ticker.read();
     Duration pause = Comparators.min(Comparators.max(taken, PAUSE_MIN), PAUSE_MAX);

@@ -1,12 +1,14 @@
 package io.heliograph.objectstore.cache;
 
-/** The bytes of an object from {@code start} to before {@code end}. Immutable. */
+/**
+ * A byte range of an object, from {@code start}, inclusive, to {@code end}, exclusive. Immutable.
+ */
 record Range(long start, long end) {
 
-  /** The least that is asked for: it takes about as long as a single byte. */
+  /** The minimum request size. It takes about as long to fetch as a single byte. */
   static final int BLOCK_BYTES = 64 << 10;
 
-  /** The most that one request asks for, and holds on the heap. */
+  /** The maximum request size, which is held on the heap. */
   static final int REQUEST_BYTES_MAX = 2 << 20;
 
   /** The greatest multiple of {@code unit} that is not above {@code position}. */

@@ -8,25 +8,29 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Reads that move through an object, forwards or backwards. Guarded by its {@link Scans}. */
+/**
+ * A series of reads that move through an object, forwards or backwards. Guarded by its {@link
+ * Scans}.
+ */
 final class Scan {
 
   /*
-   * A search reads the head of a page, some of its columns, which lie behind that, and then the page
-   * before; several threads do so for neighbouring pages. So single reads have no order and leave
-   * gaps. What moves steadily is the front: the end of all that was read which is farther from the
-   * first read. A read near the front belongs to the scan.
+   * A search reads the header of a page, then some of its columns, which follow the header, and
+   * then the previous page. Several threads do this for adjacent pages. Individual reads are
+   * therefore unordered and leave gaps. Only the front moves steadily: the end of the covered range
+   * that is farther from the first read. A read near the front belongs to the scan.
    *
-   * The window beyond the front grows with the square of the blocks that were touched. A few reads
-   * that are near each other by chance, or those of one page, get the smallest one; a scan has the
-   * largest after some round trips. It is also bounded by the way behind it, so that a search that
-   * ends early, or many reads in one index, waste little.
+   * The read-ahead window beyond the front grows with the square of the number of blocks touched. A
+   * few reads that are close by chance, or the reads of one page, get the smallest window; a real
+   * scan reaches the largest after a few round trips. The window is also bounded by the distance
+   * covered so far, so that a search that ends early, or many reads in one index, waste little.
    *
-   * A search over small objects would spend its time on those round trips. So a long scan has one
-   * successor in another object, which at once asks for as much as that scan has covered.
+   * A search over small objects would spend most of its time on those round trips. A long scan
+   * therefore has one successor in another object, which immediately requests as much as the scan
+   * has covered.
    */
 
-  /** Enough for 1.6 GB/s at 20 ms a request. */
+  /** Enough for 1.6 GB/s at 20 ms per request. */
   static final int WINDOW_BYTES_MAX = 32 << 20;
 
   /** About the rest of a page. */
@@ -39,7 +43,7 @@ final class Scan {
   private static final int WINDOW_PER_WAY = 8;
   private static final int TOUCHED_BLOCKS_MAX = 32;
 
-  /** More than the blocks of a page, or of a look-up in an index. */
+  /** More than the blocks of a page, or of a lookup in an index. */
   private static final int LONG_SCAN_BLOCKS = 16;
 
   private final Range first;
@@ -48,7 +52,7 @@ final class Scan {
   private long high;
   private boolean hasSuccessor;
 
-  /** All ranges that a scan is given are whole blocks. */
+  /** All ranges passed to a scan must consist of whole blocks. */
   Scan(Range first) {
     this.first = first;
     this.low = first.start();
@@ -59,14 +63,14 @@ final class Scan {
   boolean isNear(Range read) {
     // The more threads read, the farther apart their pages are.
     long reach = Math.max(GAP_BYTES_MAX, windowBytes() / 4);
-    // The direction of a short scan is not to be trusted, so both of its ends count.
+    // The direction of a short scan is unreliable, so both of its ends count.
     boolean isShort = high - low <= 4 * reach;
     long from = isShort || isBackwards() ? low : high;
     long to = isShort || !isBackwards() ? high : low;
     return read.start() <= to + reach && read.end() >= from - reach;
   }
 
-  /** Notes a read, and returns the requests that should follow, the most urgent first. */
+  /** Records a read, and returns the requests that should follow, the most urgent first. */
   List<Range> advance(Range read, long windowBytesMax) {
     touch(read);
     Range before = new Range(low, high);
@@ -85,7 +89,7 @@ final class Scan {
     return !hasSuccessor && touchedBlocks.size() >= LONG_SCAN_BLOCKS;
   }
 
-  /** Takes the first read of another scan for the same search, and returns what should follow. */
+  /** Hands over to a new scan of the same search, given its first read. Returns the read-ahead. */
   List<Range> handOver(Range read, long windowBytesMax) {
     hasSuccessor = true;
     long window = Math.min(high - low + REQUEST_BYTES_MAX / 2, windowBytesMax);
@@ -94,7 +98,9 @@ final class Scan {
         : above(read.end(), window);
   }
 
-  /** With the rest of the page, which ends before {@code end}. */
+  /**
+   * The requests below the front, including the rest of the page, which ends before {@code end}.
+   */
   private static List<Range> below(long front, long end, long window) {
     long step = stepOf(window);
     Range all = new Range(Range.ceil(front - window, step), Range.floor(end, BLOCK_BYTES));
@@ -106,7 +112,9 @@ final class Scan {
     return split(new Range(front, Range.floor(front + window, step)), step);
   }
 
-  /** Requests end at multiples of their size: else a window that slides would ask for slivers. */
+  /**
+   * The request size. Requests are aligned to it, or a sliding window would request tiny ranges.
+   */
   private static long stepOf(long window) {
     return Math.clamp(Long.highestOneBit(window / 2), BLOCK_BYTES, REQUEST_BYTES_MAX);
   }

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/** The latest scans of the objects that were read last. Any read may begin one. Thread-safe. */
+/** The recent scans of the most recently read objects. Any read may start a scan. Thread-safe. */
 final class Scans {
 
-  /** A read that comes later than this after a scan's last one is of another search. */
+  /** A read later than this after a scan's last read belongs to another search. */
   static final Duration SUCCESSOR_WITHIN = Duration.ofMillis(500);
 
   private static final int OBJECTS_MAX = 128;
 
-  /** Of several searches at once, each also reading an index. */
+  /** Allows for several concurrent searches, each of which also reads an index. */
   private static final int SCANS_OF_AN_OBJECT_MAX = 16;
 
   private record LongScan(String key, Scan scan, long readAtNanos) {}
@@ -38,7 +38,8 @@ final class Scans {
   }
 
   /**
-   * Notes a read of whole blocks, and returns what to read ahead; it may lie outside the object.
+   * Records a read of whole blocks, and returns the ranges to read ahead. They may extend beyond
+   * the object.
    */
   List<Range> advance(String key, Range read, long windowBytesMax) {
     long now = ticker.read();

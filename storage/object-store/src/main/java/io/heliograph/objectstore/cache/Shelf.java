@@ -3,7 +3,7 @@ package io.heliograph.objectstore.cache;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
-/** The extents on the disk, or those on the heap, by last use. Guarded by its {@link Extents}. */
+/** An LRU list of the extents on disk or on the heap. Guarded by its {@link Extents}. */
 final class Shelf {
 
   private final SequencedSet<Extent> oldestFirst = new LinkedHashSet<>();
@@ -26,7 +26,7 @@ final class Shelf {
     }
   }
 
-  /** Of a shelf that is not empty. */
+  /** The least recently used extent. The list must not be empty. */
   Extent oldest() {
     return oldestFirst.getFirst();
   }

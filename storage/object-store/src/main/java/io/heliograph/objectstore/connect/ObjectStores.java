@@ -8,12 +8,12 @@ import io.heliograph.objectstore.s3.S3Limits;
 import io.heliograph.objectstore.s3.S3ObjectStore;
 import java.io.IOException;
 
-/** Opens object stores. Only a bucket loads classes of AWS's SDK. */
+/** Opens object stores. AWS SDK classes are loaded only for a bucket. */
 public final class ObjectStores {
 
   private ObjectStores() {}
 
-  /** Makes no request of the store, so it succeeds while a bucket is away. */
+  /** Opens a store without making a request, so it succeeds while a bucket is unavailable. */
   public static ObjectStore open(ObjectStoreConfig config) throws IOException {
     return switch (config.location()) {
       case StoreLocation.Directory directory -> DirectoryObjectStore.open(directory.path());

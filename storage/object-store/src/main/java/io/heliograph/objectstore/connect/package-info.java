@@ -1,6 +1,6 @@
 /**
- * From a configuration to its kind of store: {@link
- * io.heliograph.objectstore.connect.ObjectStores}. No other package knows both kinds.
+ * Opens the right kind of store for a configuration; see {@link
+ * io.heliograph.objectstore.connect.ObjectStores}. No other package depends on both kinds.
  */
 @NullMarked
 package io.heliograph.objectstore.connect;

@@ -32,11 +32,10 @@ import software.amazon.awssdk.identity.spi.IdentityProvider;
 import software.amazon.awssdk.identity.spi.IdentityProviders;
 
 /**
- * Turns a create-only write into that of Google Cloud Storage. That service applies {@code
- * If-None-Match} only to reads; writes need {@code x-goog-if-generation-match: 0}. It rejects a
- * request with both {@code x-goog-} and {@code x-amz-} headers, and AWS's signature needs the
- * latter, so the request gets Google's own V4 signature. Only for requests without a query string.
- * Thread-safe.
+ * Adapts a create-only write for Google Cloud Storage. That service applies {@code If-None-Match}
+ * only to reads; writes need {@code x-goog-if-generation-match: 0}. It rejects a request with both
+ * {@code x-goog-} and {@code x-amz-} headers, and AWS's signature needs the latter, so the request
+ * gets Google's own V4 signature. Only for requests without a query string. Thread-safe.
  */
 final class CloudStorageSigner
     implements AuthScheme<AwsCredentialsIdentity>, HttpSigner<AwsCredentialsIdentity> {
@@ -57,7 +56,7 @@ final class CloudStorageSigner
     return host.matches("(?i).*\\.googleapis\\.com\\.?");
   }
 
-  /** Takes the place of AWS's signature. */
+  /** Replaces the AWS signature scheme. */
   @Override
   public String schemeId() {
     return AwsV4AuthScheme.SCHEME_ID;

@@ -7,8 +7,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Asks a context for each new socket, so that changed authorities count. The JDK uses a connection
- * again only for the very factory that made it, so this one stays. Thread-safe.
+ * Gets a socket factory from the context for each new socket, so that changed certificate
+ * authorities take effect. The JDK reuses a connection only with the factory that created it, so
+ * this wrapper stays the same. Thread-safe.
  */
 final class CurrentTlsSockets extends SSLSocketFactory {
 

@@ -15,12 +15,13 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * One list, page after page: whole, or a failure. What others have put below the prefix under names
- * that are no keys, such as the folders of a console, is left out. Confined to the caller's thread.
+ * One paginated listing, which either completes or fails. Skips objects under the prefix whose
+ * names are not valid keys, such as folders created by a web console. Confined to the caller's
+ * thread.
  */
 final class Listing {
 
-  /** About the XML of one object. */
+  /** The approximate XML size of one entry. */
   private static final int ENTRY_BYTES = 512;
 
   private final S3Client client;

@@ -10,8 +10,8 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
 /**
- * Writes one large object, part after part. One that fails is aborted. The parts of one whose
- * process dies stay, unlisted, until a lifecycle rule of the bucket removes them. Confined to the
+ * Uploads one large object in sequential parts, and aborts the upload on failure. If the process
+ * dies, the parts remain, unlisted, until a bucket lifecycle rule removes them. Confined to the
  * caller's thread.
  */
 final class MultipartUpload {
@@ -72,7 +72,7 @@ final class MultipartUpload {
     return CompletedPart.builder().partNumber(number).eTag(tag).build();
   }
 
-  /** Gets the time of a part: some servers copy the parts now. */
+  /** Uses the timeout of a part, because some servers copy the parts at this point. */
   private void complete(String id, List<CompletedPart> parts, int partBytes) throws IOException {
     requests.run(
         "write",

@@ -21,7 +21,7 @@ final class Part {
     this.sizeBytes = sizeBytes;
   }
 
-  /** As much of {@code content} from {@code offset} on as fits into {@code buffer}. */
+  /** Reads as much of {@code content}, starting at {@code offset}, as fits into {@code buffer}. */
   static Part read(String key, Content content, long offset, byte[] buffer) throws IOException {
     int size = (int) Math.min(buffer.length, content.sizeBytes() - offset);
     try (InputStream from = new ExactStream(content.open(offset, size), key, size, _ -> {})) {
@@ -38,7 +38,7 @@ final class Part {
         () -> new ByteArrayInputStream(bytes, 0, sizeBytes), sizeBytes, "application/octet-stream");
   }
 
-  /** The value of {@code Content-MD5}, by which the server refuses a damaged body. */
+  /** The value of {@code Content-MD5}, which lets the server reject a corrupt body. */
   String md5() {
     try {
       MessageDigest digest = MessageDigest.getInstance("MD5");

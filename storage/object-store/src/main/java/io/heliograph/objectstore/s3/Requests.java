@@ -25,21 +25,22 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 
 /**
- * Runs requests so that they end, and fail with an {@link IOException}.
+ * Runs requests with a timeout, and converts their failures to {@link IOException}.
  *
- * <p>A platform thread that waits for a socket ignores interrupts, and a socket has no time limit
- * for writing. An interrupt of a virtual thread closes the socket it waits for. So each request
- * gets such a thread, which is interrupted when the caller is, or the time is over. Thread-safe.
+ * <p>A platform thread that is blocked on a socket ignores interrupts, and socket writes have no
+ * timeout. Interrupting a virtual thread closes the socket that it is blocked on. Each request
+ * therefore runs on a virtual thread, which is interrupted when the caller is interrupted or the
+ * timeout expires. Thread-safe.
  */
 final class Requests {
 
-  /** For an interrupted thread to end; one that looks up a host name takes longer. */
+  /** How long to wait for an interrupted thread to end. One in a DNS lookup takes longer. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   private static final Duration HURRIED = Duration.ofSeconds(2);
   private static final int NOT_IMPLEMENTED = 501;
 
-  /** 409 is a conditional write that met another one in progress. */
+  /** 409 means that a conditional write conflicted with another one in progress. */
   private static final Set<Integer> TRANSIENT_STATUSES = Set.of(408, 409, 429, 500, 502, 503, 504);
 
   private final String url;
@@ -53,8 +54,8 @@ final class Requests {
   }
 
   /**
-   * @param verb for messages, as is {@code key}
-   * @param bytes about as many as it moves
+   * @param verb used in error messages, like {@code key}
+   * @param bytes the approximate number of bytes transferred, which extends the timeout
    */
   <T> T run(String verb, String key, long bytes, Callable<T> request) throws IOException {
     if (Thread.currentThread().isInterrupted()) {
@@ -78,7 +79,7 @@ final class Requests {
     }
   }
 
-  /** The same with little time. */
+  /** Returns a copy with a short timeout. */
   Requests hurried() {
     return new Requests(
         url, new S3Limits(limits.partBytes(), limits.pageKeys(), HURRIED), credentials);
@@ -96,7 +97,7 @@ final class Requests {
 
   private IOException translated(String what, Throwable failure) {
     if (failure instanceof AwsServiceException answer) {
-      // Not as a cause, whose message would be logged as the server wrote it.
+      // Do not attach the cause: its message would be logged with secrets unmasked.
       String message = what + withoutSecrets(textOf(answer));
       if (TRANSIENT_STATUSES.contains(answer.statusCode())) {
         return new TransientStoreException(message, null);
@@ -113,7 +114,7 @@ final class Requests {
         : new IOException(message, failure);
   }
 
-  /** Missing credentials and an untrusted certificate are not: they need the operator. */
+  /** Excludes missing credentials and untrusted certificates, which need an operator. */
   private static boolean isNetworkFailure(Throwable failure) {
     Throwable root = Throwables.getRootCause(failure);
     return root instanceof IOException && !(root instanceof SSLException);

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * The body of an answer, whose reads end as {@link Requests} do. Each starts a thread, so it fills
- * all that it is asked for. Confined to its reader's thread.
+ * A response body whose reads time out and can be interrupted, through {@link Requests}. Each read
+ * starts a thread, so it fills the whole requested length. Confined to its reader's thread.
  */
 final class ResponseBody extends InputStream {
 
@@ -30,13 +30,13 @@ final class ResponseBody extends InputStream {
     return count == 0 && length > 0 ? -1 : count;
   }
 
-  /** Does not wait for what is unread: the JDK then gives up the connection. */
+  /** Does not wait for unread bytes; the JDK then discards the connection. */
   @Override
   public void close() {
     try {
       body.close();
     } catch (IOException _) {
-      // The connection is closed already, and a read has said why.
+      // The connection is already closed, and a read has reported the reason.
     }
   }
 }

@@ -29,11 +29,14 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
  * The SDK's clients of one store. Thread-safe.
  *
  * @param repeating makes up to three attempts
- * @param once is for conditional writes: a repetition would be refused for its own success
+ * @param once makes one attempt, for conditional writes, where a retry would be rejected if the
+ *     first attempt had succeeded
  */
 record S3Clients(S3Client repeating, S3Client once) implements AutoCloseable {
 
-  /** The JDK reads it once, and by default keeps only five idle connections to a host. */
+  /**
+   * The JDK reads this property once, and by default keeps only five idle connections to a host.
+   */
   private static final String IDLE_CONNECTIONS_PROPERTY = "http.maxConnections";
 
   private static final String IDLE_CONNECTIONS = "64";
@@ -48,7 +51,8 @@ record S3Clients(S3Client repeating, S3Client once) implements AutoCloseable {
               .region(region(config))
               .credentialsProvider(credentials(config))
               .httpClient(httpClient(config, limits))
-              // Many servers know neither trailers nor newer checksums. Writes carry Content-MD5.
+              // Many servers support neither trailers nor newer checksums. Writes carry
+              // Content-MD5.
               .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
               .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
               .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));

@@ -3,18 +3,18 @@ package io.heliograph.objectstore.s3;
 import java.time.Duration;
 
 /**
- * Sizes and times of requests. Immutable.
+ * Request sizes and timeouts. Immutable.
  *
- * @param partBytes a larger object is written in parts, and a writer holds one on the heap; S3
- *     wants 5 MiB at least
- * @param pageKeys of a list; S3 gives 1,000 at most
- * @param timeout of a request with its repetitions, apart from the time for its bytes
+ * @param partBytes larger objects use multipart upload, with one part on the heap per writer; S3
+ *     requires at least 5 MiB
+ * @param pageKeys the keys per page of a listing; S3 returns at most 1,000
+ * @param timeout the timeout of a request including its retries, excluding transfer time
  */
 public record S3Limits(int partBytes, int pageKeys, Duration timeout) {
 
   public static final S3Limits DEFAULT = new S3Limits(16 << 20, 1000, Duration.ofSeconds(20));
 
-  /** A connection that is slower is taken for stuck. */
+  /** A slower connection is considered stuck. */
   private static final long BYTES_PER_SECOND_MIN = 64 << 10;
 
   public S3Limits {
@@ -28,7 +28,7 @@ public record S3Limits(int partBytes, int pageKeys, Duration timeout) {
     return timeout.plusSeconds(bytes / BYTES_PER_SECOND_MIN);
   }
 
-  /** Of a connection that is silent: short enough to leave time for another attempt. */
+  /** The read timeout of a connection, short enough to leave time for another attempt. */
   int silenceMillis() {
     return Math.toIntExact(timeout.toMillis() / 2);
   }

@@ -21,15 +21,13 @@ import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/**
- * The objects below a prefix in a bucket of S3, or of a server that speaks its API. Thread-safe.
- */
+/** The objects under a prefix in a bucket of S3 or an S3-compatible server. Thread-safe. */
 public final class S3ObjectStore implements ObjectStore {
 
   private static final int PRECONDITION_FAILED = 412;
   private static final int RANGE_NOT_SATISFIABLE = 416;
 
-  /** A missing bucket is a 404 as well, and must not pass for an empty one. */
+  /** A missing bucket also returns 404, and must not be mistaken for an empty one. */
   private static final String NO_SUCH_KEY = "NoSuchKey";
 
   private static final int BUFFER_BYTES = 64 << 10;
@@ -53,7 +51,9 @@ public final class S3ObjectStore implements ObjectStore {
     this.counter = counter;
   }
 
-  /** Makes no request of the bucket. Credentials that are not given are looked for by the first. */
+  /**
+   * Opens the store without making a request. Default credentials are resolved at the first one.
+   */
   public static S3ObjectStore open(ObjectStoreConfig config, S3Limits limits) throws IOException {
     return open(
         config, limits, config.endpoint().filter(CloudStorageSigner::isCloudStorage).isPresent());
@@ -104,7 +104,7 @@ public final class S3ObjectStore implements ObjectStore {
             clients.once().putObject(request, part.body());
             return true;
           } catch (S3Exception e) {
-            // A 409 is no answer: the other write may yet fail.
+            // A 409 is inconclusive, because the competing write may still fail.
             if (e.statusCode() == PRECONDITION_FAILED) {
               return false;
             }
@@ -170,7 +170,9 @@ public final class S3ObjectStore implements ObjectStore {
     }
   }
 
-  /** Not by HEAD, whose 404 has no body to tell a missing key from a missing bucket. */
+  /**
+   * Uses GET, because HEAD's 404 has no body to distinguish a missing key from a missing bucket.
+   */
   private boolean exists(String fullKey) throws IOException {
     try (InputStream firstByte = ask(fullKey, "bytes=0-0").orElse(null)) {
       return firstByte != null;
@@ -199,7 +201,7 @@ public final class S3ObjectStore implements ObjectStore {
           try {
             clients.repeating().deleteObject(r -> r.bucket(bucket.name()).key(fullKey));
           } catch (S3Exception e) {
-            // S3 answers 204 for a missing key; not all servers do.
+            // S3 returns 204 for a missing key; not all servers do.
             if (!Requests.codeOf(e).equals(NO_SUCH_KEY)) {
               throw e;
             }

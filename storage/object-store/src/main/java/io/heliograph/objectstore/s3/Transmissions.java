@@ -7,7 +7,7 @@ import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 
-/** Sees each request on its way out, also each one that the SDK repeats. Thread-safe. */
+/** Intercepts and counts every outgoing request, including SDK retries. Thread-safe. */
 final class Transmissions implements ExecutionInterceptor {
 
   private final RequestCounter counter;
@@ -16,7 +16,7 @@ final class Transmissions implements ExecutionInterceptor {
     this.counter = counter;
   }
 
-  /** Waiting for 100 Continue costs a round trip, and the JDK drops the body of a refusal. */
+  /** Waiting for 100 Continue costs a round trip, and the JDK drops the body of a rejection. */
   @Override
   public SdkHttpRequest modifyHttpRequest(
       Context.ModifyHttpRequest context, ExecutionAttributes attributes) {
