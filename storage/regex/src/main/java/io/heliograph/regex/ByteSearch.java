@@ -8,10 +8,10 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Finds a byte string in long ones, eight places at a time.
+ * Substring search in bytes, testing eight positions at a time.
  *
- * <p>The two bytes of it that are rarest in text are looked for side by side; only where both are
- * is the whole compared. Immutable.
+ * <p>It scans for the two pattern bytes that are rarest in typical text, and compares the whole
+ * pattern only where both match. Immutable.
  */
 public final class ByteSearch {
 
@@ -24,16 +24,16 @@ public final class ByteSearch {
   /** The bit in which the cases of an ASCII letter differ. */
   private static final int CASE_BIT = 0x20;
 
-  /** The common bytes of texts and logs, the most frequent first. */
+  /** The common bytes of text and logs, most frequent first. */
   private static final String FREQUENT =
       " etaonirs0lc1d2p34u5m69=78g-.fhbv_y/wk:\",TEASIRCOND[](){}xzqjPLMFGHBUVWYKXJQZ";
 
   private final byte[] wanted;
 
-  /** By byte of {@link #wanted}: the bits that don't count. */
+  /** For each byte of {@link #wanted}, the bits to ignore. */
   private final byte[] ignored;
 
-  /** The places of the two bytes that are looked for first. */
+  /** The positions of the two bytes that are tested first. */
   private final int first;
 
   private final int second;
@@ -52,7 +52,7 @@ public final class ByteSearch {
     return of(text.getBytes(UTF_8), ignoreCase);
   }
 
-  /** The same for bytes, which need not be UTF-8. */
+  /** Creates a search for bytes, which need not be UTF-8. */
   public static ByteSearch of(byte[] text, boolean ignoreCase) {
     checkArgument(text.length > 0, "text to search: empty (expected: a byte)");
     byte[] wanted = text.clone();
@@ -67,7 +67,7 @@ public final class ByteSearch {
     return new ByteSearch(wanted, ignored);
   }
 
-  /** The place of the rarest byte, but not {@code except} if there is another. */
+  /** The position of the rarest byte, other than {@code except} if possible. */
   private static int rarest(byte[] wanted, int except) {
     int rarest = except == 0 ? wanted.length - 1 : 0;
     for (int i = 0; i < wanted.length; i++) {
@@ -83,12 +83,12 @@ public final class ByteSearch {
     return rank < 0 ? FREQUENT.length() : rank;
   }
 
-  /** Length of what is looked for. */
+  /** The length of the pattern in bytes. */
   public int length() {
     return wanted.length;
   }
 
-  /** Where it begins first within {@code data[from, to)}; -1 if it isn't there. */
+  /** The index of the first occurrence in {@code data[from, to)}, or -1. */
   public int find(byte[] data, int from, int to) {
     int at = from;
     int last = to - wanted.length;
@@ -101,7 +101,7 @@ public final class ByteSearch {
       long other =
           (((long) LONGS.get(data, at + first) | firstIgnored) ^ firstBytes)
               | (((long) LONGS.get(data, at + second) | secondIgnored) ^ secondBytes);
-      // The lowest byte that is zero has its high bit here; higher ones may have it without reason.
+      // The lowest zero byte has its high bit set here. Higher bytes may be false positives.
       long hits = (other - LOW_BITS) & ~other & HIGH_BITS;
       while (hits != 0) {
         int hit = at + (Long.numberOfTrailingZeros(hits) >>> 3);

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which code points are the same letter in another case, by Unicode's simple case folding: {@code
- * k}, {@code K} and the Kelvin sign, for example.
+ * Groups the code points that differ only in case, by Unicode's simple case folding: {@code k},
+ * {@code K} and the Kelvin sign, for example.
  */
 final class CaseFolding {
 
-  /** No letter with a case is at or above this. */
+  /** All letters with case variants are below this code point. */
   private static final int LIMIT = 0x20000;
 
   /** The letters that have variants, ascending, and the variants of each, itself included. */

@@ -3,7 +3,7 @@ package io.heliograph.regex;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what stands for one code point: classes of any notation, and escapes. */
+/** Parses the constructs that match one code point: character classes and escapes. */
 final class ClassParser {
 
   private final PatternReader in;
@@ -67,7 +67,7 @@ final class ClassParser {
       in.goTo(begin);
       return null;
     }
-    // This is ":alpha" or ":^alpha", and nothing for [:], which is no class either.
+    // The name is ":alpha" or ":^alpha". It is empty for [:], which is not a class.
     String name = in.until(":]", ":]");
     boolean isNegated = name.startsWith(":^");
     CodePoints points = NamedClasses.posix(name.replaceFirst("^:\\^?", ""));
@@ -163,7 +163,7 @@ final class ClassParser {
     return value;
   }
 
-  /** Two hexadecimal digits, or any number of them in braces; -1 if that isn't next. */
+  /** Reads two hexadecimal digits, or any number in braces; returns -1 if they are invalid. */
   private int hexadecimal() {
     if (!in.take("{")) {
       int high = digit(in.next());

@@ -8,10 +8,12 @@ final class CodePoints {
 
   static final CodePoints ALL = range(0, Character.MAX_CODE_POINT);
 
-  /** The first and the last of each range; ranges ascend and neither meet nor touch. */
+  /**
+   * The first and last code point of each range. Ranges are ascending, disjoint and not adjacent.
+   */
   private final int[] bounds;
 
-  /** The cached result of {@link #ignoringCase}; threads that don't see it make an equal one. */
+  /** The cached result of {@link #ignoringCase}; threads that don't see it compute an equal one. */
   private @Nullable CodePoints folded;
 
   private CodePoints(int[] bounds) {
@@ -63,7 +65,7 @@ final class CodePoints {
     }
   }
 
-  /** All others. */
+  /** All code points that are not in this set. */
   CodePoints complement() {
     Builder others = new Builder();
     int next = 0;
@@ -88,7 +90,7 @@ final class CodePoints {
     return without(range(first, last).complement());
   }
 
-  /** These and what differs from them in case only. */
+  /** This set, with all case variants added. */
   CodePoints ignoringCase() {
     CodePoints known = folded;
     if (known == null) {
@@ -107,7 +109,7 @@ final class CodePoints {
     return bounds.length / 2;
   }
 
-  /** How many there are. */
+  /** The number of code points. */
   int size() {
     int size = 0;
     for (int i = 0; i < bounds.length; i += 2) {
@@ -116,7 +118,7 @@ final class CodePoints {
     return size;
   }
 
-  /** All of them, ascending. */
+  /** All code points, ascending. */
   int[] toArray() {
     int[] points = new int[size()];
     int count = 0;
@@ -128,7 +130,7 @@ final class CodePoints {
     return points;
   }
 
-  /** The least one; there must be one. */
+  /** The lowest code point. The set must not be empty. */
   int first() {
     return bounds[0];
   }
@@ -147,7 +149,7 @@ final class CodePoints {
     return range < bounds.length && bounds[range] <= last;
   }
 
-  /** The last code point up to which all are in the set, or none is, as {@code codePoint}. */
+  /** The end of the run of code points that have the same membership as {@code codePoint}. */
   int endOfRun(int codePoint) {
     int range = rangeFrom(codePoint);
     if (range >= bounds.length) {
@@ -156,7 +158,7 @@ final class CodePoints {
     return bounds[range] <= codePoint ? bounds[range + 1] : bounds[range] - 1;
   }
 
-  /** Where the first range is that ends at or behind {@code codePoint}. */
+  /** The index of the first range that ends at or after {@code codePoint}. */
   private int rangeFrom(int codePoint) {
     int low = 0;
     int high = bounds.length / 2;

@@ -6,13 +6,12 @@ import io.heliograph.regex.Program.Kind;
 import java.util.Arrays;
 import java.util.List;
 
-/** Makes the program of an expression, from its end to its begin. Confined to one thread. */
+/** Compiles an expression to a program, from back to front. Confined to one thread. */
 final class Compiler {
 
   /**
-   * Greatest number of parts when repetitions are written out, together with the ranges of the
-   * classes. It bounds the time that compiling takes, the memory of a program and the time of a
-   * byte.
+   * The maximum number of nodes after repetitions are expanded, plus the ranges of the classes. It
+   * bounds the compile time, the program's memory and the matching time per byte.
    */
   static final int SIZE_MAX = 10_000;
 
@@ -26,7 +25,7 @@ final class Compiler {
   private Compiler() {}
 
   /**
-   * @param endsAnywhere whether any text may follow a match
+   * @param endsAnywhere whether arbitrary input may follow a match
    * @throws IllegalArgumentException if the program would be too large
    */
   static Program compile(Node expression, boolean endsAnywhere) {

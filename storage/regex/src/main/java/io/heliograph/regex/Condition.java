@@ -2,9 +2,7 @@ package io.heliograph.regex;
 
 import java.util.List;
 
-/**
- * The assertions that {@code ^}, {@code $}, {@code \b} and their like make about their position.
- */
+/** The zero-width assertions, such as {@code ^}, {@code $} and {@code \b}. */
 enum Condition {
   TEXT_BEGIN,
   TEXT_END,
@@ -16,11 +14,11 @@ enum Condition {
   static final List<Condition> ALL = List.of(values());
 
   /*
-   * All that a condition can see: what the byte before the place is, and what the one behind it.
-   * These are ints, since they are part of the states of the automaton.
+   * The kinds of byte that a condition can see before and after its position. They are ints because
+   * they are part of the automaton's states.
    */
 
-  /** The text begins or ends there. */
+  /** The start or end of the input. */
   static final int NOTHING = 0;
 
   static final int LINE_FEED = 1;

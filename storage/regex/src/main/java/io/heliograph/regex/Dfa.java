@@ -8,23 +8,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deterministic automaton of a program, made while texts are read: a state is what the {@link
- * Simulation} is in, and is looked up when the same byte follows it again. Confined to one thread.
+ * A lazily built deterministic automaton for a program. Each state is a state of the {@link
+ * Simulation}, and transitions are cached as input is read. Confined to one thread.
  *
- * <p>States are forgotten when they take more than {@link #SIZE_BYTES_MAX}. If they were hardly
- * used until then, the next texts are simulated without keeping any.
+ * <p>The cache is cleared when it exceeds {@link #SIZE_BYTES_MAX}. If its states were rarely
+ * reused, the following inputs are simulated without caching.
  */
 final class Dfa {
 
   private static final int SIZE_BYTES_MAX = 1 << 20;
 
-  /** Bytes of text for each state below which keeping states doesn't pay. */
+  /** The input bytes per state below which caching states is not worthwhile. */
   private static final int BYTES_PER_STATE_MIN = 10;
 
-  /** Bytes of text to be simulated before states are kept again. */
+  /** The input bytes to simulate before caching resumes. */
   private static final int SIMULATED_BYTES = 1 << 16;
 
-  /** Threads moved between two looks at the clock. */
+  /** The number of automaton thread steps between timeout checks. */
   private static final int CLOCK_INTERVAL = 1 << 16;
 
   private static final int INITIAL_ROWS = 8;
@@ -33,8 +33,7 @@ final class Dfa {
   private static final int STATE_BYTES = 96;
 
   /*
-   * What the table says to a state and a byte: the place of the row of the state that follows, or
-   * one of these.
+   * The table entry for a state and a byte is the offset of the next state's row, or one of these.
    */
 
   private static final int UNKNOWN = 0;
@@ -47,30 +46,30 @@ final class Dfa {
   private final long programBytes;
   private final int[] byteClasses;
 
-  /** One for each class of bytes, and the end of the text. */
+  /** One entry per byte class, plus one for the end of the input. */
   private final int rowLength;
 
   private final List<Simulation.State> states = new ArrayList<>();
   private final Map<Simulation.State, Integer> rows = new HashMap<>();
   private int[] table;
 
-  /** The row of the begin of a text, or what is known of every text. */
+  /** The row of the start state, or the result if it is the same for every input. */
   private int start = UNKNOWN;
 
   /** Memory of the states. */
   private long sizeBytes;
 
-  /** Bytes of text read since states were forgotten. */
+  /** The input bytes read since the cache was cleared. */
   private long readBytes;
 
-  /** Bytes of text that are to be simulated without keeping states. */
+  /** The remaining input bytes to simulate without caching. */
   private long simulatedBytes;
 
   private int stoppedAt;
   private int unclocked;
   private @Nullable MatchBudget budget;
 
-  /** The most that states have taken. */
+  /** The peak memory of the states. */
   private long reservedBytes;
 
   Dfa(Program program, MatchBegins begins) {
@@ -83,7 +82,7 @@ final class Dfa {
     reservedBytes = (long) table.length * Integer.BYTES;
   }
 
-  /** From now on {@code search} pays, with time and memory. */
+  /** Charges time and memory to {@code search} from now on. */
   void begin(MatchBudget search) {
     if (!search.equals(budget)) {
       search.reserve(programBytes + reservedBytes);
@@ -91,7 +90,7 @@ final class Dfa {
     }
   }
 
-  /** Where the last text was decided: at this byte, or at its end. */
+  /** The position at which the last input was decided: a byte, or the end. */
   int stoppedAt() {
     return stoppedAt;
   }
@@ -155,7 +154,7 @@ final class Dfa {
     return result == UNKNOWN ? follow(row, Simulation.END) : result;
   }
 
-  /** Finds out what follows; unknown if there is no room for it. */
+  /** Computes and caches a transition; returns unknown if the cache is full. */
   private int follow(int row, int value) {
     simulation.resume(states.get((row - FIRST_ROW) / rowLength));
     boolean isMatched = advance(value);
@@ -173,7 +172,7 @@ final class Dfa {
     return simulation.advance(value);
   }
 
-  /** Goes on from where the simulation is. */
+  /** Continues from the simulation's current state. */
   private boolean simulate(byte[] data, int from, int to) {
     for (int at = from; at < to; at++) {
       if (advance(data[at] & 0xff)) {
@@ -188,7 +187,7 @@ final class Dfa {
     return advance(Simulation.END);
   }
 
-  /** The row of a state, which is new if need be; unknown if there is no room for it. */
+  /** The row of a state, created if necessary; unknown if the cache is full. */
   private int row(Simulation.State state) {
     Integer known = rows.get(state);
     if (known != null) {
@@ -216,10 +215,10 @@ final class Dfa {
   }
 
   /**
-   * Makes room for other states.
+   * Clears the cache.
    *
-   * @param read bytes of the present text
-   * @return whether keeping them has paid
+   * @param read the bytes read from the current input
+   * @return whether caching was worthwhile
    */
   private boolean forget(int read) {
     boolean hasPaid = readBytes + read >= (long) BYTES_PER_STATE_MIN * states.size();

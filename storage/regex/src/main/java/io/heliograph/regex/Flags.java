@@ -1,7 +1,7 @@
 package io.heliograph.regex;
 
 /**
- * The flags that are in force at some place of an expression. Immutable.
+ * The flags in effect at a position in an expression. Immutable.
  *
  * @param ignoreCase {@code i}: letters match in either case
  * @param multiLine {@code m}: {@code ^} and {@code $} also match at the ends of lines
@@ -15,7 +15,7 @@ record Flags(boolean ignoreCase, boolean multiLine, boolean dotAll) {
     return letter == 'i' || letter == 'm' || letter == 's' || letter == 'U';
   }
 
-  /** With a flag switched; {@code U}, which swaps greedy and not, changes nothing here. */
+  /** Returns a copy with a flag set or cleared. {@code U} (ungreedy) has no effect here. */
   Flags with(int letter, boolean isOn) {
     return new Flags(
         letter == 'i' ? isOn : ignoreCase,

@@ -6,16 +6,17 @@ import java.nio.ByteOrder;
 import java.util.BitSet;
 
 /**
- * Finds the places of ASCII text where a match can begin, by what can stand at its first places.
- * Immutable.
+ * Finds the positions in ASCII input where a match can start, from the bytes allowed at the first
+ * positions of a match. Immutable.
  */
 final class MatchBegins {
 
   /*
-   * A window as long as those places moves over the text and is read from its end to its begin. As
-   * soon as nothing that begins in it can have what was read, it moves behind that; so most of the
-   * text is never looked at. Which beginnings are left is one bit each. This is BNDM: Navarro and
-   * Raffinot, "Fast and flexible string matching by combining bit-parallelism and suffix automata".
+   * A window of that many positions slides over the input and is read backwards. As soon as no
+   * match that starts in the window can contain the bytes read, the window skips past them, so most
+   * of the input is never read. Each remaining candidate start is one bit. This is BNDM: Navarro
+   * and Raffinot, "Fast and flexible string matching by combining bit-parallelism and suffix
+   * automata".
    */
 
   private static final VarHandle LONGS =
@@ -25,16 +26,18 @@ final class MatchBegins {
   private static final int ASCII = 0x80;
   private static final int LENGTH_MAX = 16;
 
-  /** Fewer places say too little to be worth asking. */
+  /** A shorter window is not selective enough to be useful. */
   private static final int LENGTH_MIN = 3;
 
-  /** Steps at one place beyond which the bytes that they take are nearly all. */
+  /** With more steps than this at one position, nearly every byte is allowed there. */
   private static final int STEPS_MAX = 64;
 
-  /** For expressions that say too little of their matches. */
+  /** For expressions whose prefix is not selective enough. */
   static final MatchBegins UNKNOWN = new MatchBegins(new int[0], 0);
 
-  /** By byte: the places where it can stand, the first one as the highest bit. */
+  /**
+   * For each byte, the positions at which it can occur, with the first position as the highest bit.
+   */
   private final int[] places;
 
   private final int length;
@@ -44,7 +47,7 @@ final class MatchBegins {
     this.length = length;
   }
 
-  /** For a program that begins with any text: where what comes after that can begin. */
+  /** For a program with a leading match-anything loop, finds where the rest can start. */
   static MatchBegins behindFirstLoop(Program program) {
     int[] places = new int[ASCII];
     BitSet steps = new BitSet();
@@ -59,7 +62,7 @@ final class MatchBegins {
               reach(program, program.next(step), next);
             }
           }
-          // Then it counts what is before a match, which a window doesn't see.
+          // An assertion depends on the byte before a match, which a window does not see.
           case CHECK -> {
             return UNKNOWN;
           }
@@ -72,7 +75,7 @@ final class MatchBegins {
     return length < LENGTH_MIN ? UNKNOWN : new MatchBegins(reversed(places, length), length);
   }
 
-  /** Notes the ASCII bytes that are taken; false if there are none. */
+  /** Records the ASCII bytes that a step accepts; returns false if there are none. */
   private static boolean take(Program program, int utf8State, int[] places, int place) {
     boolean isAny = false;
     for (int value = 0; value < ASCII; value++) {
@@ -91,8 +94,7 @@ final class MatchBegins {
       if (program.kind(step) != Program.Kind.FORK) {
         return;
       }
-      // Chains of forks go on by the argument; what else there is to reach is as deep as groups
-      // are.
+      // Follow chains of forks iteratively, so that recursion is only as deep as group nesting.
       reach(program, program.next(step), steps);
       step = program.argument(step);
     }
@@ -106,12 +108,14 @@ final class MatchBegins {
     return reversed;
   }
 
-  /** The first place within {@code data[from, to)} where a match can begin; {@code to} if none. */
+  /**
+   * The first position within {@code data[from, to)} where a match can begin; {@code to} if none.
+   */
   int next(byte[] data, int from, int to) {
     int first = 1 << (length - 1);
     int begin = from;
     while (begin + length <= to) {
-      // Two bytes at once, as one leaves too often something, and a branch is dearer than a byte.
+      // Test two bytes at once: one rarely rules out a match, and a branch costs more than a byte.
       int at = length - 2;
       int left = (places[data[begin + at + 1]] << 1) & places[data[begin + at]];
       int moved = length - 1;
@@ -130,7 +134,7 @@ final class MatchBegins {
     return to;
   }
 
-  /** Whether {@link #next} can be asked: the text is ASCII, and something is known. */
+  /** Whether {@link #next} is usable: the input is ASCII and the prefix is selective. */
   boolean areKnownIn(byte[] data, int from, int to) {
     return length > 0 && isAscii(data, from, to);
   }

@@ -58,7 +58,7 @@ final class NamedClasses {
     return POSIX.get(name);
   }
 
-  /** A general category, such as {@code L} or {@code Lu}, a script, such as {@code Greek}. */
+  /** A general category, such as {@code L} or {@code Lu}, or a script, such as {@code Greek}. */
   static @Nullable CodePoints unicode(String name) {
     if (name.equals("Any")) {
       return CodePoints.ALL;
@@ -74,7 +74,7 @@ final class NamedClasses {
     }
   }
 
-  /** Made when the first category is asked for. */
+  /** Initialized on the first use of a category. */
   private static final class Categories {
 
     static final Map<String, CodePoints> BY_NAME = new HashMap<>();
@@ -105,7 +105,7 @@ final class NamedClasses {
     }
   }
 
-  /** Made when the first script is asked for. */
+  /** Initialized on the first use of a script. */
   private static final class Scripts {
 
     static final Map<UnicodeScript, CodePoints> BY_SCRIPT = new EnumMap<>(UnicodeScript.class);

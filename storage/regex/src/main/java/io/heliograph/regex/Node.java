@@ -3,35 +3,35 @@ package io.heliograph.regex;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A part of an expression as it was written. What it captures doesn't matter here. Immutable. */
+/** A node of the syntax tree. Capture groups are not represented. Immutable. */
 sealed interface Node {
 
-  /** No upper bound of a {@link Repeat}. */
+  /** Marks the absence of an upper bound in a {@link Repeat}. */
   int UNBOUNDED = -1;
 
-  /** One code point of some. */
+  /** Matches one code point from a set. */
   record OneOf(CodePoints points) implements Node {}
 
-  /** A place between two code points; takes none. */
+  /** A zero-width assertion between two code points. */
   record Place(Condition condition) implements Node {}
 
-  /** One part behind the other; without a part it matches the empty text. */
+  /** A concatenation. With no parts it matches the empty string. */
   record Sequence(List<Node> parts) implements Node {}
 
-  /** Any of the parts. */
+  /** An alternation of the parts. */
   record Choice(List<Node> parts) implements Node {}
 
   /**
-   * A part several times.
+   * A repetition.
    *
-   * @param max or {@link #UNBOUNDED}
+   * @param max the maximum count, or {@link #UNBOUNDED}
    */
   record Repeat(Node part, int min, int max) implements Node {}
 
-  /** Any text. */
+  /** Matches any string. */
   Node ANYTHING = new Repeat(new OneOf(CodePoints.ALL), 0, UNBOUNDED);
 
-  /** The parts one behind the other; nested sequences are flattened. */
+  /** Concatenates the parts, flattening nested sequences. */
   static Node sequence(List<Node> parts) {
     List<Node> flat = new ArrayList<>();
     parts.forEach(part -> flat.addAll(partsOf(part)));

@@ -7,16 +7,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads RE2's syntax, as <a href="https://github.com/google/re2/wiki/Syntax">its page</a> has it.
- * Syntax that only says which of several matches is meant, or what is captured, is checked and
- * dropped. Confined to one thread.
+ * Parses RE2 syntax, as <a href="https://github.com/google/re2/wiki/Syntax">its page</a> defines
+ * it. Syntax that only selects among matches or defines captures is checked and dropped. Confined
+ * to one thread.
  */
 final class Parser {
 
-  /** Greatest number in a counted repetition. */
+  /** The maximum count in a counted repetition. */
   private static final int COUNT_MAX = 1_000;
 
-  /** Stands for a number that is not there. */
+  /** Marks a missing number. */
   private static final int NO_NUMBER = -2;
 
   private static final CodePoints NO_LINE_FEED = CodePoints.range('\n', '\n').complement();
@@ -91,7 +91,7 @@ final class Parser {
     return count;
   }
 
-  /** A count like {2}, {2,} or {2,5}; null if the brace is meant as itself. */
+  /** A count like {2}, {2,} or {2,5}; null if the brace is a literal. */
   private @Nullable Count countInBraces() {
     int begin = in.position();
     in.next();
@@ -175,7 +175,7 @@ final class Parser {
     flags = outside;
   }
 
-  /** Takes a name or flags; false if these are for the rest of the group around them. */
+  /** Consumes a group name or flags. Returns false if the flags apply to the enclosing group. */
   private boolean opensGroup(int begin) {
     if (in.take("P<") || in.take("<")) {
       String name = in.until(">", "> behind the name of a group");

@@ -5,7 +5,7 @@ final class PatternReader {
 
   private static final int END = -1;
 
-  /** Characters of the pattern that an error shows. */
+  /** The number of pattern characters that an error message shows. */
   private static final int SHOWN = 20;
 
   private final String pattern;
@@ -36,29 +36,29 @@ final class PatternReader {
     return pattern.codePointAt(position);
   }
 
-  /** Takes the next code point; -1 at the end. */
+  /** Consumes the next code point; -1 at the end. */
   int next() {
     int next = peek();
     at += next == END ? 0 : Character.charCount(next);
     return next;
   }
 
-  /** Takes {@code expected} if it is next. */
+  /** Consumes {@code expected} if it is next. */
   boolean take(String expected) {
     boolean isNext = pattern.startsWith(expected, at);
     at += isNext ? expected.length() : 0;
     return isNext;
   }
 
-  /** Whether {@code text} is somewhere in the rest. */
+  /** Whether {@code text} occurs in the rest of the pattern. */
   boolean has(String text) {
     return pattern.indexOf(text, at) >= 0;
   }
 
   /**
-   * Takes what is before {@code end}, and that too.
+   * Consumes everything through {@code end}, and returns the part before it.
    *
-   * @param expected what to say if there is no such end
+   * @param expected the description for the error message if there is no such end
    */
   String until(String end, String expected) {
     int to = pattern.indexOf(end, at);
@@ -70,7 +70,7 @@ final class PatternReader {
     return taken;
   }
 
-  /** The same, but without such an end it takes the rest. */
+  /** Consumes everything through the given end or, if there is none, the rest of the pattern. */
   String untilOrRest(String end) {
     int to = pattern.indexOf(end, at);
     String taken = pattern.substring(at, to < 0 ? pattern.length() : to);

@@ -3,23 +3,23 @@ package io.heliograph.regex;
 import java.util.Arrays;
 
 /**
- * A nondeterministic automaton over the bytes of UTF-8 text: steps that lead to others.
+ * A nondeterministic automaton over UTF-8 bytes, as a graph of steps.
  *
- * <p>A thread that waits in a step which takes a code point has a place within that code point too:
- * a state of the {@link Utf8Automaton}. So a step stays one step, however many byte strings its
- * class has, and counted repetitions of large classes stay small. Immutable.
+ * <p>An automaton thread in a step that consumes a code point also has a position within that code
+ * point: a state of the {@link Utf8Automaton}. A character class is therefore one step, however
+ * many byte sequences it has, and counted repetitions of large classes stay small. Immutable.
  */
 final class Program {
 
   /** The operation of a step; its argument is in parentheses. */
   enum Kind {
-    /** Takes one code point (start state of its class). */
+    /** Consumes one code point (start state of its class). */
     TAKE,
-    /** Goes on at two steps (the other one). */
+    /** Continues at two steps (the second step). */
     FORK,
-    /** Goes on if a condition holds (its index in {@link Condition#ALL}). */
+    /** Continues if a condition holds (its index in {@link Condition#ALL}). */
     CHECK,
-    /** Is the end of a match. */
+    /** Ends a match. */
     MATCH
   }
 
@@ -35,7 +35,7 @@ final class Program {
 
   /**
    * @param utf8 {@link Utf8Automaton#states()}
-   * @param endsAnywhere whether any text may follow a match
+   * @param endsAnywhere whether arbitrary input may follow a match
    */
   Program(
       Kind[] kinds, int[] arguments, int[] next, int[][] utf8, int start, boolean endsAnywhere) {
@@ -84,7 +84,7 @@ final class Program {
     return Condition.ALL.get(arguments[step]);
   }
 
-  /** Where a code point is after one more byte: a state, or whether it is accepted or refused. */
+  /** The UTF-8 state after one more byte, or the marker for an accepted or rejected code point. */
   int follow(int state, int value) {
     int[] ranges = utf8[state];
     int at = 0;
@@ -94,7 +94,7 @@ final class Program {
     return ranges[at + 1];
   }
 
-  /** For each byte the number of its class; bytes of a class are the same to every step. */
+  /** Maps each byte to its equivalence class. No step distinguishes the bytes of one class. */
   int[] byteClasses() {
     boolean[] isLast = new boolean[256];
     for (int[] ranges : utf8) {

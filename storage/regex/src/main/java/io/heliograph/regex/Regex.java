@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A regular expression in RE2's syntax, for UTF-8 text. It matches a text as a whole; to be found
- * anywhere in one, it is put between two <code>(?s:.*)</code>, which cost nothing.
+ * A regular expression in RE2 syntax, for UTF-8 text. It is anchored at both ends. For an
+ * unanchored search, put it between two <code>(?s:.*)</code>, which cost nothing.
  *
- * <p>Bytes that are not UTF-8 are read like {@link String} reads them: as replacement characters.
- * Unicode's classes and cases are the JDK's. Immutable.
+ * <p>Invalid UTF-8 is read as replacement characters, as {@link String} does. Unicode classes and
+ * case mappings come from the JDK. Immutable.
  */
 public final class Regex {
 
-  /** Longest expression, in UTF-16 code units: it bounds what parsing one can cost. */
+  /** The maximum expression length in UTF-16 code units, which bounds the cost of parsing. */
   public static final int LENGTH_MAX = 1_000;
 
-  /** A text of this many bytes is taken to be rare. */
+  /** A literal of at least this many bytes is assumed to be rare. */
   private static final int RARE_BYTES = 4;
 
-  /** Orders alternatives: rare texts are best, then few searches, then long texts. */
+  /** Ranks sets of alternatives: rare literals first, then fewer searches, then longer literals. */
   private static final Comparator<List<Requirement.Text>> MORE_SELECTIVE =
       Comparator.<List<Requirement.Text>>comparingInt(
               texts -> Math.min(RARE_BYTES, shortestBytes(texts)))
@@ -49,7 +49,7 @@ public final class Regex {
   }
 
   /**
-   * Compiles an expression. A dot is any character but a line feed.
+   * Compiles an expression. A dot matches any character except a line feed.
    *
    * @throws IllegalArgumentException if it is malformed or too large
    */
@@ -58,8 +58,8 @@ public final class Regex {
   }
 
   /**
-   * Compiles an expression of a filter or a query, in which a dot is any character: texts may have
-   * several lines. {@code (?-s)} makes it leave out line feeds.
+   * Compiles an expression of a filter or a query, in which a dot matches any character, because
+   * values may have several lines. {@code (?-s)} excludes line feeds.
    *
    * @throws IllegalArgumentException if it is malformed or too large
    */
@@ -95,7 +95,7 @@ public final class Regex {
     return Parser.parse(pattern, flags);
   }
 
-  /** Whether the parts are the required text behind whatever may be before it. */
+  /** Whether the parts are just the required literal, preceded by a match-anything loop. */
   private static boolean isText(List<Node> parts, Requirement requirement) {
     return requirement instanceof Requirement.Text text
         && parts.getFirst().equals(Node.ANYTHING)
@@ -108,12 +108,12 @@ public final class Regex {
     return program.sizeBytes();
   }
 
-  /** The strings that every matching text contains. */
+  /** The literals that every matching string contains. */
   public Requirement requirement() {
     return requirement;
   }
 
-  /** A text that occurs in every text that matches; the longest that is known. */
+  /** The longest known literal that every matching string contains. */
   public Optional<Requirement.Text> requiredText() {
     return longestText(requirement);
   }
@@ -130,8 +130,8 @@ public final class Regex {
   }
 
   /**
-   * Texts of which at least one occurs in every text that matches, chosen to be long and few; empty
-   * if no {@code most} texts or fewer are known.
+   * Literals of which every matching string contains at least one, chosen to be long and few. Empty
+   * if no such set of at most {@code most} literals is known.
    */
   public List<Requirement.Text> requiredAlternatives(int most) {
     return alternatives(requirement, most);
@@ -160,24 +160,24 @@ public final class Regex {
   }
 
   /**
-   * All texts that match, as an alternation of words has them; empty if they are more than {@code
-   * most}, or not known.
+   * All matching strings, as for an alternation of words. Empty if there are more than {@code
+   * most}, or they are unknown.
    */
   public Optional<List<String>> texts(int most) {
     return Optional.ofNullable(new TextFinder(most).texts(expression)).map(List::copyOf);
   }
 
-  /** The prefix of every matching text; perhaps empty. */
+  /** The common prefix of all matching strings, which may be empty. */
   public String prefix() {
     return TextFinder.prefix(expression);
   }
 
-  /** Whether a text matches as soon as {@link #requiredText} occurs in it. */
+  /** Whether containing {@link #requiredText} is sufficient for a match. */
   public boolean isContainment() {
     return isContainment;
   }
 
-  /** A matcher of its own for one thread. */
+  /** Creates a matcher for use by one thread. */
   public RegexMatcher matcher() {
     return new RegexMatcher(program, begins);
   }

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Arrays;
 
 /**
- * Matches texts with a {@link Regex}, in time that is proportional to their length. It remembers
- * what it learns of the expression, so it is to be used for many texts. Confined to one thread.
+ * Matches strings against a {@link Regex} in linear time. It caches automaton states, so it should
+ * be reused for many strings. Confined to one thread.
  */
 public final class RegexMatcher {
 
@@ -16,7 +16,9 @@ public final class RegexMatcher {
     dfa = new Dfa(program, begins);
   }
 
-  /** From now on {@code budget} is asked for time and memory; without it, nothing is. */
+  /**
+   * Charges time and memory to {@code budget} from now on. Without a budget there are no limits.
+   */
   public void begin(MatchBudget budget) {
     dfa.begin(budget);
   }
@@ -31,7 +33,7 @@ public final class RegexMatcher {
     if (dfa.matches(data, offset, end)) {
       return true;
     }
-    // The automaton refuses bytes that are not UTF-8, so a text that it refused may have some.
+    // The automaton rejects invalid UTF-8, so retry such input with replacement characters.
     int stopped = dfa.stoppedAt();
     boolean maybeMalformed =
         stopped == end ? isCut(data, offset, end) : hasOtherThanAscii(data, offset, stopped);
@@ -51,7 +53,7 @@ public final class RegexMatcher {
     return found < 0;
   }
 
-  /** Whether a text, which is UTF-8 so far, ends within a code point. */
+  /** Whether otherwise valid UTF-8 ends in the middle of a code point. */
   private static boolean isCut(byte[] data, int from, int end) {
     int at = end - 1;
     while (at >= from && (data[at] & 0xc0) == 0x80) {

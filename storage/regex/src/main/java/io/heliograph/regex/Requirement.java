@@ -2,23 +2,24 @@ package io.heliograph.regex;
 
 import java.util.List;
 
-/** The strings that a text must contain to match an expression. Immutable. */
+/** The literals that a string must contain to match an expression. Immutable. */
 public sealed interface Requirement {
 
   /**
-   * A text that occurs.
+   * A required literal.
    *
-   * @param ignoreCase whether its ASCII letters, which are lower case then, may be in either case
+   * @param ignoreCase whether ASCII letters match in either case; they are then stored in lower
+   *     case
    */
   record Text(String text, boolean ignoreCase) implements Requirement {
 
-    /** Prepares the search for this text. */
+    /** Creates a search for this literal. */
     public ByteSearch search() {
       return ByteSearch.of(text, ignoreCase);
     }
   }
 
-  /** All of the parts, in any order; without a part, nothing is known. */
+  /** All of the parts, in any order; with no parts, nothing is required. */
   record All(List<Requirement> parts) implements Requirement {}
 
   /** At least one of the parts. */
@@ -32,7 +33,7 @@ public sealed interface Requirement {
     return known.size() == 1 ? known.getFirst() : new All(known);
   }
 
-  /** The disjunction: nothing is known if nothing is of one of the parts. */
+  /** The disjunction. It requires nothing if any part requires nothing. */
   static Requirement anyOf(List<Requirement> parts) {
     return parts.contains(NOTHING) ? NOTHING : new Any(parts);
   }

@@ -3,12 +3,11 @@ package io.heliograph.regex;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the texts that every match of an expression contains. Confined to one thread. */
+/** Finds the literals that every match of an expression contains. Confined to one thread. */
 final class RequirementFinder {
 
   /**
-   * The code point that malformed bytes are read as: the text has other bytes there than the
-   * expression.
+   * Malformed bytes are read as this code point, so the input's bytes may differ from its encoding.
    */
   private static final int REPLACEMENT = 0xfffd;
 
@@ -17,10 +16,10 @@ final class RequirementFinder {
   private final List<Requirement> found = new ArrayList<>();
   private final StringBuilder text = new StringBuilder();
 
-  /** Whether there is a letter in {@link #text} of which the case counts. */
+  /** Whether {@link #text} contains a case-sensitive letter. */
   private boolean hasExactLetter;
 
-  /** Whether there is one of which it doesn't. */
+  /** Whether it contains a case-insensitive letter. */
   private boolean hasFoldedLetter;
 
   private RequirementFinder() {}

@@ -3,15 +3,16 @@ package io.heliograph.regex;
 import java.util.Arrays;
 
 /**
- * Runs a program with all its threads at once, byte by byte. A byte takes time in proportion to the
- * number of threads, at most the size of the program. Confined to one thread.
+ * Simulates a program by advancing all its automaton threads together, byte by byte. A byte takes
+ * time in proportion to the number of threads, at most the size of the program. Confined to one
+ * thread.
  */
 final class Simulation {
 
-  /** Stands for the byte behind the last one. */
+  /** Represents the end of the input. */
   static final int END = -1;
 
-  /** All that the rest of a text's result depends on. Immutable. */
+  /** Everything that determines the result for the rest of the input. Immutable. */
   static final class State {
 
     /** See {@link ThreadSet#thread}; ascending, so that the same threads are the same state. */
@@ -44,7 +45,7 @@ final class Simulation {
 
   private final Program program;
 
-  /** Steps that forks lead to and that are still to be reached. */
+  /** The stack of fork targets still to visit. */
   private final int[] pending;
 
   private ThreadSet now;
@@ -58,7 +59,7 @@ final class Simulation {
     this.then = new ThreadSet(program.size());
   }
 
-  /** Goes to the begin of a text; true if it matches whatever it is. */
+  /** Resets to the start of an input; returns true if every input matches. */
   boolean begin() {
     now.clear();
     before = Condition.NOTHING;
@@ -66,7 +67,7 @@ final class Simulation {
     return program.endsAnywhere() && now.contains(Program.MATCH);
   }
 
-  /** Whether nothing that may follow can match. */
+  /** Whether no continuation of the input can match. */
   boolean isOver() {
     return now.count() == 0;
   }
@@ -83,7 +84,7 @@ final class Simulation {
     for (int i = 0; i < now.count(); i++) {
       Program.Kind kind = program.kind(now.step(i));
       hasChecks |= kind == Program.Kind.CHECK;
-      // Where forks led to is there too.
+      // Forks can be omitted, because their targets are in the set too.
       if (kind != Program.Kind.FORK) {
         threads[count++] = now.thread(i);
       }
@@ -98,14 +99,14 @@ final class Simulation {
   }
 
   /**
-   * Takes a byte, or {@link #END}.
+   * Consumes a byte, or {@link #END}.
    *
-   * @return whether the text matches, whatever follows
+   * @return whether the input matches regardless of what follows
    */
   boolean advance(int value) {
     int after = value == END ? Condition.NOTHING : Condition.sideOf(value);
     then.clear();
-    // Checks that hold add threads to the set that this loop walks.
+    // Checks that hold add threads to the set that this loop iterates over.
     for (int i = 0; i < now.count(); i++) {
       int step = now.step(i);
       switch (program.kind(step)) {

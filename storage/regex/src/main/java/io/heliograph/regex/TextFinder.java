@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the texts that an expression stands for, if they are few. Immutable. */
+/** Enumerates the strings that an expression matches, if they are few. Immutable. */
 final class TextFinder {
 
   /**
-   * The code point that malformed bytes are read as: a text may have other bytes there than the
-   * expression.
+   * Malformed bytes are read as this code point, so the input's bytes may differ from its encoding.
    */
   private static final int REPLACEMENT = 0xfffd;
 
@@ -20,20 +19,20 @@ final class TextFinder {
   private final int most;
 
   /**
-   * @param most texts to find
+   * @param most the maximum number of strings
    */
   TextFinder(int most) {
     this.most = most;
   }
 
-  /** All texts that an expression matches; null if they are more, or not known. */
+  /** All strings that an expression matches; null if there are too many, or they are unknown. */
   @Nullable Set<String> texts(Node expression) {
     return texts(expression, true, true);
   }
 
   /**
-   * @param isFirst whether nothing is before the node
-   * @param isLast whether nothing is behind it
+   * @param isFirst whether nothing precedes the node
+   * @param isLast whether nothing follows the node
    */
   private @Nullable Set<String> texts(Node node, boolean isFirst, boolean isLast) {
     return switch (node) {
@@ -107,7 +106,7 @@ final class TextFinder {
     if (once == null || max == Node.UNBOUNDED) {
       return null;
     }
-    // Counts have most texts in common; together they are no more than wanted.
+    // Different counts can yield the same strings, so the limit applies to their union.
     Set<String> found = new LinkedHashSet<>();
     Set<String> texts = EMPTY_TEXT;
     for (int count = 0; count <= max && texts != null; count++) {
@@ -119,7 +118,7 @@ final class TextFinder {
     return texts == null || found.size() > most ? null : found;
   }
 
-  /** The prefix of every text that an expression matches; perhaps empty. */
+  /** The common prefix of all strings that an expression matches, which may be empty. */
   static String prefix(Node expression) {
     StringBuilder prefix = new StringBuilder();
     for (Node part : Node.partsOf(expression)) {

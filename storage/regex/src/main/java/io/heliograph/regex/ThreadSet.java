@@ -1,9 +1,9 @@
 package io.heliograph.regex;
 
 /**
- * The threads of a program at one place of a text, at most one in each step. All of them have taken
- * the same bytes, so either all are between two code points or all are within the same one.
- * Confined to one thread.
+ * The automaton threads at one input position, at most one per step. All of them have consumed the
+ * same bytes, so either all are between two code points or all are within the same one. Confined to
+ * one thread.
  */
 final class ThreadSet {
 
@@ -13,7 +13,7 @@ final class ThreadSet {
   private final int[] steps;
   private final int[] utf8States;
 
-  /** By step: where it is in {@link #steps}, if it is there. */
+  /** For each step in the set, its index in {@link #steps}. */
   private final int[] indexes;
 
   private int count;
@@ -46,7 +46,7 @@ final class ThreadSet {
     return index < count && steps[index] == step;
   }
 
-  /** Adds a thread; false if the step has one. */
+  /** Adds a thread; returns false if the step already has one. */
   boolean add(int step, int utf8State) {
     if (contains(step)) {
       return false;
@@ -62,7 +62,7 @@ final class ThreadSet {
     return (long) steps[index] << 32 | utf8States[index];
   }
 
-  /** Replaces the threads by others, given as {@link #thread} does. */
+  /** Replaces the threads with others, encoded as by {@link #thread}. */
   void set(long[] threads) {
     clear();
     for (long thread : threads) {

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The UTF-8 forms of sets of code points as one deterministic automaton without loops. Equal states
- * are one state, so that the classes of an expression share most of them. Confined to one thread.
+ * One acyclic deterministic automaton for the UTF-8 encodings of several code point sets. Equal
+ * states are merged, so the classes of an expression share most of their states. Confined to one
+ * thread.
  */
 final class Utf8Automaton {
 
@@ -17,21 +18,21 @@ final class Utf8Automaton {
   /** The bytes are a code point of the set. */
   static final int ACCEPTED = -2;
 
-  /** Code points that UTF-8 can't have. */
+  /** Code points that UTF-8 cannot encode. */
   private static final CodePoints SURROGATES = CodePoints.range(0xd800, 0xdfff);
 
-  /** By state: the last byte of each range of bytes, and behind it the state that follows. */
+  /** For each state, pairs of the last byte of a byte range and the next state. */
   private final List<int[]> states = new ArrayList<>();
 
   private final Map<List<Integer>, Integer> numbers = new HashMap<>();
   private final Map<CodePoints, Integer> starts = new HashMap<>();
 
-  /** By the number of bytes that are to come: the state that accepts whatever they are. */
+  /** For each number of remaining bytes, the state that accepts any continuation bytes. */
   private final int[] whole = {ACCEPTED, REFUSED, REFUSED, REFUSED};
 
   private int rangeCount;
 
-  /** Collects what follows each byte, in the order of bytes. */
+  /** Collects the target state of each byte, in byte order. */
   private static final class Targets {
 
     private final List<Integer> ranges = new ArrayList<>();
@@ -47,7 +48,7 @@ final class Utf8Automaton {
     }
   }
 
-  /** Ranges of all sets so far, equal sets counted once: what they have cost. */
+  /** The number of ranges in all distinct sets so far, as a measure of their cost. */
   int rangeCount() {
     return rangeCount;
   }
@@ -84,7 +85,7 @@ final class Utf8Automaton {
     return number(targets);
   }
 
-  /** The state in which {@code bytes} more are to come for the code points from {@code first}. */
+  /** The state that expects {@code bytes} more bytes, for the code points from {@code first}. */
   private int tail(CodePoints points, int first, int bytes) {
     int last = first + (1 << (6 * bytes)) - 1;
     if (!points.containsAny(first, last)) {
