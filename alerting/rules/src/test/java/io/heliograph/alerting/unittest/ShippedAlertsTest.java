@@ -27,7 +27,7 @@ class ShippedAlertsTest {
 
   @Test
   void rules_useOnlyDocumentedMetrics() throws IOException {
-    String manual = Files.readString(Repository.resolve("docs/operating.md"));
+    String manual = Files.readString(Repository.resolve("docs/monitoring.md"));
     String rules = Files.readString(DIRECTORY.resolve("alerts.yaml"));
 
     assertThat(Pattern.compile("heliograph_\\w+").matcher(rules).results().map(MatchResult::group))
