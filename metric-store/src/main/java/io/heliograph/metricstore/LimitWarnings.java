@@ -27,7 +27,9 @@ final class LimitWarnings {
     this.clock = clock;
   }
 
-  /** @param points the tenant's total of points dropped at series limits since startup */
+  /**
+   * @param points the tenant's total of points dropped at series limits since startup
+   */
   void dropped(String tenant, long points, SeriesLimits.Kind limit, int serverLimit) {
     Instant now = clock.instant();
     Instant last = lastWarnings.get(tenant);

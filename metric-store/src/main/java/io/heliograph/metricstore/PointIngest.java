@@ -98,7 +98,9 @@ final class PointIngest implements LogConsumer {
   private boolean isClosed;
   private final AtomicLong points = new AtomicLong();
 
-  /** @param background runs checkpoints and compaction, concurrently if it has two threads */
+  /**
+   * @param background runs checkpoints and compaction, concurrently if it has two threads
+   */
   PointIngest(
       MetricStoreConfig config,
       InstantSource clock,

@@ -11,7 +11,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format of a record's value; see {@code docs/format/kafka-log.md}. It has no checksum, because Kafka's batches have one.
+ * The format of a record's value; see {@code docs/format/kafka-log.md}. It has no checksum, because
+ * Kafka's batches have one.
  *
  * <pre>
  * │ magic │ version │ kind │ flags │ tenantLength │ topicTag │ baseOffset │ continuedOffset │

@@ -19,10 +19,10 @@
  * slashes, {@code \/} being a slash; {@code GLOB} is a word with stars. Keywords are upper case.
  * The page docs/log-search.md explains the meaning with examples.
  *
- * <p>Entry points: {@link io.heliograph.logindex.searchbox.SearchBox} parses and translates,
- * {@link io.heliograph.logindex.searchbox.Expression} is the syntax tree, {@link
- * io.heliograph.logindex.searchbox.SearchBoxException} reports an error and its location. Everything
- * public is immutable.
+ * <p>Entry points: {@link io.heliograph.logindex.searchbox.SearchBox} parses and translates, {@link
+ * io.heliograph.logindex.searchbox.Expression} is the syntax tree, {@link
+ * io.heliograph.logindex.searchbox.SearchBoxException} reports an error and its location.
+ * Everything public is immutable.
  */
 @NullMarked
 package io.heliograph.logindex.searchbox;

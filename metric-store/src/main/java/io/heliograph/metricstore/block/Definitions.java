@@ -22,7 +22,9 @@ public final class Definitions {
   private final int firstSeries;
   private final List<int[]> series = new ArrayList<>();
 
-  /** @param firstPart the ordinal of the first new part, by kind */
+  /**
+   * @param firstPart the ordinal of the first new part, by kind
+   */
   public Definitions(int[] firstPart, int firstSeries) {
     System.arraycopy(firstPart, 0, this.firstPart, 0, PartKind.COUNT);
     this.firstSeries = firstSeries;
@@ -39,7 +41,9 @@ public final class Definitions {
     parts.get(kind.index()).add(part);
   }
 
-  /** @param ordinals by kind; the array is not copied */
+  /**
+   * @param ordinals by kind; the array is not copied
+   */
   public void addSeries(int[] ordinals) {
     series.add(ordinals);
   }

@@ -21,7 +21,9 @@ final class MergedParts {
   private final byte[][][] parts = new byte[PartKind.COUNT][][];
   private final int[][][] mapped;
 
-  /** @param used the ordinals to include, by index and kind */
+  /**
+   * @param used the ordinals to include, by index and kind
+   */
   MergedParts(List<SeriesIndex> indexes, List<boolean[][]> used) {
     mapped = new int[indexes.size()][PartKind.COUNT][];
     for (PartKind kind : PartKind.all()) {

@@ -16,7 +16,9 @@ public final class DeletedPoints {
 
   private final List<Part> parts;
 
-  /** @param deletions the deletions that apply to the index's points, regardless of time range */
+  /**
+   * @param deletions the deletions that apply to the index's points, regardless of time range
+   */
   public DeletedPoints(List<Deletion> deletions, SeriesIndex index) {
     parts =
         deletions.stream()

@@ -50,7 +50,9 @@ public final class FrameApplier {
   private final Visitor visitor = new Visitor();
   private final WrittenTimes written = new WrittenTimes();
 
-  /** @param refused counts dropped points by reason */
+  /**
+   * @param refused counts dropped points by reason
+   */
   public FrameApplier(FrameReader frames, AtomicLongMap<String> refused) {
     this.frames = frames;
     this.refused = refused;

@@ -67,7 +67,9 @@ public final class PointBuffer {
   private final AtomicInteger references = new AtomicInteger(1);
   private @Nullable BlockReader increment;
 
-  /** @param spares reusable arrays from the generation's earlier buffers */
+  /**
+   * @param spares reusable arrays from the generation's earlier buffers
+   */
   PointBuffer(SpareArrays spares) {
     this.spares = spares;
   }

@@ -30,7 +30,9 @@ public final class NumberBuffer {
   private boolean haveTimesChanged;
   private boolean isOrdered = true;
 
-  /** @param noValue the value for points with the flag "no recorded value" */
+  /**
+   * @param noValue the value for points with the flag "no recorded value"
+   */
   public NumberBuffer(double noValue) {
     this.noValueBits = Double.doubleToRawLongBits(noValue);
   }

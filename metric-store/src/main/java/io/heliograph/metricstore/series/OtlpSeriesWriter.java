@@ -18,7 +18,9 @@ public final class OtlpSeriesWriter {
   /** The series whose resource and scope are open. */
   private @Nullable Series last;
 
-  /** @param tag the tag of the ResourceMetrics field in the enclosing message */
+  /**
+   * @param tag the tag of the ResourceMetrics field in the enclosing message
+   */
   public OtlpSeriesWriter(int tag) {
     this.tag = tag;
   }

@@ -19,7 +19,9 @@ enum Connection {
     this.label = label;
   }
 
-  /** @param code a value of {@link #code}: 0 to 3 */
+  /**
+   * @param code a value of {@link #code}: 0 to 3
+   */
   static Connection of(int code) {
     return BY_CODE[code];
   }

@@ -30,7 +30,9 @@ public final class SpanSeriesFilter {
   private final Predicate<Map<String, Bytes>> matches;
   private final TimeRange range;
 
-  /** @param range the range of point timestamps */
+  /**
+   * @param range the range of point timestamps
+   */
   public SpanSeriesFilter(Filter filter, TimeRange range) {
     this.matches = compile(filter);
     this.range = range;

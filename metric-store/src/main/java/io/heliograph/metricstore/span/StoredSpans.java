@@ -15,7 +15,9 @@ public final class StoredSpans {
   private final StepKey key = new StepKey();
   private final Slice text = new Slice();
 
-  /** @param startUnixNanos the start of the step, a multiple of {@link SpanSteps#STEP_NANOS} */
+  /**
+   * @param startUnixNanos the start of the step, a multiple of {@link SpanSteps#STEP_NANOS}
+   */
   public StoredSpans(long startUnixNanos) {
     if (startUnixNanos % SpanSteps.STEP_NANOS != 0) {
       throw new IllegalArgumentException(

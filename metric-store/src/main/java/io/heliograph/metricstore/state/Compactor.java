@@ -141,7 +141,9 @@ public final class Compactor {
             .reduce(window, Math::min);
   }
 
-  /** @param newest the current window of the log's time */
+  /**
+   * @param newest the current window of the log's time
+   */
   private void settle(long window, long newest) {
     long begin = Windows.begin(window);
     for (Tenant tenant : catalog.tenants()) {

@@ -13,7 +13,9 @@ final class PackedBlock implements PackedUnit, ReadableFile {
   private final Path summary;
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
-  /** @param block the caller transfers one reference to this object */
+  /**
+   * @param block the caller transfers one reference to this object
+   */
   PackedBlock(BlockReader block, Path summary) {
     this.block = block;
     this.summary = summary;

@@ -27,7 +27,9 @@ public final class SealedBlocks implements SealedStore {
   private final BlockCatalog catalog;
   private final Consumer<CorruptFileException> damage;
 
-  /** @param damage notified of corrupt blocks */
+  /**
+   * @param damage notified of corrupt blocks
+   */
   public SealedBlocks(BlockCatalog catalog, Consumer<CorruptFileException> damage) {
     this.catalog = catalog;
     this.damage = damage;

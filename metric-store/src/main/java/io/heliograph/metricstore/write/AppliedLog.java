@@ -53,7 +53,9 @@ public final class AppliedLog {
   /** Whether anything other than time frames has been applied. */
   private boolean hasNews;
 
-  /** @param maxTenants maximum number of tenants at a time */
+  /**
+   * @param maxTenants maximum number of tenants at a time
+   */
   public AppliedLog(LogState begin, int maxTenants, Retention retention) {
     this.maxTenants = maxTenants;
     this.retention = retention;

@@ -23,7 +23,9 @@ final class BackgroundWork {
   private volatile String failure = "";
   private volatile @Nullable Throwable bug;
 
-  /** @param name used in messages, such as "checkpoint" */
+  /**
+   * @param name used in messages, such as "checkpoint"
+   */
   BackgroundWork(String name, Executor executor) {
     this.name = name;
     this.executor = executor;

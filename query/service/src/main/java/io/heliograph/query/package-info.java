@@ -3,8 +3,8 @@
  *
  * <p>Start at {@link io.heliograph.query.QueryService}, which installs the services on a server.
  * {@code trace}, {@code log}, {@code metric}, {@code correlate} and {@code admin} each implement
- * one service of {@code proto/heliograph/v1}. All calls go through {@code call}. The
- * {@code gateway} module exposes the same calls as HTTP/JSON.
+ * one service of {@code proto/heliograph/v1}. All calls go through {@code call}. The {@code
+ * gateway} module exposes the same calls as HTTP/JSON.
  */
 @NullMarked
 package io.heliograph.query;

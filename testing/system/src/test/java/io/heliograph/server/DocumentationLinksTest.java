@@ -23,7 +23,8 @@ class DocumentationLinksTest {
   @Test
   void everyLink_leadsToAFileAndHeadingThatExist() throws IOException {
     List<Path> pages = new ArrayList<>();
-    for (String directory : List.of("", "docs", "docs/adr", "docs/format", "bench", "bench/results", "clients", "ui")) {
+    for (String directory :
+        List.of("", "docs", "docs/adr", "docs/format", "bench", "bench/results", "clients", "ui")) {
       pages.addAll(pagesIn(directory));
     }
     List<String> broken = new ArrayList<>();
@@ -43,7 +44,10 @@ class DocumentationLinksTest {
     Path index = Repository.resolve("docs/README.md");
     List<Path> listed = matches(RELATIVE_LINK, index).stream().map(index::resolveSibling).toList();
 
-    assertThat(pagesIn("docs")).filteredOn(page -> !page.equals(index)).isNotEmpty().isSubsetOf(listed);
+    assertThat(pagesIn("docs"))
+        .filteredOn(page -> !page.equals(index))
+        .isNotEmpty()
+        .isSubsetOf(listed);
   }
 
   private static List<Path> pagesIn(String directory) throws IOException {
@@ -61,7 +65,8 @@ class DocumentationLinksTest {
   /** The anchors that GitHub gives to the page's headings. */
   private static List<String> anchors(Path page) throws IOException {
     return matches(HEADING, page).stream()
-        .map(heading -> heading.strip().toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
+        .map(heading ->
+            heading.strip().toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
         .toList();
   }
 

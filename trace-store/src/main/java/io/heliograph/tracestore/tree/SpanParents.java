@@ -10,9 +10,9 @@ import io.heliograph.storage.table.LongMap;
  * gives a server span the same ID as the calling client span. In that case:
  *
  * <ul>
- * <li>the server span is a child of the client span, regardless of its parent ID;
- * <li>a span whose parent ID is the shared ID is a child of the server span if both belong to the
- * same service, and otherwise of the client span.
+ *   <li>the server span is a child of the client span, regardless of its parent ID;
+ *   <li>a span whose parent ID is the shared ID is a child of the server span if both belong to the
+ *       same service, and otherwise of the client span.
  * </ul>
  */
 public final class SpanParents {

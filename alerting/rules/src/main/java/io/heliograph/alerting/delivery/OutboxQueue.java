@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Decides which message is sent to a receiver next, and when. Times come from
- * {@link System#nanoTime}. Confined to one thread at a time.
+ * Decides which message is sent to a receiver next, and when. Times come from {@link
+ * System#nanoTime}. Confined to one thread at a time.
  */
 final class OutboxQueue<P extends Parcel<P>> {
 

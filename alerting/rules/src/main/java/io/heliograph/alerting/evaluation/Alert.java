@@ -9,8 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One series of an alerting rule's result, and its state. All times are unix milliseconds
- * of evaluations. Immutable.
+ * One series of an alerting rule's result, and its state. All times are unix milliseconds of
+ * evaluations. Immutable.
  *
  * <pre>
  *   a result ──► pending ──held long enough──► firing ──no result──► resolved ──► forgotten

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A rule group and the state that its rules keep between evaluations. Any thread may call
- * {@link #status}; everything else is confined to one thread at a time.
+ * A rule group and the state that its rules keep between evaluations. Any thread may call {@link
+ * #status}; everything else is confined to one thread at a time.
  */
 public final class GroupEvaluation {
 

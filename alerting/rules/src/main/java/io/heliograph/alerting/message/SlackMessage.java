@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The body for an incoming webhook of Slack, in Block Kit. User-supplied text goes into
- * {@code plain_text}, which has no markup and no mentions, or is escaped.
+ * The body for an incoming webhook of Slack, in Block Kit. User-supplied text goes into {@code
+ * plain_text}, which has no markup and no mentions, or is escaped.
  */
 public final class SlackMessage {
 

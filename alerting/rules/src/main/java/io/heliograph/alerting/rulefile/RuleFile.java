@@ -16,9 +16,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Reads a rule file: documents in the format of Prometheus, or Kubernetes manifests with
- * {@code PrometheusRule} objects. All errors in the rules are reported together, in Prometheus's
- * wording, because users search for those messages. Confined to one thread.
+ * Reads a rule file: documents in the format of Prometheus, or Kubernetes manifests with {@code
+ * PrometheusRule} objects. All errors in the rules are reported together, in Prometheus's wording,
+ * because users search for those messages. Confined to one thread.
  */
 public final class RuleFile {
 

@@ -1,9 +1,8 @@
 /**
  * Prometheus's rule files: groups of recording and alerting rules.
  *
- * <p>Starting points: {@link io.heliograph.alerting.rulefile.RuleFile} reads one,
- * {@link io.heliograph.alerting.rulefile.RuleGroup} represents a group in it. Everything is
- * immutable.
+ * <p>Starting points: {@link io.heliograph.alerting.rulefile.RuleFile} reads one, {@link
+ * io.heliograph.alerting.rulefile.RuleGroup} represents a group in it. Everything is immutable.
  */
 @NullMarked
 package io.heliograph.alerting.rulefile;

@@ -20,8 +20,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Converts the API's receivers to the alerting module's types. An invalid value causes an
- * {@link IllegalArgumentException} that names the field and omits anything that may be secret.
+ * Converts the API's receivers to the alerting module's types. An invalid value causes an {@link
+ * IllegalArgumentException} that names the field and omits anything that may be secret.
  */
 final class ReceiverMessages {
 

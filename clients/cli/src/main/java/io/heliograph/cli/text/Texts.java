@@ -73,8 +73,8 @@ public final class Texts {
 
   /**
    * Makes a string safe to print on one line. Line breaks and tabs become spaces. Other control
-   * characters, including those that change the text direction, become escapes such as
-   * <code>\\u001b</code>.
+   * characters, including those that change the text direction, become escapes such as <code>
+   * \\u001b</code>.
    */
   public static String printable(String text) {
     StringBuilder safe = new StringBuilder(text.length());

@@ -25,8 +25,8 @@ import java.util.function.Function;
 /**
  * Streams a JSON response with backpressure, so a response of any size uses bounded memory. A
  * failure before the first chunk becomes an error response. A later failure aborts the response, so
- * that clients do not mistake it for a complete one. An incomplete result has an
- * {@link IncompleteHeader} with the reason. Confined to the request's thread.
+ * that clients do not mistake it for a complete one. An incomplete result has an {@link
+ * IncompleteHeader} with the reason. Confined to the request's thread.
  */
 public final class JsonAnswer extends OutputStream {
 

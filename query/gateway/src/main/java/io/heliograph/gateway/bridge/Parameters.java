@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The query parameters of one request. Reading a parameter marks it as known, and
- * {@link #refuseOthers()} rejects the rest. Confined to one thread.
+ * The query parameters of one request. Reading a parameter marks it as known, and {@link
+ * #refuseOthers()} rejects the rest. Confined to one thread.
  *
  * <p>An invalid parameter causes an INVALID_ARGUMENT that names it.
  */

@@ -138,8 +138,8 @@ public abstract class StreamFormat {
 
   /**
    * One OTLP JSON document for all parts: {@code TracesData} or {@code MetricsData}. An incomplete
-   * document ends with extra fields that OTLP readers ignore: {@code statistics} and
-   * {@code seriesLeftOut}.
+   * document ends with extra fields that OTLP readers ignore: {@code statistics} and {@code
+   * seriesLeftOut}.
    */
   public static final class OtlpJsonDocument extends StreamFormat {
 

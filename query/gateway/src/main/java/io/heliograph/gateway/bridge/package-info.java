@@ -1,8 +1,8 @@
 /**
  * Translates between HTTP and the gRPC API: parameters, responses and errors.
  *
- * <p>Starting points: {@link io.heliograph.gateway.bridge.CallBridge} makes the calls, and
- * {@link io.heliograph.gateway.bridge.StreamFormat} formats streaming responses.
+ * <p>Starting points: {@link io.heliograph.gateway.bridge.CallBridge} makes the calls, and {@link
+ * io.heliograph.gateway.bridge.StreamFormat} formats streaming responses.
  */
 @NullMarked
 package io.heliograph.gateway.bridge;

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Writes the newest sample of each series for federation: as text, or as delimited
- * {@code io.prometheus.client.MetricFamily} messages, the only format with native histograms. Histograms
+ * Writes the newest sample of each series for federation: as text, or as delimited {@code
+ * io.prometheus.client.MetricFamily} messages, the only format with native histograms. Histograms
  * with explicit bounds are omitted, because their classic series have the same data.
  */
 final class Federation {

@@ -52,8 +52,8 @@ final class PrometheusJson {
   }
 
   /**
-   * Writes strings, numbers, booleans, lists and maps. Maps are sorted by key, an empty
-   * {@code Optional} is null, and NaN and infinities are strings.
+   * Writes strings, numbers, booleans, lists and maps. Maps are sorted by key, an empty {@code
+   * Optional} is null, and NaN and infinities are strings.
    */
   static void writeTree(JsonGenerator out, Object value) throws IOException {
     switch (value) {

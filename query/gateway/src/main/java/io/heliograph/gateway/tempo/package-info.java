@@ -6,8 +6,8 @@
  * messages that {@link io.heliograph.gateway.tempo.StreamingQuerier} receives. Handlers are
  * blocking code on a virtual thread.
  *
- * <p>Incomplete results are flagged in their status field, or in the header
- * {@code x-heliograph-incomplete} if they have none.
+ * <p>Incomplete results are flagged in their status field, or in the header {@code
+ * x-heliograph-incomplete} if they have none.
  */
 @NullMarked
 package io.heliograph.gateway.tempo;

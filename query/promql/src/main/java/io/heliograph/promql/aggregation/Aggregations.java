@@ -33,7 +33,9 @@ import java.util.function.UnaryOperator;
 public record Aggregations(
     QueryContext context, Aggregation aggregation, Steps steps, Function<Expr, double[]> scalars) {
 
-  /** @param input produces the series to aggregate */
+  /**
+   * @param input produces the series to aggregate
+   */
   public void evaluate(Consumer<SeriesSink> input, Consumer<SeriesValues> sink) {
     Notes notes = context.notes(aggregation.expression().place());
     Runnable ignore = ignoreHistogram(notes);

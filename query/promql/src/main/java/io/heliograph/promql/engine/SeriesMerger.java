@@ -25,7 +25,9 @@ final class SeriesMerger {
     this(context, SAME_LABELS);
   }
 
-  /** @param conflict the error message for two series with a value at the same step */
+  /**
+   * @param conflict the error message for two series with a value at the same step
+   */
   SeriesMerger(QueryContext context, String conflict) {
     this.context = context;
     this.conflict = conflict;

@@ -42,7 +42,9 @@ final class VectorSelection {
     this(context, selector, context.reference(selector.shift()), steps);
   }
 
-  /** @param reference the reference time, which overrides the selector's own time shift */
+  /**
+   * @param reference the reference time, which overrides the selector's own time shift
+   */
   VectorSelection(QueryContext context, VectorSelector selector, Reference reference, Steps steps) {
     this.context = context;
     this.selector = selector;

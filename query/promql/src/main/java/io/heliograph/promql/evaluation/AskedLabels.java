@@ -46,7 +46,9 @@ final class AskedLabels {
     expression.parts().forEach(part -> append(part, text));
   }
 
-  /** @param names the labels that are needed from the expression's series */
+  /**
+   * @param names the labels that are needed from the expression's series
+   */
   private void ask(Expr expression, Set<String> names) {
     switch (expression) {
       case VectorSelector selector -> ofSelectors.put(selector, names);

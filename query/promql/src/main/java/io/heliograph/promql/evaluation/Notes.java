@@ -11,7 +11,9 @@ public final class Notes {
   private final Annotations annotations;
   private final Place place;
 
-  /** @param place the position of the annotated expression */
+  /**
+   * @param place the position of the annotated expression
+   */
   Notes(Annotations annotations, Place place) {
     this.annotations = annotations;
     this.place = place;

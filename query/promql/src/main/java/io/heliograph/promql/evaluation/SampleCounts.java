@@ -10,7 +10,9 @@ final class SampleCounts {
   private long kept;
   private long peak;
 
-  /** @param steps the query's steps */
+  /**
+   * @param steps the query's steps
+   */
   SampleCounts(Steps steps) {
     this.steps = steps;
     this.atStep = new long[steps.count()];

@@ -44,7 +44,9 @@ record FloatRate(boolean isCounter, boolean isPerSecond) implements RangeFunctio
         all.first());
   }
 
-  /** @param changeOfSamples the change from the first to the last sample */
+  /**
+   * @param changeOfSamples the change from the first to the last sample
+   */
   private void apply(
       Window window, Extrapolation extrapolation, double changeOfSamples, double first) {
     if (!extrapolation.isPossible()) {

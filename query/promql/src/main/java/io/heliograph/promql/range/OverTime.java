@@ -59,7 +59,9 @@ final class OverTime {
     return ofFloats(1, function);
   }
 
-  /** @param atLeast the minimum number of float samples */
+  /**
+   * @param atLeast the minimum number of float samples
+   */
   static RangeFunction ofFloats(int atLeast, ToDoubleFunction<Window> function) {
     return window -> {
       if (window.isMixed()) {

@@ -20,7 +20,9 @@ final class QuantileKernel implements RangeKernel {
   private double[] sorted = new double[0];
   private int size;
 
-  /** @param shares the quantile for each step, from 0 to 1 */
+  /**
+   * @param shares the quantile for each step, from 0 to 1
+   */
   QuantileKernel(double[] shares) {
     this.shares = shares;
   }

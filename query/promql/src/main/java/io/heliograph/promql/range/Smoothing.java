@@ -17,7 +17,9 @@ public final class Smoothing {
   private final HistogramSamples histograms;
   private final long lookback;
 
-  /** @param lookback the maximum distance of a sample, in either direction */
+  /**
+   * @param lookback the maximum distance of a sample, in either direction
+   */
   public Smoothing(Notes notes, StoredSeries series, long lookback) {
     this.notes = notes;
     this.series = series;

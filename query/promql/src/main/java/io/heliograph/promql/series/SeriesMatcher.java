@@ -23,7 +23,9 @@ public final class SeriesMatcher {
     return matches(labels::get);
   }
 
-  /** @param valueOf returns the value of a label; empty if there is none */
+  /**
+   * @param valueOf returns the value of a label; empty if there is none
+   */
   public boolean matches(UnaryOperator<String> valueOf) {
     for (Condition condition : conditions) {
       if (!condition.value.test(valueOf.apply(condition.label))) {

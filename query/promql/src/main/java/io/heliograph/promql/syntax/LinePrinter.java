@@ -17,7 +17,9 @@ public final class LinePrinter {
     return print(expression, 0);
   }
 
-  /** @param level the indentation level */
+  /**
+   * @param level the indentation level
+   */
   private static String print(Expr expression, int level) {
     String indent = "  ".repeat(level);
     String line = Printer.print(expression);

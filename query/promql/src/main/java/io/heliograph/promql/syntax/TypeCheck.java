@@ -108,7 +108,9 @@ record TypeCheck(Tokens tokens) {
         expression.place(), what + " " + expression.type() + " (expected: " + expected + ")");
   }
 
-  /** @param mayMatchAll whether all of its matchers may match the empty string */
+  /**
+   * @param mayMatchAll whether all of its matchers may match the empty string
+   */
   private void series(Expr.VectorSelector series, boolean mayMatchAll) {
     List<LabelMatcher> matchers = series.matchers();
     boolean isSelective = mayMatchAll;

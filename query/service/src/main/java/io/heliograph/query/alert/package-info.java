@@ -2,8 +2,8 @@
  * User-created alerts: their documents, rule queries, previews and receiver tests.
  *
  * <p>Starting points: {@link io.heliograph.query.alert.AlertApi} implements the service. The server
- * provides {@link io.heliograph.query.alert.AlertTrials} for previews and tests.
- * {@link io.heliograph.query.alert.AlertQueries} evaluates expressions in all query languages.
+ * provides {@link io.heliograph.query.alert.AlertTrials} for previews and tests. {@link
+ * io.heliograph.query.alert.AlertQueries} evaluates expressions in all query languages.
  */
 @NullMarked
 package io.heliograph.query.alert;

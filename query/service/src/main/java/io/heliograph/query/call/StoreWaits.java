@@ -34,8 +34,8 @@ public final class StoreWaits {
   /**
    * Waits for the frames of a cursor in another format.
    *
-   * @param frames returns the frames that a cursor needs, or throws
-   *     {@link IllegalArgumentException}
+   * @param frames returns the frames that a cursor needs, or throws {@link
+   *     IllegalArgumentException}
    */
   public Precondition ofCursor(String cursor, Function<String, LogEnds> frames) {
     if (cursor.isEmpty()) {

@@ -1,8 +1,8 @@
 /**
  * Documents that users store on the server, such as dashboards, notes and secrets.
  *
- * <p>Starting points: {@link io.heliograph.query.document.DocumentApi} serves documents, and
- * {@link io.heliograph.query.document.NoteApi} serves notes (chart annotations). The server provides
+ * <p>Starting points: {@link io.heliograph.query.document.DocumentApi} serves documents, and {@link
+ * io.heliograph.query.document.NoteApi} serves notes (chart annotations). The server provides
  * {@link io.heliograph.query.document.DocumentChanges} to write them.
  */
 @NullMarked

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Parses the sets of a request. Errors name the field by its path, such as
- * {@code spans.baseline.range}.
+ * Parses the sets of a request. Errors name the field by its path, such as {@code
+ * spans.baseline.range}.
  */
 final class RequestedSets {
 

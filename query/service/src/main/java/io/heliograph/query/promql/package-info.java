@@ -1,9 +1,9 @@
 /**
  * PromQL over the metric store, which presents OTLP metrics as Prometheus series.
  *
- * <p>Starting points: {@link io.heliograph.query.promql.PromqlQueries} evaluates queries,
- * {@link io.heliograph.query.promql.SeriesLists} lists series and labels, and
- * {@link io.heliograph.query.promql.StoreSeries} is the engine's view of the store. Names and labels
+ * <p>Starting points: {@link io.heliograph.query.promql.PromqlQueries} evaluates queries, {@link
+ * io.heliograph.query.promql.SeriesLists} lists series and labels, and {@link
+ * io.heliograph.query.promql.StoreSeries} is the engine's view of the store. Names and labels
  * follow OpenTelemetry's specification "Prometheus and OpenMetrics Compatibility".
  */
 @NullMarked

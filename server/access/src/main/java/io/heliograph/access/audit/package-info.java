@@ -1,6 +1,6 @@
 /**
- * The audit log, stored as log records of the tenant {@code _audit}. The virtual thread
- * {@code audit-log} writes them.
+ * The audit log, stored as log records of the tenant {@code _audit}. The virtual thread {@code
+ * audit-log} writes them.
  */
 @NullMarked
 package io.heliograph.access.audit;

@@ -2,8 +2,8 @@
  * The server's part of ingestion: rate limits and redaction before the log, and usage accounting
  * after it.
  *
- * <p>Starting points: {@link io.heliograph.server.ingest.IngestPolicySettings},
- * {@link io.heliograph.server.ingest.TenantLedger}. The receiver calls both on its own threads.
+ * <p>Starting points: {@link io.heliograph.server.ingest.IngestPolicySettings}, {@link
+ * io.heliograph.server.ingest.TenantLedger}. The receiver calls both on its own threads.
  */
 @NullMarked
 package io.heliograph.server.ingest;

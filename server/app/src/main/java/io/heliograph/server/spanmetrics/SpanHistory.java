@@ -86,8 +86,8 @@ public final class SpanHistory implements AutoCloseable {
 
   /**
    * Records that no backfill is needed, unless progress is already recorded. For a server that
-   * starts empty on a shared log, which already has the span metrics. Call this before
-   * {@link #open}.
+   * starts empty on a shared log, which already has the span metrics. Call this before {@link
+   * #open}.
    *
    * @param directory the data directory
    */

@@ -3,8 +3,8 @@
  * under the tenant {@code _self}.
  *
  * <p>Starting point: {@link io.heliograph.server.telemetry.SelfTelemetry}. There is no feedback
- * loop: the exporters hand their bytes to the ingest log directly, and processing frames of
- * {@code _self} produces no telemetry.
+ * loop: the exporters hand their bytes to the ingest log directly, and processing frames of {@code
+ * _self} produces no telemetry.
  */
 @NullMarked
 package io.heliograph.server.telemetry;

@@ -39,8 +39,8 @@ import org.bouncycastle.util.IPAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory certificate authority (CA). Its certificates (RFC 5280) are valid from
- * yesterday for a year, and their keys are on the curve P-256. Thread-safe.
+ * An in-memory certificate authority (CA). Its certificates (RFC 5280) are valid from yesterday for
+ * a year, and their keys are on the curve P-256. Thread-safe.
  *
  * {@snippet :
  * TestAuthority authority = TestAuthority.create("test");

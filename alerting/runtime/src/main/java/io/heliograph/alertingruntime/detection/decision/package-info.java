@@ -3,8 +3,8 @@
  * the chosen model. They are written through the ingest log and take effect at a given step, so a
  * replay gives the same scores.
  *
- * <p>Starting points: {@link io.heliograph.alertingruntime.detection.decision.Decisions} and
- * {@link io.heliograph.alertingruntime.detection.decision.ModelDocuments}. Thread-safe.
+ * <p>Starting points: {@link io.heliograph.alertingruntime.detection.decision.Decisions} and {@link
+ * io.heliograph.alertingruntime.detection.decision.ModelDocuments}. Thread-safe.
  */
 @NullMarked
 package io.heliograph.alertingruntime.detection.decision;

@@ -2,9 +2,9 @@
  * The sources of decisions: daily threshold learning, users' feedback labels, and retraining.
  *
  * <p>Starting points: {@link io.heliograph.alertingruntime.detection.learning.LimitLearning},
- * {@link io.heliograph.alertingruntime.detection.learning.LabelEffects} and
- * {@link io.heliograph.alertingruntime.detection.learning.Relearning}. Labels arrive on any thread;
- * the rest runs on the thread {@code detection}.
+ * {@link io.heliograph.alertingruntime.detection.learning.LabelEffects} and {@link
+ * io.heliograph.alertingruntime.detection.learning.Relearning}. Labels arrive on any thread; the
+ * rest runs on the thread {@code detection}.
  */
 @NullMarked
 package io.heliograph.alertingruntime.detection.learning;

@@ -12,7 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The file that holds a tenant's trained detector state and the time that it has reached. Each write replaces the whole file. It can always be rebuilt from the stored series.
+ * The file that holds a tenant's trained detector state and the time that it has reached. Each
+ * write replaces the whole file. It can always be rebuilt from the stored series.
  *
  * <pre>
  * magic u32 | version u32 | length of the content u32 | its CRC32C u32 | content

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If its flag is set, the 16 bytes of a request ID come before the tenant.
  *
- * <p>{@code headerCrc} is CRC32C of the header with tenant and padding, excluding this field; {@code
- * payloadCrc} is CRC32C of the stored bytes and their padding. The header's checksum covers the
- * payload's, so a header cannot be paired with another payload.
+ * <p>{@code headerCrc} is CRC32C of the header with tenant and padding, excluding this field;
+ * {@code payloadCrc} is CRC32C of the stored bytes and their padding. The header's checksum covers
+ * the payload's, so a header cannot be paired with another payload.
  */
 public final class FrameLayout {
 

@@ -2,8 +2,8 @@
  * The queries and response handling that Jaeger's APIs share.
  *
  * <p>Starting point: {@link io.heliograph.gateway.jaeger.traces.StoredTraces}. Request handlers
- * call it from blocking code on a virtual thread.
- * {@link io.heliograph.gateway.jaeger.traces.JaegerJson} and the gRPC services start the handlers and
+ * call it from blocking code on a virtual thread. {@link
+ * io.heliograph.gateway.jaeger.traces.JaegerJson} and the gRPC services start the handlers and
  * stream their output with backpressure.
  *
  * <p>{@link io.heliograph.gateway.jaeger.traces.JaegerSpan} converts a span to the model of the

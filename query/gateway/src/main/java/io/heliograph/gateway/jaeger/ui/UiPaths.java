@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The JSON API of the Jaeger UI and Grafana's data source. Responses have {@code data} and
- * {@code errors}. Times are in microseconds, except for dependencies, which use milliseconds. As in
+ * The JSON API of the Jaeger UI and Grafana's data source. Responses have {@code data} and {@code
+ * errors}. Times are in microseconds, except for dependencies, which use milliseconds. As in
  * Jaeger, unknown parameters are ignored. Thread-safe.
  */
 public final class UiPaths {

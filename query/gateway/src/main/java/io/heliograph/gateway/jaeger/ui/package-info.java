@@ -1,8 +1,8 @@
 /**
  * The JSON API of the Jaeger UI, which Grafana's data source and other clients also use.
  *
- * <p>Starting points: {@link io.heliograph.gateway.jaeger.ui.UiPaths},
- * {@link io.heliograph.gateway.jaeger.ui.MetricPaths}.
+ * <p>Starting points: {@link io.heliograph.gateway.jaeger.ui.UiPaths}, {@link
+ * io.heliograph.gateway.jaeger.ui.MetricPaths}.
  */
 @NullMarked
 package io.heliograph.gateway.jaeger.ui;

@@ -14,8 +14,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The log patterns that are new or more frequent: errors first, then by the lower
- * {@link Confidence} bound of their increase.
+ * The log patterns that are new or more frequent: errors first, then by the lower {@link
+ * Confidence} bound of their increase.
  *
  * @param examples the latest record of each pattern
  */

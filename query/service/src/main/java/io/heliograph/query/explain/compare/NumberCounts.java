@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Counts numbers of one type: individually while there are few distinct ones, then by
- * {@link NumberCells}. Confined to one thread.
+ * Counts numbers of one type: individually while there are few distinct ones, then by {@link
+ * NumberCells}. Confined to one thread.
  */
 final class NumberCounts {
 

@@ -1,8 +1,8 @@
 /**
  * Counts the values of all fields in two sets of items, and compares their distributions.
  *
- * <p>Starting points: {@link io.heliograph.query.explain.compare.FieldCount} counts,
- * {@link io.heliograph.query.explain.compare.ComparedField} compares, and {@code Divergence} measures how
+ * <p>Starting points: {@link io.heliograph.query.explain.compare.FieldCount} counts, {@link
+ * io.heliograph.query.explain.compare.ComparedField} compares, and {@code Divergence} measures how
  * much two distributions differ.
  *
  * <p>Pages are counted in parallel, and their counts are merged on one thread in a fixed order.

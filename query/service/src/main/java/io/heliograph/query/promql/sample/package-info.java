@@ -2,8 +2,8 @@
  * Converts the points of OTLP series to Prometheus samples.
  *
  * <p>Starting points: {@link io.heliograph.query.promql.sample.SampleCollector} collects the
- * samples of one {@link io.heliograph.query.promql.sample.SeriesPart};
- * {@link io.heliograph.query.promql.sample.Succession} decides which of several senders owns a series at a
+ * samples of one {@link io.heliograph.query.promql.sample.SeriesPart}; {@link
+ * io.heliograph.query.promql.sample.Succession} decides which of several senders owns a series at a
  * time.
  *
  * <p>Everything is confined to the thread that reads a series.

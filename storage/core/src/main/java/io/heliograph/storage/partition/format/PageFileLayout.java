@@ -9,8 +9,7 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * The framing of a page file; see docs/format/page-file.md for a diagram.
- * Little-endian.
+ * The framing of a page file; see docs/format/page-file.md for a diagram. Little-endian.
  *
  * <pre>
  *  file header, 32 bytes    u32 magic, u16 version, u16 0, u32 log partition, u32 0,
