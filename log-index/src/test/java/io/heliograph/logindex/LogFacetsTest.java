@@ -76,8 +76,11 @@ class LogFacetsTest {
 
       SearchBudget.Limits limits =
           new SearchBudget.Limits(Duration.ofSeconds(10), 300_000, Long.MAX_VALUE);
-      LogFacets facets =
-          facets(fixture, new SearchBudget(limits, fixture.memory, fixture.clock::nanoTime));
+      // One worker: two could each use half of the bytes and finish no page.
+      SearchBudget budget =
+          new SearchBudget(
+              limits, fixture.memory, fixture.clock::nanoTime, () -> false, Runnable::run);
+      LogFacets facets = facets(fixture, budget);
 
       assertThat(facets.statistics().complete()).isFalse();
       assertThat(facets.total()).isBetween(1L, RECORDS - 1L);
