@@ -139,7 +139,8 @@ class LogqlRandomizedTest {
         fixture.clock.advance(Duration.ofMinutes(1));
         fixture.tick();
       }
-      LogServiceBlockingStub api = fixture.stub(LogServiceBlockingStub.class);
+      LogServiceBlockingStub api =
+          fixture.stub(LogServiceBlockingStub.class, "cache-control", "no-cache");
       QueryLogsRequest.Builder request =
           QueryLogsRequest.newBuilder()
               .setQuery("sum by (service_name) (rate({service_name=~`.+`}[1h]))");
