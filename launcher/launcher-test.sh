@@ -204,6 +204,26 @@ collector_follows_the_machine() {
 }
 test_that "the collector follows the CPUs and memory of the machine or its cgroup" collector_follows_the_machine
 
+# Prints the initial heap options for a list of CPUs, MiB of memory and the user's JVM options.
+initial_heap_on() (
+  # shellcheck source=launcher/machine.sh
+  . "$repository/launcher/machine.sh"
+  system=$work/system
+  rm -rf "$system"
+  mkdir -p "$system/proc/self"
+  printf 'Cpus_allowed_list:\t%s\n' "$1" >"$system/proc/self/status"
+  echo "MemTotal:  $(($2 * 1024)) kB" >"$system/proc/meminfo"
+  echo 0::/ >"$system/proc/self/cgroup"
+  HELIOGRAPH_JAVA_OPTS=$3 JDK_JAVA_OPTIONS='' JAVA_TOOL_OPTIONS='' initial_heap_options
+)
+
+young_generation_is_enlarged_where_safe() {
+  [ "$(initial_heap_on 0-1 8192 '')" = "-Xms96m -XX:NewSize=64m" ] &&
+    [ "$(initial_heap_on 0-1 1024 '')" = -Xms64m ] &&
+    [ "$(initial_heap_on 0-1 8192 -Xmx80m)" = -Xms64m ]
+}
+test_that "the young generation starts larger, unless memory is small or the user sizes the heap" young_generation_is_enlarged_where_safe
+
 old_java_is_passed_over() {
   HELIOGRAPH_JAVA_HOME="$work/jdk-17" heliograph run >/dev/null
   [ "$(tail -n 1 "$work/clone/builds")" = "$work/jdk 25" ]

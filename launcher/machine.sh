@@ -22,6 +22,24 @@ collector_options() {
   fi
 }
 
+# Prints the initial size of the heap.
+#
+# The serial collector enlarges the young generation only in a full collection. With the 21 MB of a
+# 64 MB heap, one query causes several pauses and its temporary objects are promoted.
+initial_heap_options() {
+  for word in ${HELIOGRAPH_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}; do
+    case $word in
+      -Xm* | -XX:*HeapSize* | -XX:*New* | -XX:*RAM* | -XX:+Use*GC) echo -Xms64m && return 0 ;;
+    esac
+  done
+  read_machine
+  if [ "$cpus" -lt 4 ] && [ "$memory_mib" -ge 3072 ]; then
+    echo -Xms96m -XX:NewSize=64m
+  else
+    echo -Xms64m
+  fi
+}
+
 # Sets cpus and memory_mib; 0 where they are not known.
 read_machine() {
   cpus=0
