@@ -1,9 +1,13 @@
 package io.heliograph.bench.ingest;
 
 import io.heliograph.bench.data.Programs;
+import io.heliograph.bench.process.MeasuredProcess;
 import io.heliograph.ingestlog.Signal;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,7 +20,7 @@ public enum Peer {
       "VictoriaMetrics", "victoria-metrics", Signal.METRICS, "/opentelemetry/v1/metrics"),
   PROMETHEUS("Prometheus", "prometheus", Signal.METRICS, "/api/v1/otlp/v1/metrics") {
     @Override
-    public List<String> options(Path directory, int port) {
+    List<String> options(Path directory, int port) {
       return List.of(
           "--config.file=/dev/null",
           "--storage.tsdb.path=" + directory,
@@ -51,7 +55,7 @@ public enum Peer {
   /**
    * Returns the flags that set the port and data directory, by default in VictoriaMetrics' syntax.
    */
-  public List<String> options(Path directory, int port) {
+  List<String> options(Path directory, int port) {
     return List.of("-storageDataPath=" + directory, "-httpListenAddr=127.0.0.1:" + port);
   }
 
@@ -63,6 +67,18 @@ public enum Peer {
   /** Returns the URL of the OTLP endpoint. */
   public URI address(int port) {
     return URI.create("http://127.0.0.1:" + port + path);
+  }
+
+  /** Starts the program, with its data in {@link #data} and its output beside that. */
+  public MeasuredProcess start(Path directory, int port) throws IOException {
+    List<String> command = new ArrayList<>(List.of(program));
+    command.addAll(options(data(directory), port));
+    return MeasuredProcess.start(command, Files.createDirectories(directory).resolve("server.out"));
+  }
+
+  /** The data directory of a peer that was started in {@code directory}. */
+  public static Path data(Path directory) {
+    return directory.resolve("data");
   }
 
   public boolean isInstalled() {

@@ -12,10 +12,8 @@ import io.heliograph.bench.process.MeasuredProcess;
 import io.heliograph.bench.process.Ports;
 import io.heliograph.bench.result.Figure;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -98,13 +96,10 @@ final class PeerBench {
 
   private MeasuredProcess start(Peer peer, int port) throws IOException {
     System.err.println("ingest: the same into " + peer.program());
-    Path directory = Files.createDirectories(work.resolve(peer.program()));
-    List<String> command = new ArrayList<>(List.of(peer.program()));
-    command.addAll(peer.options(dataOf(peer), port));
-    return MeasuredProcess.start(command, directory.resolve("server.out"));
+    return peer.start(work.resolve(peer.program()), port);
   }
 
   private Path dataOf(Peer peer) {
-    return work.resolve(peer.program()).resolve("data");
+    return Peer.data(work.resolve(peer.program()));
   }
 }

@@ -6,11 +6,8 @@ import io.heliograph.bench.process.Ports;
 import io.heliograph.bench.server.ServerUnderTest;
 import io.heliograph.ingestlog.Signal;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -43,10 +40,7 @@ record Competitor(
   static Competitor start(Peer peer, Signal signal, Path directory)
       throws IOException, InterruptedException {
     int port = Ports.free();
-    Path data = Files.createDirectories(directory).resolve("data");
-    List<String> command = new ArrayList<>(List.of(peer.program()));
-    command.addAll(peer.options(data, port));
-    MeasuredProcess process = MeasuredProcess.start(command, directory.resolve("server.out"));
+    MeasuredProcess process = peer.start(directory, port);
     try {
       Ports.awaitOk(process, port, peer.readyPath());
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -58,7 +52,7 @@ record Competitor(
         signal == Signal.METRICS
             ? "-url=" + root + "/api/v1/write"
             : "-http-url=" + peer.address(port);
-    return new Competitor(peer.title(), process, root, destination, data);
+    return new Competitor(peer.title(), process, root, destination, Peer.data(directory));
   }
 
   HttpQuery request(Signal signal, RaceQuery query, Seconds range) {

@@ -31,14 +31,13 @@ public final class RemoteWriteBench {
   /** The time range of one of Heliograph's blocks. The benchmark sends two. */
   private static final long WINDOW_SECONDS = Duration.ofHours(2).toSeconds();
 
-  private static final int SCRAPE_SECONDS = 15;
   private static final int SERIES_PER_HOST = 100;
   private static final String TARGET = "≤ the peer's";
 
   private final Workload workload;
   private final int hosts;
   private final long end =
-      Instant.now().getEpochSecond() / WINDOW_SECONDS * WINDOW_SECONDS - SCRAPE_SECONDS;
+      Instant.now().getEpochSecond() / WINDOW_SECONDS * WINDOW_SECONDS - Workload.SCRAPE_SECONDS;
   private final List<Figure> figures = new ArrayList<>();
 
   public RemoteWriteBench(Otlpload otlpload, Path directory, long seed, int hosts) {
@@ -121,6 +120,6 @@ public final class RemoteWriteBench {
   }
 
   private long samplesPerWindow() {
-    return (long) hosts * SERIES_PER_HOST * WINDOW_SECONDS / SCRAPE_SECONDS;
+    return (long) hosts * SERIES_PER_HOST * WINDOW_SECONDS / Workload.SCRAPE_SECONDS;
   }
 }

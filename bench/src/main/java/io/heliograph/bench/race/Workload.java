@@ -11,7 +11,7 @@ import java.util.List;
 /** Generates seeded data with otlpload and sends it to servers. Confined to one thread. */
 final class Workload {
 
-  private static final int SCRAPE_SECONDS = 15;
+  static final int SCRAPE_SECONDS = 15;
 
   private final Otlpload otlpload;
   private final Path directory;
