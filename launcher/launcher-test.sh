@@ -171,9 +171,9 @@ own_collector_is_the_only_one() {
 }
 test_that "a collector in HELIOGRAPH_JAVA_OPTS replaces the launcher's" own_collector_is_the_only_one
 
-# The collector for a machine with the CPUs $1 and $2 GiB, in the cgroup $3; then pairs of a file below
-# /sys/fs/cgroup and its content.
-collector_on() (
+# Loads machine.sh on a machine with the CPUs $1 and $2 GiB, in the cgroup $3; then pairs of a file
+# below /sys/fs/cgroup and its content.
+use_machine() {
   # shellcheck source=launcher/machine.sh
   . "$repository/launcher/machine.sh"
   system=$work/system
@@ -188,6 +188,10 @@ collector_on() (
     echo "$2" >"$system/sys/fs/cgroup/$1"
     shift 2
   done
+}
+
+collector_on() (
+  use_machine "$@"
   collector_options | sed 's/^-XX:+Use\([A-Za-z0-9]*\)GC.*/\1/'
 )
 
@@ -204,23 +208,16 @@ collector_follows_the_machine() {
 }
 test_that "the collector follows the CPUs and memory of the machine or its cgroup" collector_follows_the_machine
 
-# Prints the initial heap options for a list of CPUs, MiB of memory and the user's JVM options.
+# Prints the initial heap options for a list of CPUs, GiB of memory and the user's JVM options.
 initial_heap_on() (
-  # shellcheck source=launcher/machine.sh
-  . "$repository/launcher/machine.sh"
-  system=$work/system
-  rm -rf "$system"
-  mkdir -p "$system/proc/self"
-  printf 'Cpus_allowed_list:\t%s\n' "$1" >"$system/proc/self/status"
-  echo "MemTotal:  $(($2 * 1024)) kB" >"$system/proc/meminfo"
-  echo 0::/ >"$system/proc/self/cgroup"
+  use_machine "$1" "$2" 0::/
   HELIOGRAPH_JAVA_OPTS=$3 JDK_JAVA_OPTIONS='' JAVA_TOOL_OPTIONS='' initial_heap_options
 )
 
 young_generation_is_enlarged_where_safe() {
-  [ "$(initial_heap_on 0-1 8192 '')" = "-Xms96m -XX:NewSize=64m" ] &&
-    [ "$(initial_heap_on 0-1 1024 '')" = -Xms64m ] &&
-    [ "$(initial_heap_on 0-1 8192 -Xmx80m)" = -Xms64m ]
+  [ "$(initial_heap_on 0-1 8 '')" = "-Xms96m -XX:NewSize=64m" ] &&
+    [ "$(initial_heap_on 0-1 1 '')" = -Xms64m ] &&
+    [ "$(initial_heap_on 0-1 8 -Xmx80m)" = -Xms64m ]
 }
 test_that "the young generation starts larger, unless memory is small or the user sizes the heap" young_generation_is_enlarged_where_safe
 
