@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Limits the memory of requests in flight, from their first byte to their response. {@link
  * RequestMemory} defines how much each request counts.
  *
- * <p>A failed reservation results in backpressure: the client is told to retry later.
+ * <p>A failed reservation results in backpressure: the client receives a retryable error.
  *
  * <p>Thread-safe.
  */
