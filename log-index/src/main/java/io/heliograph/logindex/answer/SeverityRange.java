@@ -43,6 +43,6 @@ public enum SeverityRange {
 
   /** The range of a severity number. */
   public static SeverityRange of(long number) {
-    return number < 1 || number > 24 ? UNSPECIFIED : ALL[(int) (number + 3) / 4];
+    return ALL[numberOf(number)];
   }
 }

@@ -2,6 +2,7 @@ package io.heliograph.logql.metric;
 
 import io.heliograph.logql.page.LinePositions;
 import io.heliograph.logql.syntax.RangeAggregation;
+import io.heliograph.promql.histogram.CompensatedSum;
 
 /**
  * The count, sum, extremes and variance of values. The sum is compensated, so the order in which
@@ -41,7 +42,7 @@ final class Moments implements PartialAggregate {
   /** Neumaier's summation. */
   private void addToSum(double value) {
     double next = sum + value;
-    compensation += Math.abs(sum) >= Math.abs(value) ? (sum - next) + value : (value - next) + sum;
+    compensation += CompensatedSum.lostBy(sum, value, next);
     sum = next;
   }
 

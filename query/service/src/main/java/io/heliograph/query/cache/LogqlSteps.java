@@ -10,7 +10,6 @@ import io.heliograph.api.v1.QueryResponse;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.logql.syntax.MetricExpr;
 import io.heliograph.logql.syntax.RangeAggregation;
-import io.heliograph.logql.syntax.Stage;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.logql.LogqlQueries;
 import java.util.ArrayList;
@@ -54,11 +53,6 @@ final class LogqlSteps implements SteppedQuery<LogqlSteps.Result> {
     return statistics;
   }
 
-  /** Whether the result for a line depends on other lines of the range. */
-  static boolean comparesLines(RangeAggregation aggregation) {
-    return aggregation.query().stages().stream().anyMatch(Stage.Distinct.class::isInstance);
-  }
-
   @Override
   public Object key() {
     return text;
@@ -83,7 +77,7 @@ final class LogqlSteps implements SteppedQuery<LogqlSteps.Result> {
 
   @Override
   public boolean isSplittable() {
-    return expression.aggregations().values().stream().noneMatch(LogqlSteps::comparesLines)
+    return expression.aggregations().values().stream().noneMatch(one -> one.query().hasDistinct())
         && reads().stream().allMatch(Range.open(Long.MIN_VALUE / 2, Long.MAX_VALUE / 2)::encloses);
   }
 

@@ -8,7 +8,6 @@ import io.heliograph.logql.syntax.MetricExpr;
 import io.heliograph.logql.syntax.Printer;
 import io.heliograph.logql.syntax.RangeAggregation;
 import io.heliograph.logql.syntax.RangeOperation;
-import io.heliograph.logql.syntax.Stage;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.Aggregator;
 import io.heliograph.promql.syntax.Expr;
@@ -44,7 +43,7 @@ record LogqlWindow(
       return Optional.empty();
     }
     RangeAggregation range = query.aggregation(selector);
-    if (LogqlSteps.comparesLines(range)
+    if (range.query().hasDistinct()
         || range.rangeNanos() % NANOS_PER_MILLI != 0
         || range.offsetNanos() % NANOS_PER_MILLI != 0) {
       return Optional.empty();
@@ -109,7 +108,7 @@ record LogqlWindow(
 
   /** A rate is the sum of its parts, divided by the length of the window. */
   private RangeOperation operationOfParts() {
-    boolean isUnwrapped = range.query().stages().stream().anyMatch(Stage.Unwrap.class::isInstance);
+    boolean isUnwrapped = range.query().unwrap().isPresent();
     return switch (range.operation()) {
       case RATE -> isUnwrapped ? RangeOperation.SUM_OVER_TIME : RangeOperation.COUNT_OVER_TIME;
       case BYTES_RATE -> RangeOperation.BYTES_OVER_TIME;

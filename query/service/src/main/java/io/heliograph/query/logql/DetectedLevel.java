@@ -2,6 +2,7 @@ package io.heliograph.query.logql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.logindex.answer.SeverityRange;
 import io.heliograph.logindex.body.LevelNames;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -52,9 +53,8 @@ enum DetectedLevel {
 
   /** The index in {@link #NAMES} of a severity number's level. */
   static int index(long severityNumber) {
-    boolean hasLevel =
-        severityNumber >= 1 && severityNumber <= NUMBERS_PER_LEVEL * (long) UNKNOWN_INDEX;
-    return hasLevel ? (int) (severityNumber - 1) / NUMBERS_PER_LEVEL : UNKNOWN_INDEX;
+    int range = SeverityRange.numberOf(severityNumber);
+    return range == 0 ? UNKNOWN_INDEX : range - 1;
   }
 
   /** The index of a severity text's level. Older pages store no number for a named level. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.syntax.Printer;
+import io.heliograph.wire.Utf8;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +60,7 @@ public final class ValueDictionary {
     if (known >= 0) {
       return 2 * known;
     }
-    if (isAscii(data, offset, length)) {
+    if (Utf8.isAscii(data, offset, length)) {
       return addWellFormed(data, offset, length);
     }
     byte[] wellFormed = new String(data, offset, length, UTF_8).getBytes(UTF_8);
@@ -70,14 +71,6 @@ public final class ValueDictionary {
   private int addWellFormed(byte[] data, int offset, int length) {
     memory.accept(TEXT_BYTES + 2L * length);
     return 2 * texts.add(data, offset, length);
-  }
-
-  private static boolean isAscii(byte[] data, int offset, int length) {
-    int bits = 0;
-    for (int i = offset; i < offset + length; i++) {
-      bits |= data[i];
-    }
-    return bits >= 0;
   }
 
   /** Adds all values of another dictionary; the result maps its numbers to those of this one. */
