@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -47,6 +48,14 @@ public final class BacktestCommand implements Callable<Integer> {
 
   /** Steps newer than this may still change. */
   private static final long OPEN_SECONDS = 60;
+
+  private static final String ORIGIN_NOTE =
+      "Source detector: the service where the detector saw the incident start. This is less "
+          + "accurate than root-cause analysis, which needs the incident's traces on a server.";
+
+  private static final String INJECTED_NOTE =
+      "Injected faults have no traces, so their root cause is the service where the detector saw "
+          + "them start. --incidents runs root-cause analysis on real incidents.";
 
   private final Environment environment;
 
@@ -103,7 +112,11 @@ public final class BacktestCommand implements Callable<Integer> {
     try {
       if (features != null) {
         calendars.useDirectory(features);
-        return run(FeatureFiles.open(features), DetectorSettings.STANDARD, BusinessCalendar.UTC);
+        return run(
+            FeatureFiles.open(features),
+            DetectorSettings.STANDARD,
+            BusinessCalendar.UTC,
+            found -> found.stream().map(ReplayedCause::ofDetector).toList());
       }
       try (HeliographClient client = server.connect()) {
         long now = environment.clock().instant().getEpochSecond() - OPEN_SECONDS;
@@ -111,7 +124,8 @@ public final class BacktestCommand implements Callable<Integer> {
         return run(
             new ServerSteps(client, to - STORED_SECONDS, to),
             activeModel(client),
-            CalendarOptions.of(client.calendar()));
+            CalendarOptions.of(client.calendar()),
+            new ServerCauses(client, to, notices)::find);
       }
     } catch (FeatureFileException e) {
       notices.print(String.valueOf(e.getMessage()));
@@ -129,7 +143,11 @@ public final class BacktestCommand implements Callable<Integer> {
     return model.isEmpty() ? DetectorSettings.STANDARD : DetectorSettings.parse(model);
   }
 
-  private int run(StepSource source, DetectorSettings model, BusinessCalendar ofSource)
+  private int run(
+      StepSource source,
+      DetectorSettings model,
+      BusinessCalendar ofSource,
+      Function<List<Incident>, List<ReplayedCause>> findCauses)
       throws IOException {
     long first = source.firstUnixSeconds();
     if (first == 0) {
@@ -141,36 +159,44 @@ public final class BacktestCommand implements Callable<Integer> {
     BusinessCalendar calendar =
         calendars.apply(ofSource, end, new Notices(spec.commandLine().getErr()));
     if (alerts != null || incidents != null) {
-      return replay(source, new Replay(model, calendar, judged));
+      return replay(source, new Replay(model, calendar, judged), findCauses);
     }
     return compare(source, model, calendar, judged, end);
   }
 
-  private int replay(StepSource source, Replay replay) throws IOException {
+  private int replay(
+      StepSource source, Replay replay, Function<List<Incident>, List<ReplayedCause>> findCauses)
+      throws IOException {
     source.forEach(replay::step);
     PrintWriter out = spec.commandLine().getOut();
     if (alerts != null) {
       ReplayFiles.writeAlerts(alerts, replay.alerts());
       out.println("alerts: " + replay.alerts().size() + ", in " + alerts);
     }
+    List<ReplayedCause> causes = findCauses.apply(replay.incidents());
     if (incidents != null) {
-      ReplayFiles.writeIncidents(incidents, replay.incidents());
-      out.println("incidents: " + replay.incidents().size() + ", in " + incidents);
+      ReplayFiles.writeIncidents(incidents, causes);
+      out.println("incidents: " + causes.size() + ", in " + incidents);
     }
-    if (!replay.incidents().isEmpty()) {
-      new TerminalPage(out, environment.terminal()).table(rootCauses(replay.incidents()));
+    TerminalPage page = new TerminalPage(out, environment.terminal());
+    if (!causes.isEmpty()) {
+      page.table(rootCauses(causes));
+    }
+    if (causes.stream().anyMatch(cause -> cause.source() == ReplayedCause.Source.DETECTOR)) {
+      page.line(ORIGIN_NOTE);
     }
     out.flush();
     return ExitStatus.FOUND;
   }
 
-  private static Table rootCauses(List<Incident> found) {
-    Table table = new Table("opened, UTC", "~root cause", "~evidence");
-    for (Incident incident : found) {
+  private static Table rootCauses(List<ReplayedCause> causes) {
+    Table table = new Table("opened, UTC", "source", "~root cause suspects", "~evidence");
+    for (ReplayedCause cause : causes) {
       table.row(
-          Formats.timeSeconds(incident.openedUnixSeconds() * 1_000_000_000),
-          Formats.printable(incident.root()),
-          Formats.printable(ReplayFiles.evidence(incident)));
+          Formats.timeSeconds(cause.incident().openedUnixSeconds() * 1_000_000_000),
+          cause.source().text(),
+          Formats.printable(String.join(", ", cause.suspects())),
+          Formats.printable(cause.evidence()));
     }
     return table;
   }
@@ -197,9 +223,10 @@ public final class BacktestCommand implements Callable<Integer> {
     page.line(summary);
     page.table(QualityTables.table(tables.faultHeads(), tables.faults()));
     page.table(QualityTables.table(tables.serviceHeads(), tables.services()));
+    page.line(INJECTED_NOTE);
     out.flush();
     if (html != null) {
-      Files.writeString(html, QualityPage.of(summary, tables));
+      Files.writeString(html, QualityPage.of(summary, tables, INJECTED_NOTE));
     }
     return ExitStatus.FOUND;
   }

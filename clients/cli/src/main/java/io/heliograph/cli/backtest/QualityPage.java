@@ -24,11 +24,12 @@ final class QualityPage {
 
   private QualityPage() {}
 
-  static String of(String summary, QualityTables tables) {
+  static String of(String summary, QualityTables tables, String note) {
     StringBuilder page = new StringBuilder(HEAD);
     page.append("<p>").append(escaped(summary)).append("</p>\n");
     table(page, tables.faultHeads(), tables.faults());
     table(page, tables.serviceHeads(), tables.services());
+    page.append("<p>").append(escaped(note)).append("</p>\n");
     return page.append("</html>\n").toString();
   }
 

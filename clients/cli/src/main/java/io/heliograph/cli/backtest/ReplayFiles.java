@@ -1,13 +1,11 @@
 package io.heliograph.cli.backtest;
 
-import io.heliograph.detection.Finding;
 import io.heliograph.detection.Incident;
 import io.heliograph.detection.ServiceAlert;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Writes the results of a replay as CSV. The close time of anything still open is empty. */
@@ -25,10 +23,12 @@ final class ReplayFiles {
     Files.writeString(file, text);
   }
 
-  static void writeIncidents(Path file, List<Incident> incidents) throws IOException {
+  static void writeIncidents(Path file, List<ReplayedCause> causes) throws IOException {
     StringBuilder text =
-        new StringBuilder("unix_seconds_open,unix_seconds_close,root_cause,evidence,services\n");
-    for (Incident incident : incidents) {
+        new StringBuilder(
+            "unix_seconds_open,unix_seconds_close,root_cause,evidence,services,source,suspects\n");
+    for (ReplayedCause cause : causes) {
+      Incident incident = cause.incident();
       String services =
           incident.alerts().stream()
               .map(ServiceAlert::service)
@@ -36,25 +36,16 @@ final class ReplayFiles {
               .collect(Collectors.joining(";"));
       text.append(times(incident.openedUnixSeconds(), incident.closedUnixSeconds()))
           .append(
-              String.join(",", field(incident.root()), field(evidence(incident)), field(services)))
+              String.join(
+                  ",",
+                  field(cause.service()),
+                  field(cause.evidence()),
+                  field(services),
+                  cause.source().text(),
+                  field(String.join(";", cause.suspects()))))
           .append('\n');
     }
     Files.writeString(file, text);
-  }
-
-  /** The worst symptom of the service in which an incident began, such as "errors: Charge". */
-  static String evidence(Incident incident) {
-    if (incident.root().isEmpty()) {
-      return "spans of all services are missing";
-    }
-    return incident.findings().stream().findFirst().map(ReplayFiles::symptom).orElse("");
-  }
-
-  private static String symptom(Finding finding) {
-    String signal = finding.signal().name().toLowerCase(Locale.ROOT);
-    return (finding.operation().role().kind() + " " + signal).strip()
-        + ": "
-        + finding.operation().name();
   }
 
   private static String times(long opened, long closed) {

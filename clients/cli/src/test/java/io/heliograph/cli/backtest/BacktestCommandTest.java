@@ -133,8 +133,8 @@ class BacktestCommandTest {
         .hasSize(2)
         .last()
         .asString()
-        .endsWith(",cart,\"error_pattern surge: full, * items\",cart;shop");
-    assertThat(console.out()).contains("root cause", "cart");
+        .endsWith(",cart,\"error_pattern surge: full, * items\",cart;shop,detector,cart");
+    assertThat(console.out()).contains("root cause", "cart", "Source detector:");
   }
 
   @Test

@@ -2,13 +2,19 @@ package io.heliograph.cli.backtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status;
+import io.heliograph.api.v1.CorrelationServiceGrpc;
 import io.heliograph.api.v1.DetectionServiceGrpc;
+import io.heliograph.api.v1.FindRootCauseRequest;
+import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.GetCalendarResponse;
 import io.heliograph.api.v1.GetDetectionHealthResponse;
 import io.heliograph.api.v1.MetricServiceGrpc;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.QueryResponse;
+import io.heliograph.api.v1.RootCause;
+import io.heliograph.api.v1.Suspect;
 import io.heliograph.api.v1.TenantCalendar;
 import io.heliograph.cli.Console;
 import io.heliograph.cli.option.ExitStatus;
@@ -17,6 +23,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,9 +39,13 @@ class ServerBacktestTest {
   /** Four days before the console's now. */
   private static final long FIRST = Console.NOW.getEpochSecond() / 10 * 10 - 4 * 86_400;
 
+  private static final long FAULT = FIRST + 3 * 86_400;
+
   @TempDir private Path directory;
   private final Console console = new Console();
   private final SplittableRandom random = new SplittableRandom(1);
+  private final List<FindRootCauseRequest> analyses = new CopyOnWriteArrayList<>();
+  private volatile LongPredicate isFailing = _ -> false;
 
   @BeforeEach
   void useDefaultModel() {
@@ -68,18 +81,93 @@ class ServerBacktestTest {
         time <= request.getEndUnixNano() && !isSparse;
         time += step) {
       if (time > FIRST * NANOS) {
-        series.addTimesUnixNano(time).addValues(value(query));
+        series.addTimesUnixNano(time).addValues(value(query, time / NANOS));
       }
     }
     QueryResponse.Builder response = QueryResponse.newBuilder().setType("matrix");
     return series.getValuesCount() == 0 ? response.build() : response.addSeries(series).build();
   }
 
-  private double value(String query) {
+  private double value(String query, long unixSeconds) {
     if (query.contains("log_duration")) {
       return 900 + random.nextGaussian();
     }
-    return query.contains("STATUS_CODE_ERROR") ? random.nextInt(3) : 300;
+    int errors = isFailing.test(unixSeconds) ? 150 : 0;
+    return query.contains("STATUS_CODE_ERROR") ? errors + random.nextInt(3) : 300;
+  }
+
+  /** Backtests five-minute faults, one every 25 minutes, and returns the incidents' CSV rows. */
+  private List<String> incidents(int faults, Function<FindRootCauseRequest, RootCause> analysis)
+      throws IOException {
+    isFailing =
+        time -> time > FAULT && time < FAULT + faults * 1_500L && (time - FAULT) % 1_500 < 300;
+    console.api.answerBy(MetricServiceGrpc.getQueryMethod(), request -> List.of(answer(request)));
+    console.api.answerBy(
+        CorrelationServiceGrpc.getFindRootCauseMethod(),
+        request -> {
+          analyses.add(request);
+          return List.of(
+              FindRootCauseResponse.newBuilder().setRootCause(analysis.apply(request)).build());
+        });
+    Path file = directory.resolve("incidents.csv");
+    assertThat(console.run("backtest", "--incidents", file.toString()))
+        .as(console.err())
+        .isEqualTo(ExitStatus.FOUND);
+    return Files.readAllLines(file).stream().skip(1).toList();
+  }
+
+  private static RootCause ledger(boolean isWeak) {
+    return RootCause.newBuilder()
+        .setWeak(isWeak)
+        .addSuspects(Suspect.newBuilder().setService("ledger").setEvidence("Calls fail."))
+        .addSuspects(Suspect.newBuilder().setService("shop"))
+        .build();
+  }
+
+  @Test
+  void incidents_haveTheSuspectsOfTheAnalysis_orTheOriginWithoutTraces() throws IOException {
+    List<String> rows =
+        incidents(
+            3,
+            _ ->
+                analyses.size() == 3
+                    ? RootCause.getDefaultInstance()
+                    : ledger(analyses.size() == 2));
+
+    assertThat(rows).hasSize(3);
+    assertThat(rows.get(0)).endsWith(",shop,errors: buy <b>,shop,detector,shop");
+    assertThat(rows.get(1)).endsWith(",ledger,Calls fail.,shop,weak_analysis,ledger;shop");
+    assertThat(rows.get(2)).endsWith(",ledger,Calls fail.,shop,analysis,ledger;shop");
+    assertThat(console.out()).contains("ledger, shop", "Source detector:");
+    FindRootCauseRequest oldest = analyses.getLast();
+    assertThat(oldest.getService()).isEqualTo("shop");
+    assertThat(oldest.getRange().getStartUnixNano() / NANOS).isBetween(FAULT - 30, FAULT + 30);
+    assertThat(oldest.getRange().getEndUnixNano() / NANOS).isBetween(FAULT + 270, FAULT + 330);
+    assertThat(oldest.getBaseline().getEndUnixNano() / NANOS).isBetween(FAULT - 90, FAULT - 30);
+  }
+
+  @Test
+  void manyIncidents_onlyTheLatestAreAnalysed() throws IOException {
+    List<String> rows = incidents(55, _ -> ledger(false));
+
+    assertThat(analyses).hasSize(ServerCauses.ANALYSES_MAX);
+    assertThat(rows.getFirst()).contains(",detector,");
+    assertThat(rows.getLast()).contains(",analysis,");
+    assertThat(console.err()).contains("covers the latest 50 of");
+  }
+
+  @Test
+  void failedAnalysis_isNotRepeated_andTheIncidentsAreStillWritten() throws IOException {
+    List<String> rows =
+        incidents(
+            2,
+            _ -> {
+              throw Status.UNAVAILABLE.asRuntimeException();
+            });
+
+    assertThat(analyses).hasSize(1);
+    assertThat(rows).hasSize(2).allMatch(row -> row.endsWith(",detector,shop"));
+    assertThat(console.err()).contains("root-cause analysis failed");
   }
 
   @Test

@@ -1,0 +1,97 @@
+package io.heliograph.cli.backtest;
+
+import io.grpc.StatusRuntimeException;
+import io.heliograph.api.v1.FindRootCauseRequest;
+import io.heliograph.api.v1.FindRootCauseResponse;
+import io.heliograph.api.v1.TimeRange;
+import io.heliograph.cli.option.Notices;
+import io.heliograph.client.HeliographClient;
+import io.heliograph.detection.Incident;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Runs the server's root-cause analysis on the incidents of a replay, one at a time. */
+final class ServerCauses {
+
+  /** Bounds the load on the server. The latest incidents are the most likely to have traces. */
+  static final int ANALYSES_MAX = 50;
+
+  // The ranges are those of the last analysis of a live incident (CauseRequests in the server).
+  private static final long AGE_SECONDS_MAX = 600;
+  private static final long RANGE_SECONDS_MIN = 30;
+  private static final long BASELINE_SECONDS = 600;
+  private static final long START_ERROR_SECONDS = 60;
+
+  private final HeliographClient client;
+  private final long toUnixSeconds;
+  private final Notices notices;
+
+  /**
+   * @param toUnixSeconds the end of the replayed steps
+   */
+  ServerCauses(HeliographClient client, long toUnixSeconds, Notices notices) {
+    this.client = client;
+    this.toUnixSeconds = toUnixSeconds;
+    this.notices = notices;
+  }
+
+  /**
+   * Returns a cause for each incident: the detector's origin unless an analysis names a suspect.
+   *
+   * @param incidents oldest first
+   */
+  List<ReplayedCause> find(List<Incident> incidents) {
+    List<ReplayedCause> causes =
+        new ArrayList<>(incidents.stream().map(ReplayedCause::ofDetector).toList());
+    int oldest = Math.max(0, incidents.size() - ANALYSES_MAX);
+    if (oldest > 0) {
+      notices.print(
+          "root-cause analysis covers the latest %d of %d incidents"
+              .formatted(ANALYSES_MAX, incidents.size()));
+    }
+    try {
+      for (int i = incidents.size() - 1; i >= oldest; i--) {
+        causes.set(i, analyse(incidents.get(i)));
+      }
+    } catch (StatusRuntimeException e) {
+      notices.print(
+          "root-cause analysis failed, and is skipped for earlier incidents: " + e.getMessage());
+    }
+    return causes;
+  }
+
+  /** Silence of all services has no suspect, and no traces to find one in. */
+  private ReplayedCause analyse(Incident incident) {
+    if (incident.root().isEmpty()) {
+      return ReplayedCause.ofDetector(incident);
+    }
+    FindRootCauseResponse response = client.rootCause(request(incident));
+    notices.incomplete(response.getStatistics());
+    return response.getRootCause().getSuspectsCount() == 0
+        ? ReplayedCause.ofDetector(incident)
+        : ReplayedCause.ofAnalysis(incident, response.getRootCause());
+  }
+
+  private FindRootCauseRequest request(Incident incident) {
+    long opened = incident.openedUnixSeconds();
+    long over = incident.endUnixSeconds();
+    long latest = Math.clamp(toUnixSeconds, opened, opened + AGE_SECONDS_MAX);
+    long end = over == 0 ? latest : Math.clamp(over, opened, latest);
+    long start = Math.min(incident.startUnixSeconds(), end - RANGE_SECONDS_MIN);
+    long healthy = start - START_ERROR_SECONDS;
+    return FindRootCauseRequest.newBuilder()
+        .setService(
+            incident.worst().map(worst -> worst.operation().service()).orElse(incident.root()))
+        .setRange(range(start, end))
+        .setBaseline(range(healthy - BASELINE_SECONDS, healthy))
+        .build();
+  }
+
+  private static TimeRange range(long startUnixSeconds, long endUnixSeconds) {
+    return TimeRange.newBuilder()
+        .setStartUnixNano(TimeUnit.SECONDS.toNanos(startUnixSeconds))
+        .setEndUnixNano(TimeUnit.SECONDS.toNanos(endUnixSeconds))
+        .build();
+  }
+}
