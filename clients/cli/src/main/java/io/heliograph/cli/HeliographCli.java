@@ -71,6 +71,7 @@ public final class HeliographCli {
             .addSubcommand(new TracesCommand(environment))
             .addSubcommand(new LogsCommand(environment))
             .addSubcommand(new MetricsCommand(environment))
+            .addSubcommand(new AnalyzeCommand(environment))
             .addSubcommand(new HostsCommand(environment))
             .addSubcommand(new ServicesCommand(environment))
             .addSubcommand(new DependenciesCommand(environment))

@@ -47,6 +47,7 @@ public final class Toolbox {
                 new DependencyTools(client, links).all(),
                 new LogTools(client, links).all(),
                 new MetricTools(client).all(),
+                new AnalysisTools(client).all(),
                 new HostTools(client, links).all(),
                 new ChangeTools(client, links).all(),
                 new ErrorTools(client, links).all(),

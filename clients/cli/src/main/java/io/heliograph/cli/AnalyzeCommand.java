@@ -1,0 +1,57 @@
+package io.heliograph.cli;
+
+import io.heliograph.cli.option.DurationConverter;
+import io.heliograph.cli.option.Environment;
+import io.heliograph.cli.option.RangeOptions;
+import io.heliograph.cli.option.ServerCommand;
+import io.heliograph.cli.query.Aggregation;
+import io.heliograph.cli.view.AggregationTable;
+import io.heliograph.client.HeliographClient;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code heliograph analyze QUERY}. */
+@Command(
+    name = "analyze",
+    description = "Groups and aggregates spans or log records (default range: the last hour).")
+final class AnalyzeCommand extends ServerCommand {
+
+  @Mixin private final RangeOptions range;
+
+  @Parameters(
+      paramLabel = "QUERY",
+      description =
+          "a TraceQL or LogQL metric query, such as '{} | count_over_time() by (name)'; the Analyze"
+              + " page generates them. LogQL aggregates over the window in the query, such as [1h]")
+  private String query = "";
+
+  @Option(
+      names = "--step",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "one row per group and step (default: one row per group)")
+  private Duration step = Duration.ZERO;
+
+  AnalyzeCommand(Environment environment) {
+    super(environment);
+    this.range = new RangeOptions(environment);
+  }
+
+  @Override
+  public Integer call() {
+    try (HeliographClient client = server.connect()) {
+      Aggregation result =
+          Aggregation.run(client, query, range.boundedRange(Aggregation.DEFAULT_RANGE), step);
+      output.print(
+          result.groups().isEmpty() ? List.of() : List.of(result.response()),
+          page -> page.table(AggregationTable.of(result.groups(), !step.isZero())));
+      result.warnings().forEach(output.notices()::print);
+      output.notices().incomplete(result.statistics());
+      return output.found(result.groups().size(), "nothing matches in the time range");
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package io.heliograph.cli.query;
+
+import com.google.protobuf.Message;
+import io.heliograph.api.v1.QueriedSeries;
+import io.heliograph.api.v1.QueryLogsRequest;
+import io.heliograph.api.v1.QueryLogsResponse;
+import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.api.v1.QueryTraceMetricsRequest;
+import io.heliograph.api.v1.QueryTraceMetricsResponse;
+import io.heliograph.api.v1.TimeRange;
+import io.heliograph.api.v1.TraceMetricSeries;
+import io.heliograph.cli.text.Formats;
+import io.heliograph.client.HeliographClient;
+import io.heliograph.client.Parts;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The result of a TraceQL or LogQL metric query, such as the Analyze page generates.
+ *
+ * @param response the server's response, for JSON output
+ */
+public record Aggregation(
+    List<Group> groups, List<String> warnings, QueryStatistics statistics, Message response) {
+
+  /** The default time range of the command and the tool. */
+  public static final Duration DEFAULT_RANGE = Duration.ofHours(1);
+
+  /** Stands for the value of a field that a group lacks. */
+  public static final String MISSING = "(none)";
+
+  /**
+   * The values of one group.
+   *
+   * @param fields the printable names and values of the grouping fields, in column order
+   * @param timesUnixNano the end of the step of each value
+   */
+  public record Group(Map<String, String> fields, List<Long> timesUnixNano, List<Double> values) {}
+
+  /**
+   * Runs a query. A TraceQL query starts with a selector, and a LogQL query with a function.
+   *
+   * @param step zero for one value per group
+   */
+  public static Aggregation run(
+      HeliographClient client, String query, TimeRange range, Duration step) {
+    if (TraceQueryInput.isTraceql(query)) {
+      QueryTraceMetricsResponse response =
+          client.traceMetrics(
+              QueryTraceMetricsRequest.newBuilder()
+                  .setQuery(query)
+                  .setRange(range)
+                  .setStepNanos(step.toNanos())
+                  .build());
+      List<Group> groups = response.getSeriesList().stream().map(Aggregation::group).toList();
+      return new Aggregation(groups, List.of(), response.getStatistics(), response);
+    }
+    QueryLogsResponse.Builder response = QueryLogsResponse.newBuilder();
+    try (Parts<QueryLogsResponse> parts =
+        client.queryLogs(
+            QueryLogsRequest.newBuilder()
+                .setQuery(query)
+                .setRange(range)
+                .setStepNanos(step.toNanos())
+                .build())) {
+      parts.forEachRemaining(response::mergeFrom);
+    }
+    return new Aggregation(
+        response.getMetrics().getSeriesList().stream().map(Aggregation::group).toList(),
+        response.getMetrics().getWarningsList(),
+        response.getStatistics(),
+        response.build());
+  }
+
+  private static Group group(TraceMetricSeries series) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    for (KeyValue label : series.getLabelsList()) {
+      boolean isMissing = label.getValue().getValueCase() == AnyValue.ValueCase.VALUE_NOT_SET;
+      fields.put(
+          Formats.printable(label.getKey()), isMissing ? MISSING : Formats.value(label.getValue()));
+    }
+    return new Group(fields, series.getTimesUnixNanoList(), series.getValuesList());
+  }
+
+  private static Group group(QueriedSeries series) {
+    Map<String, String> fields = new TreeMap<>();
+    series
+        .getLabelsMap()
+        .forEach((name, value) -> fields.put(Formats.printable(name), Formats.printable(value)));
+    return new Group(fields, series.getTimesUnixNanoList(), series.getValuesList());
+  }
+}

@@ -1,0 +1,49 @@
+package io.heliograph.cli.tool;
+
+import io.heliograph.cli.query.Aggregation;
+import io.heliograph.cli.view.AggregationTable;
+import io.heliograph.client.HeliographClient;
+import java.time.Duration;
+import java.util.List;
+
+/** The tool that groups and aggregates spans and log records. */
+record AnalysisTools(HeliographClient client) {
+
+  List<Tool> all() {
+    return List.of(
+        new Tool(
+            "analyze",
+            "Aggregate spans or log records",
+            """
+            Groups spans or log records by any fields, and calculates a count, sum, average or \
+            percentile per group, largest first. Spans use TraceQL, with durations in seconds: \
+            { kind = server } | quantile_over_time(duration, 0.95) by (resource.service.name, name). \
+            Log records use LogQL, where __search__ takes the query of search_logs and the window \
+            sets the period: sum by (service_name) (count_over_time({__search__="timeout OR \
+            refused"} [1h])).\
+            """,
+            new Schema()
+                .requiredText("query", "A TraceQL or LogQL metric query.")
+                .range("1h")
+                .text("step", "One row per group and step, such as 5m. Default: one row per group.")
+                .build(),
+            this::analyze));
+  }
+
+  private void analyze(ToolArguments arguments, BoundedPage page) {
+    Duration step = arguments.duration("step", Duration.ZERO);
+    Aggregation result =
+        Aggregation.run(
+            client,
+            arguments.requiredText("query"),
+            arguments.range(Aggregation.DEFAULT_RANGE),
+            step);
+    if (result.groups().isEmpty()) {
+      page.note("nothing matches in the time range");
+    } else {
+      page.table(AggregationTable.of(result.groups(), !step.isZero()));
+    }
+    result.warnings().forEach(page::note);
+    page.incomplete(result.statistics());
+  }
+}

@@ -1,0 +1,62 @@
+package io.heliograph.cli.view;
+
+import io.heliograph.cli.query.Aggregation;
+import io.heliograph.cli.query.Aggregation.Group;
+import io.heliograph.cli.text.Formats;
+import io.heliograph.cli.text.Table;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The table of an aggregation: a column per grouping field, and the largest groups first. */
+public final class AggregationTable {
+
+  private AggregationTable() {}
+
+  /**
+   * @param isOverTime whether each group has a row per step
+   */
+  public static Table of(List<Group> groups, boolean isOverTime) {
+    List<String> fields =
+        groups.stream().flatMap(group -> group.fields().keySet().stream()).distinct().toList();
+    List<String> heads = new ArrayList<>();
+    fields.forEach(field -> heads.add("~" + field));
+    if (isOverTime) {
+      heads.add("TIME, UTC");
+    }
+    heads.add(">VALUE");
+    Table table = new Table(heads.toArray(String[]::new));
+    for (Group group : largestFirst(groups)) {
+      for (int i = 0; i < group.values().size(); i++) {
+        List<String> cells = new ArrayList<>();
+        fields.forEach(field -> cells.add(group.fields().getOrDefault(field, Aggregation.MISSING)));
+        if (isOverTime) {
+          cells.add(Formats.timeMillis(group.timesUnixNano().get(i)));
+        }
+        cells.add(number(group.values().get(i)));
+        table.row(cells.toArray(String[]::new));
+      }
+    }
+    return table;
+  }
+
+  private static List<Group> largestFirst(List<Group> groups) {
+    return groups.stream()
+        .sorted(Comparator.comparingDouble(AggregationTable::maximum).reversed())
+        .toList();
+  }
+
+  private static double maximum(Group group) {
+    return group.values().stream()
+        .filter(value -> !value.isNaN())
+        .max(Double::compare)
+        .orElse(Double.NEGATIVE_INFINITY);
+  }
+
+  /** Keeps all digits of a count. */
+  private static String number(double value) {
+    return value == Math.rint(value) && Math.abs(value) < 1e15
+        ? Long.toString((long) value)
+        : Formats.number(value);
+  }
+}

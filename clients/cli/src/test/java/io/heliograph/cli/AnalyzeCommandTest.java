@@ -1,0 +1,79 @@
+package io.heliograph.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.api.v1.LogServiceGrpc;
+import io.heliograph.api.v1.QueriedSeries;
+import io.heliograph.api.v1.QueryLogsRequest;
+import io.heliograph.api.v1.QueryLogsResponse;
+import io.heliograph.api.v1.QueryResponse;
+import io.heliograph.api.v1.QueryTraceMetricsRequest;
+import io.heliograph.api.v1.QueryTraceMetricsResponse;
+import io.heliograph.api.v1.TraceMetricSeries;
+import io.heliograph.api.v1.TraceServiceGrpc;
+import io.heliograph.cli.tool.Links;
+import io.heliograph.cli.tool.Toolbox;
+import io.heliograph.client.HeliographClient;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class AnalyzeCommandTest {
+
+  @AutoClose private final Console console = new Console();
+
+  @Test
+  void traceql_printsOneRowPerGroup_largestFirst_withAllDigitsOfCounts()
+      throws InterruptedException {
+    console.api.answer(
+        TraceServiceGrpc.getQueryTraceMetricsMethod(),
+        QueryTraceMetricsResponse.newBuilder()
+            .addSeries(route(AnyValue.getDefaultInstance(), 3))
+            .addSeries(route(AnyValue.newBuilder().setStringValue("/orders").build(), 12_345_678))
+            .build());
+
+    assertThat(console.run("analyze", "{} | count_over_time() by (.http.route)")).isZero();
+    assertThat(console.out().replaceAll(" +", " ").lines())
+        .containsExactly(".http.route VALUE", "/orders 12345678", "(none) 3");
+    assertThat(((QueryTraceMetricsRequest) console.api.takeRequest()).getStepNanos()).isZero();
+  }
+
+  @Test
+  void tool_runsLogql_withOneRowPerStep() throws InterruptedException {
+    QueriedSeries.Builder series =
+        QueriedSeries.newBuilder()
+            .putLabels("service_name", "ledger")
+            .addTimesUnixNano(60_000_000_000L)
+            .addValues(0.5)
+            .addTimesUnixNano(120_000_000_000L)
+            .addValues(7);
+    console.api.answer(
+        LogServiceGrpc.getQueryLogsMethod(),
+        QueryLogsResponse.newBuilder()
+            .setMetrics(QueryResponse.newBuilder().addSeries(series))
+            .build());
+    String query = "sum by (service_name) (rate({__search__=\"a OR b\"} [1m]))";
+    try (HeliographClient client = console.api.client(HeliographClient.Options.DEFAULT)) {
+      Links links = new Links("http://host", Optional.empty());
+      Toolbox tools = new Toolbox(client, links, () -> Console.NOW, _ -> Optional.empty());
+
+      assertThat(tools.call(tools.tool("analyze"), Map.of("query", query, "step", "1m")).text())
+          .contains("ledger|1970-01-01 00:01:00.000|0.5", "ledger|1970-01-01 00:02:00.000|7");
+    }
+    QueryLogsRequest request = (QueryLogsRequest) console.api.takeRequest();
+    assertThat(request.getQuery()).isEqualTo(query);
+    assertThat(request.getStepNanos()).isEqualTo(60_000_000_000L);
+  }
+
+  private static TraceMetricSeries.Builder route(AnyValue route, double count) {
+    return TraceMetricSeries.newBuilder()
+        .addLabels(KeyValue.newBuilder().setKey(".http.route").setValue(route))
+        .addTimesUnixNano(1)
+        .addValues(count);
+  }
+}
