@@ -10,7 +10,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Map;
 
-/** The service level objectives of the trading system. */
+/**
+ * The service level objectives of the trading system. Without the fault, about 0.12 %, 2 % and 0.9
+ * % of their events are bad, so each target leaves about half of the error budget.
+ */
 final class DemoSlos {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -21,18 +24,18 @@ final class DemoSlos {
           "ledger-availability",
           """
           {"title": "Ledger postings succeed", "service": "ledger", "requests": {},
-           "description": "The fault scenario burns this error budget.", "targetPercent": 99.9}
+           "description": "The fault scenario burns this error budget.", "targetPercent": 99.8}
           """,
           "order-latency",
           """
           {"title": "New orders are acknowledged within 16 ms", "service": "fix-gateway",
            "requests": {"operation": "NewOrderSingle", "latencyThresholdNanos": "16000000"},
-           "targetPercent": 99, "window": {"duration": "7d"}}
+           "targetPercent": 95, "window": {"duration": "7d"}}
           """,
           "order-availability",
           """
           {"title": "Orders are processed", "service": "order-router", "requests": {},
-           "targetPercent": 99.5, "window": {"duration": "1w", "calendar": true}}
+           "targetPercent": 98, "window": {"duration": "1w", "calendar": true}}
           """);
 
   private DemoSlos() {}
