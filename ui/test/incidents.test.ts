@@ -166,6 +166,23 @@ describe.skipIf(!hasChromium)("incidents", () => {
     await page.unrouteAll({ behavior: "ignoreErrors" });
   });
 
+  test("the banner of an incident with many symptoms shows two, and counts the others", async () => {
+    await page.route(/DetectionService\/ListIncidents$/, async (route) => {
+      const json = await (await route.fetch()).json();
+      const [incident] = json.incidents;
+      incident.findings = ["ERRORS", "DURATION", "TRAFFIC", "INSTANCE_DURATION"].map((signal) => ({
+        ...incident.findings[0],
+        signal: `DETECTED_SIGNAL_${signal}`,
+      }));
+      await route.fulfill({ json });
+    });
+    const banner = page.getByRole("region", { name: "Open incidents" }).getByRole("link").first();
+    await page.goto(server.url);
+    await banner.getByText("and 2 more").waitFor();
+    expect(await banner.getByText(/^baseline/).count()).toBe(2);
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+  });
+
   test("a finding of an instance names it, and is charted with its query", async () => {
     await page.route(/DetectionService\/GetIncident$/, async (route) => {
       const json = await (await route.fetch()).json();

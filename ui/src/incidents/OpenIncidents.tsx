@@ -18,6 +18,8 @@ import { formatClock } from "../time/format";
 import css from "./incidents.module.css";
 
 const SHOWN = 5;
+/** More symptoms would leave no room for the names of the operation and service. */
+const SYMPTOMS_SHOWN = 2;
 
 /**
  * One line per open incident, starting with its worst symptom. Renders nothing if there are
@@ -74,7 +76,7 @@ function OpenIncident({
           <b className="cut">{plainText(partOf(worst) || worst.service) || "All services"}</b>
           <span className="text2 cut">{plainText(worst.service)}</span>
           {end === 0n &&
-            symptoms.map((one) => (
+            symptoms.slice(0, SYMPTOMS_SHOWN).map((one) => (
               <span key={one.signal} className={one === worst ? css.seen : "cut"}>
                 {signalText(one)} {partOf(one) !== partOf(worst) && `of ${plainText(partOf(one))} `}
                 <b className="errorText">
@@ -83,6 +85,9 @@ function OpenIncident({
                 <span className="text3">baseline {usualText(one)}</span>
               </span>
             ))}
+          {end === 0n && symptoms.length > SYMPTOMS_SHOWN && (
+            <span className="text3">and {symptoms.length - SYMPTOMS_SHOWN} more</span>
+          )}
         </>
       ) : (
         <>
