@@ -45,6 +45,8 @@ describe.skipIf(!hasChromium || !canRun)("error groups on a running server", () 
       .getByRole("link", { name: "Errors" })
       .click();
     await expect.poll(counts).toEqual(["5", "4"]);
+    const checkbox = await page.getByRole("checkbox", { name: "New errors" }).boundingBox();
+    expect(checkbox?.width, "the checkbox is next to its label").toBeLessThan(30);
     await page.getByRole("button", { name: /checkout 2\.0/ }).click();
     await expect.poll(counts).toEqual(["4"]);
     expect(await page.locator("[data-group]").textContent()).toMatch(/TypeError.*New since 2\.0/);
