@@ -13,11 +13,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures the requests of Home, Services, the map and dependencies. */
+/** Measures the requests of the overview pages, from Home to SLOs. */
 @Command(
     name = "services",
     description =
-        "The service and dependency pages over 100 million spans in an hour and in seven days.",
+        "The overview pages over 100 million spans in an hour and in seven days.",
     mixinStandardHelpOptions = true)
 final class ServicePagesCommand implements Callable<Integer> {
 
@@ -49,10 +49,10 @@ final class ServicePagesCommand implements Callable<Integer> {
               BenchOptions.server(),
               options.workDirectory("services"),
               Duration.ofHours(length),
-              options.isQuick() ? Duration.ZERO : Duration.ofSeconds(5));
+              options.isQuick() ? Duration.ZERO : Duration.ofSeconds(3));
       sections.add(bench.run(options.otlpload(), options.seed(), spans.items()));
     }
-    options.write("services", "Home, Services, the map and dependencies", environment, sections);
+    options.write("services", "Load times of the overview pages", environment, sections);
     return 0;
   }
 }

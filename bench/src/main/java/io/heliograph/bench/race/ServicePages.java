@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The requests that the UI sends for Home, Services, the map and dependencies. Immutable. */
+/** The requests that the UI sends for its overview pages. Immutable. */
 record ServicePages(String api, SecondRange range) {
 
   private static final long NANOS = 1_000_000_000;
@@ -18,6 +18,28 @@ record ServicePages(String api, SecondRange range) {
   private static final String DATABASE = "redis-trading.data.svc.cluster.local";
 
   private static final String QUEUE = "executions";
+
+  /** The services that have an availability SLO of the same name. */
+  static final List<String> SLO_SERVICES = List.of("api-gateway", "web-bff", "portfolio");
+
+  /** Host metrics cover only the end of a longer range. */
+  static final long HOST_SECONDS = 3_600;
+
+  private static final int ERROR_CHART_STEPS = 90;
+
+  private static final List<String> ANALYSES =
+      List.of("count_over_time()", "quantile_over_time(duration, .99)");
+
+  /** The request for the Errors page. */
+  HttpQuery errors() {
+    return call("ErrorService/ListErrorGroups", range, "\"limit\": 0");
+  }
+
+  /** The request for the page of one error group. */
+  HttpQuery errorGroup(String id) {
+    String fields = "\"id\": \"%s\", \"steps\": %d".formatted(id, ERROR_CHART_STEPS);
+    return call("ErrorService/GetErrorGroup", range, fields);
+  }
 
   /** The requests of each page, by its name. */
   Map<String, List<HttpQuery>> requests() {
@@ -48,7 +70,21 @@ record ServicePages(String api, SecondRange range) {
         "Dependencies", List.of(call("DependencyService/ListDependencies", range, "\"limit\": 0")));
     pages.put("database", dependency(DATABASE, step, "GetDependency"));
     pages.put("queue", dependency(QUEUE, step, "GetDependency", "GetQueueDelay"));
+    SecondRange lastHour = new SecondRange(range.last() - HOST_SECONDS, range.last());
+    pages.put("Hosts", List.of(call("HostService/ListHosts", lastHour, "\"limit\": 0")));
+    pages.put("host", List.of(call("HostService/GetHost", lastHour, "\"name\": \"host-1\"")));
+    pages.put("SLOs", List.of(new HttpQuery(api + "/SloService/ListSlos", "{}", false)));
+    String slo = "{\"name\": \"" + SLO_SERVICES.getFirst() + "\"}";
+    pages.put("SLO", List.of(new HttpQuery(api + "/SloService/GetSlo", slo, false)));
+    pages.put("Analyze", ANALYSES.stream().map(this::analysis).toList());
+    pages.put("Errors", List.of(errors()));
     return pages;
+  }
+
+  /** A column of the Analyze page's table: all spans by service and name. */
+  private HttpQuery analysis(String function) {
+    String query = "{} | " + function + " by (resource.service.name, name)";
+    return call("TraceService/QueryTraceMetrics", range, "\"query\": \"" + query + "\"");
   }
 
   /** The statements of a dependency, and the given methods with steps. */
