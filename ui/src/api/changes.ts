@@ -70,6 +70,8 @@ export interface Changes {
   readonly statistics: Statistics;
 }
 
+export type ChangesPart = "traces" | "logs" | "metrics";
+
 export interface ChangesRequest {
   /** Empty: all services. */
   readonly service: string;
@@ -77,8 +79,8 @@ export interface ChangesRequest {
   /** Undefined: the most recent healthy period before this one. */
   readonly baseline: ResolvedRange | undefined;
   readonly limit: number;
-  /** Returns only the operations, which are the fastest to compute. */
-  readonly withoutOthers?: boolean;
+  /** Parts to leave out. Operations are always returned; they are the fastest to compute. */
+  readonly without?: readonly ChangesPart[];
 }
 
 const FIRST_ERROR_RANGE = 5;
@@ -96,7 +98,9 @@ export async function getChanges(
     ...(request.baseline
       ? { baseline: timeRangeJson(request.baseline) }
       : { healthyBaseline: true }),
-    ...(request.withoutOthers && { withoutTraces: true, withoutLogs: true, withoutMetrics: true }),
+    withoutTraces: request.without?.includes("traces") ?? false,
+    withoutLogs: request.without?.includes("logs") ?? false,
+    withoutMetrics: request.without?.includes("metrics") ?? false,
   };
   const json = (await http.call(
     "CorrelationService/GetChanges",

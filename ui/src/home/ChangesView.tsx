@@ -2,7 +2,6 @@ import { Link } from "@tanstack/react-router";
 import { lazy, Suspense, useMemo } from "react";
 import type { Changes, SeriesChange } from "../api/changes";
 import { attributeText } from "../api/attribute";
-import type { TraceSummary } from "../api/traces";
 import type { Comparison, SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
@@ -14,7 +13,7 @@ import { ComparisonPicker } from "../services/ComparisonPicker";
 import { errorShare, together } from "../services/durations";
 import { PatternChanges, patternsTitle } from "../services/PatternChanges";
 import { useVersions } from "../services/useVersions";
-import { TraceRows } from "../traces/TraceRows";
+import { ExampleTraces } from "./ExampleTraces";
 import { failingAsBefore, findingsOf } from "./findings";
 import { Findings } from "./Findings";
 import { Ongoing } from "./Ongoing";
@@ -74,8 +73,11 @@ export function ChangesView({ changes, comparison, shared }: ChangesViewProps) {
             isCompared={isCompared}
             shared={shared}
           />
-          <TitledTraces title="Failed traces" traces={changes.failed} shared={shared} />
-          <TitledTraces title="Slowest traces" traces={changes.slowest} shared={shared} />
+          <ExampleTraces
+            comparison={comparison}
+            hasWarning={!changes.statistics.complete}
+            shared={shared}
+          />
         </div>
         <aside className={css.changesSide} aria-label="Other changes" tabIndex={0}>
           <Suspense>
@@ -129,21 +131,6 @@ export function ChangesView({ changes, comparison, shared }: ChangesViewProps) {
           )}
         </aside>
       </div>
-    </>
-  );
-}
-
-interface TitledTracesProps {
-  readonly title: string;
-  readonly traces: readonly TraceSummary[];
-  readonly shared: SharedSearch;
-}
-
-function TitledTraces({ title, traces, shared }: TitledTracesProps) {
-  return traces.length === 0 ? null : (
-    <>
-      <h2>{title}</h2>
-      <TraceRows traces={traces} shared={shared} />
     </>
   );
 }

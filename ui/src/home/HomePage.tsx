@@ -57,7 +57,7 @@ function WhatChanged({ newest }: { readonly newest: UnixNanos }) {
     () => keepShared({ from: search.from, to: search.to, tenant: search.tenant }),
     [search.from, search.to, search.tenant],
   );
-  const result = useChanges("", search.cmp);
+  const result = useChanges("", search.cmp, ["traces"]);
   const changes = useLasting(JSON.stringify([search.cmp, search.tenant]), result.data);
   // The first spans arrived after the page's query ran.
   const isBehind =

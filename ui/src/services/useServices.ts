@@ -1,5 +1,5 @@
 import { keepPreviousData, queryOptions, useQuery, useQueryClient } from "@tanstack/react-query";
-import { getChanges } from "../api/changes";
+import { type ChangesPart, getChanges } from "../api/changes";
 import { getServiceGraph, listServiceFigures } from "../api/red";
 import { searchTraces } from "../api/traces";
 import type { Comparison } from "../app/search";
@@ -27,7 +27,13 @@ export function baselineQuery(
     queryFn: ({ signal }) =>
       getChanges(
         http,
-        { service, range, baseline, limit: BASELINE_OPERATIONS, withoutOthers: true },
+        {
+          service,
+          range,
+          baseline,
+          limit: BASELINE_OPERATIONS,
+          without: ["traces", "logs", "metrics"],
+        },
         signal,
       ),
   });
@@ -93,10 +99,14 @@ export function useServiceGraph() {
 }
 
 /** Changes in one service, or in all services. */
-export function useChanges(service: string, comparison: Comparison | undefined) {
+export function useChanges(
+  service: string,
+  comparison: Comparison | undefined,
+  without: readonly ChangesPart[] = [],
+) {
   const { http, range, key } = useSession();
   return useQuery({
-    queryKey: ["changes", service, comparison, ...key],
+    queryKey: ["changes", service, comparison, without, ...key],
     queryFn: ({ signal }) =>
       getChanges(
         http,
@@ -105,6 +115,7 @@ export function useChanges(service: string, comparison: Comparison | undefined) 
           range,
           baseline: comparison && baselineOf(range, comparison),
           limit: CHANGES_MAX,
+          without,
         },
         signal,
       ),

@@ -19,6 +19,8 @@ record ServicePages(String api, SecondRange range) {
 
   private static final String QUEUE = "executions";
 
+  private static final String GET_CHANGES = "CorrelationService/GetChanges";
+
   /** The services that have an availability SLO of the same name. */
   static final List<String> SLO_SERVICES = List.of("api-gateway", "web-bff", "portfolio");
 
@@ -56,14 +58,13 @@ record ServicePages(String api, SecondRange range) {
     HttpQuery graph = call("TraceService/GetServiceGraph", range, "\"withNodes\": true");
     // Home's root cause loads after the page; `bench root-cause --speed` measures it.
     String healthy = "\"healthyBaseline\": true, \"withoutRootCause\": true";
-    HttpQuery changes = call("CorrelationService/GetChanges", range, healthy);
-    HttpQuery degraded =
-        call(
-            "CorrelationService/GetChanges",
-            range,
-            healthy + ", \"withoutTraces\": true, \"withoutLogs\": true, \"withoutMetrics\": true");
+    String withoutTraces = ", \"withoutTraces\": true";
+    String onlySpans = ", \"withoutLogs\": true, \"withoutMetrics\": true";
+    HttpQuery changes = call(GET_CHANGES, range, healthy + withoutTraces);
+    HttpQuery degraded = call(GET_CHANGES, range, healthy + withoutTraces + onlySpans);
     Map<String, List<HttpQuery>> pages = new LinkedHashMap<>();
     pages.put("Home", List.of(totals, sparklines, baseline, degraded, changes));
+    pages.put("Home's trace lists", List.of(call(GET_CHANGES, range, healthy + onlySpans)));
     pages.put("Services", List.of(totals, sparklines, baseline, degraded, graph));
     pages.put("map", List.of(totals, graph));
     pages.put(
