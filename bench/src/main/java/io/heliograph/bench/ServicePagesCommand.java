@@ -16,8 +16,7 @@ import picocli.CommandLine.Option;
 /** Measures the requests of the overview pages, from Home to SLOs. */
 @Command(
     name = "services",
-    description =
-        "The overview pages over 100 million spans in an hour and in seven days.",
+    description = "The overview pages over 100 million spans in an hour and in seven days.",
     mixinStandardHelpOptions = true)
 final class ServicePagesCommand implements Callable<Integer> {
 
